@@ -122,6 +122,8 @@ struct RestoreRun {
             try await Task.sleep(for: .seconds(1))
             results = try await send(body, of: records.count)
         }
+        // Of whatever has no result nobody knows what became.
+        left += max(0, records.count - results.count)
         for (record, result) in zip(records, results) { note(result, of: record.record) }
     }
 

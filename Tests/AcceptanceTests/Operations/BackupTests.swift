@@ -6,6 +6,8 @@ import Testing
     private static let data = "n1"
     /// Nobody else writes these.
     private static let (forgotten, kept) = ("qx83zvk1forgotten", "qx83zvk1kept")
+    /// Stands in the configuration alone.
+    private static let document = "qx83zvk1queue"
     private let cluster = ProcessCluster(5)
 
     private func centre() async throws -> Centre {
@@ -35,18 +37,30 @@ import Testing
         return (customer, id)
     }
 
+    /// What the records of a backup hold, without the base64 around it.
+    private func decoded(_ path: String) throws -> [Data] {
+        try cluster.contents(of: path).split(separator: UInt8(ascii: "\n")).compactMap { line in
+            guard let text = try JSONDecoder().decode(JSON.self, from: line)["content"]?.text else { return nil }
+            let base64 = text.replacing("-", with: "+").replacing("_", with: "/")
+            return Data(base64Encoded: base64 + String(repeating: "=", count: (4 - base64.count % 4) % 4))
+        }
+    }
+
     @Test func `a new cluster has what the lost one had, but nothing of who was forgotten since`() async throws {
         try await cluster.prepare(agents: ["ann"])
         try await cluster.prepareFounder("n1")
         var centre = try await centre()
         try await centre.agents("ann")
-        try await centre.queue("line", of: ["ann"])
+        try await centre.queue("line", ["name": .text(Self.document)], of: ["ann"])
         let gone = try await plant(Self.forgotten, centre)
         let there = try await plant(Self.kept, centre)
         let call = try await centre.call("line")
         let told = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
         #expect(told.contains("the keys of 2 customers"), "\(told)")
-        #expect(try cluster.files(in: "backup.jsonl", holding: Self.forgotten).isEmpty, "it is sealed")
+        let records = try decoded("backup.jsonl")
+        #expect(records.contains { $0.range(of: Data(Self.document.utf8)) != nil }, "the queue can be read")
+        #expect(try cluster.files(in: "backup.jsonl", holding: Self.forgotten).isEmpty)
+        #expect(!records.contains { $0.range(of: Data(Self.forgotten.utf8)) != nil }, "it is sealed")
 
         // An open conversation would hold it up.
         try await centre.get("integration", "POST", "/conversations/\(gone.message)/abandon")
@@ -71,6 +85,7 @@ import Testing
 
         #expect(try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404)
         #expect(try cluster.files(in: Self.data, holding: Self.forgotten).isEmpty)
+        #expect(try !cluster.files(in: Self.data, holding: Self.kept).isEmpty, "what is there would be found")
         let found = try await centre.get("admin", "GET", "/customers?email=\(Self.kept)@example.org")
         #expect(found["items"]?.list.first?["id"]?.text == there.customer, "\(found)")
         let journey = try await centre.get("admin", "GET", "/customers/\(there.customer)/journey")

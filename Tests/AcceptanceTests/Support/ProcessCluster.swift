@@ -159,6 +159,8 @@ final class ProcessCluster {
         return String(decoding: found, as: UTF8.self).split(separator: "\n").map(String.init)
     }
 
+    func contents(of path: String) throws -> Data { try Data(contentsOf: folder.appending(path: path)) }
+
     private func isReady(_ name: String) async -> Bool {
         let client = APIClient(
             servers: [server(name)], token: nil, group: MultiThreadedEventLoopGroup.singleton, timeout: .seconds(2))
