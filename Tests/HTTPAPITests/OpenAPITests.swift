@@ -75,14 +75,19 @@ import Testing
         try await TestServer.run { server in
             let centre = try await SampleCentre(server)
             try await centre.goOnQueue()
-            let id = try await centre.create()
+            let id = try await centre.create(
+                ["mediaType": "chat", "queue": "service", "customer": ["email": "ada@example.org"]])
             _ = try await centre.offer()
+            let sessions = try await centre.admin.send("GET", "/api/v1/queues/service/sessions").body
+            #expect(sessions["items"]?.list?.count == 1, "there is one whose shape can be wrong")
             _ = try await centre.create(["mediaType": "voice", "queue": "service", "priority": -3])
             let shapes: [(String, Schema)] = [
                 ("skills/german", .skillView), ("queues/service", .queueView), ("agents/ana", .liveAgentView),
                 ("queues/service/members", .memberPage), ("conversations/\(id)", .conversation),
                 ("conversations", .page(.conversation)), ("queues/service/waiting", .waiting), ("cluster", .cluster),
-                ("cluster/shards", .shards), ("cluster/health", .clusterHealth),
+                ("queues/service/sessions", .page(.continuitySession)),
+                ("statistics/continuity", .continuityReport), ("cluster/shards", .shards),
+                ("cluster/health", .clusterHealth),
                 ("agents", .page(.agentView)), ("queues", .page(.queueView)), ("skills", .page(.skillView)),
             ]
             for (path, schema) in shapes {

@@ -172,6 +172,7 @@ enum Samples {
         .acceptOffer(offer, ann), .declineOffer(offer, ann), .waiting(limit: 50), .openTickets, .ticket(ticket),
         .whyWaiting(ticket), .coded(handled, insteadOf: nil),
         .configure(queueSettings), .due, .recovered(ShardID(5)), .assign(ticket, to: ann, .forced),
+        .interactions(after: ticket.conversation, limit: 50),
     ]
     static let queueEvents: [QueueEvent] = [
         .configured(queueSettings), .enqueued(enqueue, waitingSince: time, sequence: 9),
@@ -189,6 +190,7 @@ enum Samples {
         .done, .accepted(ticket), .gone, .waiting(total: 3, [ticketView]), .ticket(nil), .ticket(ticketView),
         .wait(nil, nil), .wait(wait, told), .figures(queueStates[1].state.figures, waiting: 3),
         .taken(Samples.ticket.conversation), .openTickets(4), .reason(nil), reason,
+        .interactions([ticketView], next: ticket.conversation),
     ]
     static let told: ToldWaits = {
         var told = ToldWaits()

@@ -123,7 +123,8 @@ struct StatisticsReport {
         change(&lines[key, default: StatisticsBody.Line(queue: queue, media: media, subject: subject, name: name)])
     }
 
-    private static func each<ID: Sendable, Figures: Sendable>(
+    /// Asks many at once, but not all.
+    static func each<ID: Sendable, Figures: Sendable>(
         _ ids: [ID], _ ask: @escaping @Sendable (ID) async throws -> Figures
     ) async throws -> [(ID, Figures)] {
         try await withThrowingTaskGroup(of: (ID, Figures).self) { group in

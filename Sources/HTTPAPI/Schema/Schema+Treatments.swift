@@ -51,6 +51,31 @@ extension Schema {
 
     package static let eventTypeView = viewed(eventType)
 
+    private static let isReactive = Field.required(
+        "reactive", .flag,
+        "The customer came back: something had ended in the seven days before, or something older is open.")
+
+    package static let continuitySession = Schema.object([
+        .required("conversation", .identifier), .required("customer", .identifier),
+        .required("mediaType", .choice(MediaType.allCases.map(\.description))),
+        .required("state", .choice(conversationStates)), isReactive,
+        .optional("lastTreatment", .identifier, "Applied last, to whichever interaction of the customer."),
+        .optional(
+            "nextTreatment", .identifier, "Would be applied if the customer came again now, by this medium."),
+    ])
+
+    package static let continuityReport = Schema.object([
+        .required(
+            "items",
+            .list(
+                .object([
+                    .required("interactionType", .text(0...65_536), "The name of the queue."),
+                    .required("state", .choice(conversationStates)), isReactive,
+                    .required("sessions", .integer(1...Int64.max)),
+                ]))), .required("complete", .flag, "False where there may be more than were counted: name a queue."),
+        .required("asOf", .time),
+    ])
+
     package static let appliedTreatment = Schema.object([
         .required("id", .identifier),
         .optional("message", .text(0...65_536), "To be sent to the customer by whoever brought the interaction."),

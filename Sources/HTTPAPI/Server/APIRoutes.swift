@@ -3,7 +3,8 @@ package enum APIRoutes {
     static let all: [Route] = {
         let parts: [[Route]] = [
             ConfigurationRoutes.skills.routes, ConfigurationRoutes.queues.routes, MemberRoutes.routes,
-            QueueRoutes.routes, StatisticsRoutes.routes, ConfigurationRoutes.agents.routes,
+            QueueRoutes.routes, StatisticsRoutes.routes, ContinuityRoutes.routes,
+            ConfigurationRoutes.agents.routes,
             ConfigurationRoutes.groups.routes, ServiceLineRoutes.schedules.routes,
             ServiceLineRoutes.lines.routes + [ServiceLineRoutes.evaluation], TreatmentRoutes.treatments.routes,
             EventTypeRoutes.types.routes,

@@ -183,6 +183,11 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         return (recent.count, recent.count { $0.isAbandoned })
     }
 
+    /// Whether something had ended in the days before then.
+    func hadContact(before time: Instant) -> Bool {
+        contacts.contains { $0.ended < time && time - $0.ended < Self.lookBack }
+    }
+
     /// Who has talked with the customer last, in the last days.
     public func lastAgent(at now: Instant) -> AgentID? {
         contacts.last { $0.agent != nil && now - $0.ended < Self.lookBack }?.agent

@@ -94,6 +94,10 @@ extension QueueCommand {
             writer.write(ticket)
             writer.write(agent)
             writer.write(approach)
+        case .interactions(let conversation, let limit):
+            writer.write(UInt8(29))
+            writer.write(conversation)
+            writer.write(limit)
         }
     }
 
@@ -143,6 +147,7 @@ extension QueueCommand {
         case 26: self = .whyWaiting(try reader.read())
         case 27: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
         case 28: self = .assign(try reader.read(), to: try reader.read(), try reader.read())
+        case 29: self = .interactions(after: try reader.readOptional(), limit: try reader.read(UInt32.self))
         case let tag: throw .unknownTag("queue command", Int(tag))
         }
     }
@@ -180,6 +185,10 @@ extension QueueReply {
         case .reason(let reason):
             writer.write(UInt8(9))
             writer.write(reason)
+        case .interactions(let tickets, let next):
+            writer.write(UInt8(10))
+            writer.write(tickets)
+            writer.write(next)
         }
     }
 
@@ -195,6 +204,7 @@ extension QueueReply {
         case 7: self = .taken(try reader.read())
         case 8: self = .openTickets(try reader.read(UInt32.self))
         case 9: self = .reason(try reader.readOptional())
+        case 10: self = .interactions(try reader.readList(limit: 1_000), next: try reader.readOptional())
         case let tag: throw .unknownTag("queue reply", Int(tag))
         }
     }

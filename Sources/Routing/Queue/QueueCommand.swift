@@ -37,6 +37,8 @@ public enum QueueCommand: EntityCommand, Equatable {
     case waiting(limit: UInt32)
     /// How many interactions it has: in the line, to be called later, or with agents.
     case openTickets
+    /// A page of the interactions that it has, wherever they stand.
+    case interactions(after: ConversationID?, limit: UInt32)
     case ticket(Ticket)
     case whyWaiting(Ticket)
     /// What a new interaction would wait.
@@ -55,7 +57,7 @@ public enum QueueCommand: EntityCommand, Equatable {
 
     public var isRead: Bool {
         switch self {
-        case .waiting, .openTickets, .ticket, .whyWaiting, .expectedWait, .figures: true
+        case .waiting, .openTickets, .interactions, .ticket, .whyWaiting, .expectedWait, .figures: true
         default: false
         }
     }
@@ -236,6 +238,8 @@ public enum QueueReply: EntityMessage, Equatable {
     case gone
     case waiting(total: UInt32, [QueuedTicketView])
     case openTickets(UInt32)
+    /// Behind `next` come more.
+    case interactions([QueuedTicketView], next: ConversationID?)
     case ticket(QueuedTicketView?)
     /// nil: it does not wait here.
     case reason(WhyWaiting?)

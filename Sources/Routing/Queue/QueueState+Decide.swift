@@ -81,6 +81,7 @@ struct QueueTurn {
         case .claim(let number, let conversation): return claim(number, for: conversation)
         case .waiting(let limit): return waiting(limit)
         case .openTickets: return .openTickets(UInt32(clamping: state.tickets.count))
+        case .interactions(let conversation, let limit): return interactions(after: conversation, limit)
         case .ticket(let ticket): return .ticket(view(of: ticket))
         case .whyWaiting(let ticket): return .reason(whyWaiting(ticket))
         case .configure(let settings): configure(settings)

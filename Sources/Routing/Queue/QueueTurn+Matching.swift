@@ -193,6 +193,23 @@ extension QueueTurn {
             state.firstWaiting(Int(min(limit, 500))).enumerated().map { view($0.element, position: $0.offset + 1) })
     }
 
+    /// In the order of its table; a page ends with the last ticket of a conversation. Consults and listeners are none.
+    func interactions(after conversation: ConversationID?, _ limit: UInt32) -> QueueReply {
+        let limit = max(1, min(limit, 500))
+        var (tickets, visited): ([QueuedTicketView], UInt32) = ([], 0)
+        var (last, next): (ConversationID?, ConversationID?)
+        state.tickets.forEach(after: conversation) { queued in
+            if visited >= limit, queued.ticket.conversation != last {
+                next = last
+                return false
+            }
+            (visited, last) = (visited + 1, queued.ticket.conversation)
+            if queued.role == .owner { tickets.append(view(queued, position: 0)) }
+            return true
+        }
+        return .interactions(tickets, next: next)
+    }
+
     mutating func view(of ticket: Ticket) -> QueuedTicketView? {
         guard let queued = state.tickets[ticket] else { return nil }
         var shown = view(queued, position: state.position(of: ticket) ?? 0)

@@ -40,11 +40,21 @@ public struct TicketTable: Sendable, Equatable {
     /// Visits what this conversation has here, oldest first, until `body` returns false.
     func forEach(of conversation: ConversationID, _ body: (QueuedTicket) -> Bool) {
         let hash = TicketKey.hash(conversation)
-        var key = TicketKey(hash: hash, sequence: 0)
-        while let next = tickets.first(from: key), next.key.hash == hash {
-            if next.value.value.ticket.conversation == conversation, !body(next.value.value) { return }
-            guard next.key.sequence < .max else { return }
-            key = TicketKey(hash: hash, sequence: next.key.sequence + 1)
+        forEach(from: TicketKey(hash: hash, sequence: 0)) { queued in
+            queued.key.hash == hash && (queued.ticket.conversation != conversation || body(queued))
+        }
+    }
+
+    /// Visits all behind those of this conversation, or all, until `body` returns false.
+    func forEach(after conversation: ConversationID?, _ body: (QueuedTicket) -> Bool) {
+        let last = conversation.map { TicketKey(hash: TicketKey.hash($0), sequence: .max) }
+        forEach(from: last ?? TicketKey(hash: 0, sequence: 0), body)
+    }
+
+    private func forEach(from first: TicketKey, _ body: (QueuedTicket) -> Bool) {
+        var key = first
+        while let next = tickets.first(from: key), body(next.value.value), next.key.sequence < .max {
+            key = TicketKey(hash: next.key.hash, sequence: next.key.sequence + 1)
         }
     }
 

@@ -133,6 +133,39 @@ extension CE05Tests {
         #expect((11..<16).contains((line["averageSpeedOfAnswerSeconds"]?.number ?? 0) * 3))
     }
 
+    @Test func `who came back is seen with what was done last and what would be next`() async throws {
+        let centre = try Centre.running
+        try await centre.queue("chat-s")
+        try await treatment("hello-s", for: "chat-s", ["order": 9])
+        try await treatment(
+            "again-s", for: "chat-s", ["order": 8, "conditions": [["fact": "repeatContacts", "minimum": 1]]])
+        try await treatment(
+            "waits-s", for: "chat-s", ["order": 7, "conditions": [["fact": "pendingInteractions", "minimum": 1]]])
+        let id = try await customer("Sam", "sam@example.test")
+        let path = "/queues/chat-s/sessions"
+        let first = try #require(try await write("chat", to: "chat-s", from: ["email": "sam@example.test"])["id"]?.text)
+        let session: JSON = [
+            "conversation": .text(first), "customer": .text(id), "mediaType": "chat", "state": "waiting",
+            "reactive": false, "lastTreatment": "hello-s", "nextTreatment": "waits-s",
+        ]
+        try await centre.wait("the first time is seen", path) { $0["items"] == [session] }
+        try await centre.get("integration", "POST", "/conversations/\(first)/abandon")
+        try await centre.wait("it is over", "/customers/\(id)") { $0["facts"]?["repeatContacts"] == 1 }
+        let second = try await write("chat", to: "chat-s", from: ["email": "sam@example.test"])
+        _ = try await write("chat", to: "chat-s", from: ["email": "new-s@example.test"])
+        _ = try await write("chat", to: "chat-s", from: [:])
+        let both = try await centre.wait("both customers are seen", path) {
+            $0["items"]?.list.compactMap { $0["lastTreatment"]?.text }.sorted() == ["again-s", "hello-s"]
+        }
+        let back = both["items"]?.list.first { $0["customer"]?.text == id }
+        #expect(back?["conversation"] == second["id"] && back?["reactive"] == true, "\(both)")
+        let report = try await centre.get("admin", "GET", "/statistics/continuity?queue=chat-s")
+        let counted: JSON = ["interactionType": "chat-s", "state": "waiting", "sessions": 1]
+        #expect(
+            report["items"] == [counted.with(["reactive": false]), counted.with(["reactive": true])]
+                && report["complete"] == true, "\(report)")
+    }
+
     @Test func `who comes back is offered to the agent of the last time`() async throws {
         let centre = try Centre.running
         try await centre.agents("ann-l", "bob-l")
