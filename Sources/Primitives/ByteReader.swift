@@ -95,8 +95,11 @@ public struct ByteReader: Sendable {
         let count = try readCount()
         let start = position
         position += count
-        let text = bytes.withUnsafeBytes { raw in
-            String(validating: UnsafeRawBufferPointer(rebasing: raw[start..<start + count]), as: UTF8.self)
+        let text = bytes.withUnsafeBufferPointer { all in
+            let own = UnsafeBufferPointer(rebasing: all[start..<start + count])
+            // Nearly all is ASCII, and the validating initializer is not specialized.
+            let isASCII = own.reduce(0, |) < 0x80
+            return isASCII ? String(decoding: own, as: UTF8.self) : String(validating: own, as: UTF8.self)
         }
         guard let text else { throw .notUTF8 }
         return text

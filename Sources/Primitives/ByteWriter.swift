@@ -12,6 +12,8 @@ public struct ByteWriter: Sendable {
     public var count: Int { buffer.count }
 
     @inlinable public mutating func write<Number: FixedWidthInteger>(_ number: Number) {
+        // Tags are most of what is written, and need no call of memmove.
+        if MemoryLayout<Number>.size == 1 { return buffer.append(UInt8(truncatingIfNeeded: number)) }
         var little = number.littleEndian
         withUnsafeBytes(of: &little) { buffer.append(contentsOf: $0) }
     }
@@ -94,14 +96,14 @@ public protocol WireValue: Sendable {
 
 extension WireValue {
     /// The bytes of this value alone.
-    public var encoded: [UInt8] {
+    @inlinable public var encoded: [UInt8] {
         var writer = ByteWriter()
         encode(into: &writer)
         return writer.bytes
     }
 
     /// Decodes a value that fills `bytes` completely.
-    public init(decoding bytes: [UInt8]) throws(WireError) {
+    @inlinable public init(decoding bytes: [UInt8]) throws(WireError) {
         var reader = ByteReader(bytes)
         try self.init(from: &reader)
         try reader.finish()

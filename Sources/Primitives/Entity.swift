@@ -75,17 +75,17 @@ public struct Outgoing: Sendable, Equatable {
         self.payload = payload
     }
 
-    public static func logged<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
+    @inlinable public static func logged<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(
             target: EntityID(Command.kind, key), delivery: .logged, method: Command.method, payload: command.encoded)
     }
 
-    public static func confirmed<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
+    @inlinable public static func confirmed<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(
             target: EntityID(Command.kind, key), delivery: .confirmed, method: Command.method, payload: command.encoded)
     }
 
-    public static func soft<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
+    @inlinable public static func soft<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(target: EntityID(Command.kind, key), delivery: .soft, method: Command.method, payload: command.encoded)
     }
 }
@@ -124,7 +124,7 @@ public struct Decision<E: Entity>: Sendable {
     /// The answers that were kept for this entity hold what is to be forgotten: they go, too.
     public var forgetsAnswers: Bool
 
-    public init(
+    @inlinable public init(
         _ reply: E.Command.Reply, events: [E.Event] = [], after: E? = nil, outgoing: [Outgoing] = [],
         notices: [Notice] = [], archived: [Archived] = [], forgetsAnswers: Bool = false
     ) {

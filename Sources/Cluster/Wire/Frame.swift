@@ -129,12 +129,12 @@ public enum FrameError: Error, Sendable, Equatable, CustomStringConvertible {
 
 /// Cuts a stream of bytes into frames. Holds at most one incomplete frame.
 public struct FrameDecoder: Sendable {
-    private var buffer: [UInt8] = []
-    private var start = 0
+    @usableFromInline var buffer: [UInt8] = []
+    @usableFromInline var start = 0
 
     public init() {}
 
-    public mutating func append(_ bytes: some Collection<UInt8>) {
+    @inlinable public mutating func append(_ bytes: some Collection<UInt8>) {
         if start > 0, start == buffer.count || start > 1 << 16 {
             buffer.removeFirst(start)
             start = 0

@@ -5,9 +5,8 @@ extension QueueState {
     public func decide(
         _ command: QueueCommand, soft: inout QueueView, in context: inout DecisionContext
     ) -> Decision<QueueState> {
-        var turn = QueueTurn(self, view: soft, context: context)
         // The turn's view is then the only one: what it changes is not copied.
-        soft = QueueView()
+        var turn = QueueTurn(self, view: consume soft, context: context)
         turn.askMembersOnce()
         let reply = turn.take(command)
         if context.wordsAreInstant { turn.tellProspects() }

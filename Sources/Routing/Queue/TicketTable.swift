@@ -21,12 +21,13 @@ public struct TicketTable: Sendable, Equatable {
     init() {}
 
     public subscript(ticket: Ticket) -> QueuedTicket? {
-        var found: QueuedTicket?
-        forEach(of: ticket.conversation) { queued in
-            if queued.ticket == ticket { found = queued }
-            return found == nil
+        var found: Shared<QueuedTicket>?
+        let hash = TicketKey.hash(ticket.conversation)
+        forEach(from: TicketKey(hash: hash, sequence: 0)) { key, queued in
+            if key.hash == hash, queued.value.ticket == ticket { found = queued }
+            return key.hash == hash && found == nil
         }
-        return found
+        return found?.value
     }
 
     subscript(key: TicketKey) -> QueuedTicket? { tickets[key]?.value }
@@ -40,20 +41,20 @@ public struct TicketTable: Sendable, Equatable {
     /// Visits what this conversation has here, oldest first, until `body` returns false.
     func forEach(of conversation: ConversationID, _ body: (QueuedTicket) -> Bool) {
         let hash = TicketKey.hash(conversation)
-        forEach(from: TicketKey(hash: hash, sequence: 0)) { queued in
-            queued.key.hash == hash && (queued.ticket.conversation != conversation || body(queued))
+        forEach(from: TicketKey(hash: hash, sequence: 0)) { key, queued in
+            key.hash == hash && (queued.value.ticket.conversation != conversation || body(queued.value))
         }
     }
 
     /// Visits all behind those of this conversation, or all, until `body` returns false.
     func forEach(after conversation: ConversationID?, _ body: (QueuedTicket) -> Bool) {
         let last = conversation.map { TicketKey(hash: TicketKey.hash($0), sequence: .max) }
-        forEach(from: last ?? TicketKey(hash: 0, sequence: 0), body)
+        forEach(from: last ?? TicketKey(hash: 0, sequence: 0)) { body($1.value) }
     }
 
-    private func forEach(from first: TicketKey, _ body: (QueuedTicket) -> Bool) {
+    private func forEach(from first: TicketKey, _ body: (TicketKey, Shared<QueuedTicket>) -> Bool) {
         var key = first
-        while let next = tickets.first(from: key), body(next.value.value), next.key.sequence < .max {
+        while let next = tickets.first(from: key), body(next.key, next.value), next.key.sequence < .max {
             key = TicketKey(hash: next.key.hash, sequence: next.key.sequence + 1)
         }
     }

@@ -90,8 +90,8 @@ public struct Replay: Sendable {
 
     // MARK: entities
 
-    /// A command, on its way to an entity.
-    enum Word: Sendable {
+    /// A command, on its way to an entity; behind a reference, since it is large and passed on often.
+    indirect enum Word: Sendable {
         case queue(QueueID, QueueCommand)
         case agent(AgentID, AgentCommand)
         case conversation(ConversationID, ConversationCommand)
