@@ -116,4 +116,28 @@ import Testing
             #expect(isCreated)
         }
     }
+
+    @Test(.timeLimit(.minutes(1)))
+    func `the last word of a customer about a purpose counts, whoever tells it and however late`() async throws {
+        try await TestServer.run { server in
+            let admin = try server.client("admin")
+            func said(_ purpose: JSONValue, _ granted: JSONValue, on day: Int) -> JSONValue {
+                ["purpose": purpose, "granted": granted, "time": .text("2026-01-0\(day)T12:00:00.000Z")]
+            }
+            let (yes, no, calls) = (said("sms", true, on: 1), said("sms", false, on: 2), said("calls", true, on: 1))
+            let id = try await admin.send("POST", "/api/v1/customers", json: ["consents": [yes, calls]]).text("id")
+            let path = "/api/v1/customers/\(id)"
+            for word in [no, yes] {
+                #expect(
+                    try await admin.send("PATCH", path, json: ["consents": [word]]).body["consents"] == [calls, no])
+            }
+            let never = said("calls", false, on: 1)
+            let other = try await admin.send("POST", "/api/v1/customers", json: ["consents": [never]]).text("id")
+            _ = try await admin.send("POST", "\(path)/merge", json: ["customer": .text(other)])
+            #expect(try await admin.send("GET", "\(path)/report").body["customer"]?["consents"] == [never, no])
+            let ahead: JSONValue = ["purpose": "sms", "granted": true, "time": "2999-01-01T00:00:00Z"]
+            let refused = try await admin.send("PATCH", path, json: ["consents": [ahead]])
+            #expect(try refused.body["errors"]?.list?.first?["pointer"] == "/consents/0/time")
+        }
+    }
 }

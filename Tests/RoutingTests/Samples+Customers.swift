@@ -7,7 +7,9 @@ extension Samples {
         CustomerIdentifier(.email, "Zoe@Example.org"), CustomerIdentifier(.phone, "+49 30 123456"),
         CustomerIdentifier(.handle, "@zoe"), CustomerIdentifier(.externalID, "crm:7"),
     ].compactMap(\.self)
-    static let profile = CustomerProfile(name: "Zoë", segment: "gold", attributes: [Attribute("tier", "1")])
+    static let profile = CustomerProfile(
+        name: "Zoë", segment: "gold", attributes: [Attribute("tier", "1")],
+        consents: [Consent("recording", isGranted: true, at: time, source: "menu")])
 
     static let journey = [
         JourneyEvent("customerStartEvent", at: time, of: ConversationID("c-9"), [Attribute("mediaType", "chat")]),

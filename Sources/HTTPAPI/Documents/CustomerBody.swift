@@ -13,6 +13,7 @@ enum CustomerBody {
                 "id": .text(view.id.key), "createdAt": .time(view.created),
                 "name": view.profile.name.map { .text($0) }, "segment": view.profile.segment.map { .text($0) },
                 "attributes": ConversationBody.object(view.profile.attributes),
+                "consents": .list(view.profile.consents.map(Self.view)),
                 "facts": JourneyBody.facts(view, at: now),
                 "lastTreatment": view.history.lastTreatment.map { .text($0) },
                 "merged": view.merged.isEmpty ? nil : .list(view.merged.map { .text($0.key) }),
@@ -28,7 +29,7 @@ enum CustomerBody {
     /// What the body says, and for the rest what was there before.
     /// - Throws: a 422 problem with every text that is no identifier of its kind.
     static func read(
-        _ body: JSONValue, over before: CustomerView? = nil
+        _ body: JSONValue, over before: CustomerView? = nil, at now: Instant
     ) throws(Problem) -> (profile: CustomerProfile, identifiers: [CustomerIdentifier]) {
         var problems: [FieldProblem] = []
         var identifiers: [CustomerIdentifier] = []
@@ -49,8 +50,32 @@ enum CustomerBody {
         let old = before?.profile ?? CustomerProfile()
         let profile = CustomerProfile(
             name: body["name"]?.text ?? old.name, segment: body["segment"]?.text ?? old.segment,
-            attributes: RoutingRequestBody.attributes(body["attributes"]) ?? old.attributes)
+            attributes: RoutingRequestBody.attributes(body["attributes"]) ?? old.attributes,
+            consents: old.consents.joined(with: try consents(body, at: now)))
+        guard profile.consents.count <= Consent.limit else {
+            throw .invalid("/consents", "would give the customer more than \(Consent.limit) purposes")
+        }
         return (profile, identifiers)
+    }
+
+    private static func view(_ consent: Consent) -> JSONValue {
+        .fields([
+            "purpose": .text(consent.purpose), "granted": .flag(consent.isGranted), "time": .time(consent.time),
+            "source": consent.source.map { .text($0) },
+        ])
+    }
+
+    private static func consents(_ body: JSONValue, at now: Instant) throws(Problem) -> [Consent] {
+        var consents: [Consent] = []
+        for (index, item) in (body["consents"]?.list ?? []).enumerated() {
+            let time = try JourneyBody.past(item["time"], "/consents/\(index)/time", at: now)
+            // One that lay ahead would outlast a withdrawal.
+            consents.append(
+                Consent(
+                    item["purpose"]?.text ?? "", isGranted: item["granted"]?.flag ?? false, at: min(time, now),
+                    source: item["source"]?.text))
+        }
+        return consents
     }
 
     static func form(of kind: CustomerIdentifier.Kind) -> String {

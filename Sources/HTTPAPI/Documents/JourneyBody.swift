@@ -14,15 +14,7 @@ enum JourneyBody {
 
     /// - Throws: a 422 problem for a time that is none, lies ahead, or so far back that nobody is told of it any more.
     static func read(_ body: JSONValue, _ centre: CentreState, at now: Instant) throws(Problem) -> JourneyEvent {
-        var time = now
-        if let text = body["time"]?.text {
-            guard let read = Timestamp.instant(text) else {
-                throw .invalid("/time", "is no time like 2026-01-31T12:00:00Z")
-            }
-            // Between the clocks of two machines.
-            guard read <= now + .seconds(60) else { throw .invalid("/time", "lies in the future") }
-            time = read
-        }
+        let time = try past(body["time"], "/time", at: now)
         let type = body["type"]?.text ?? ""
         let rule = centre.eventTypes[type]?.document
         let event = JourneyEvent(
@@ -32,6 +24,17 @@ enum JourneyBody {
             throw .invalid("/time", "lies further back than the \(days) days for which events of this type are kept")
         }
         return event
+    }
+
+    /// When something happened; now, where it is not said.
+    static func past(_ value: JSONValue?, _ pointer: String, at now: Instant) throws(Problem) -> Instant {
+        guard let text = value?.text else { return now }
+        guard let time = Timestamp.instant(text) else {
+            throw .invalid(pointer, "is no time like 2026-01-31T12:00:00Z")
+        }
+        // Between the clocks of two machines.
+        guard time <= now + .seconds(60) else { throw .invalid(pointer, "lies in the future") }
+        return time
     }
 
     /// What an agent is to know with an offer; `conversation` is the one that is offered.

@@ -41,7 +41,9 @@ enum CustomerRoutes {
         Route(
             method: "PATCH", template: one, summary: "Change a customer", roles: roles, body: .json(.customer),
             isConditional: true,
-            answers: [.init(status: 200, note: "Changed; lists are replaced as a whole.", schema: .customerView)],
+            answers: [
+                .init(status: 200, note: "Changed; lists but consents are replaced whole.", schema: .customerView)
+            ],
             handler: change),
         Route(
             method: "POST", template: "\(one)/merge", summary: "Say that another customer is the same",
@@ -56,7 +58,7 @@ enum CustomerRoutes {
     ]
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let (profile, identifiers) = try CustomerBody.read(request.body)
+        let (profile, identifiers) = try CustomerBody.read(request.body, at: services.now)
         let source = request.idempotencyKey.map {
             "\(request.principal.subject.utf8.count) \(request.principal.subject) \($0)"
         }
@@ -135,7 +137,7 @@ enum CustomerRoutes {
         for attempt in 0..<changeTries {
             let before = try await find(text, services)
             _ = try request.expectedVersion(current: before.revision)
-            let (profile, identifiers) = try CustomerBody.read(request.body, over: before)
+            let (profile, identifiers) = try CustomerBody.read(request.body, over: before, at: services.now)
             if attempt == 0 { try await services.accesses.note(.changed, of: [before.id], by: request, services) }
             let reply = try await services.system.customer(before.id).perform(
                 .change(revision: before.revision, profile, identifiers))

@@ -13,11 +13,20 @@ extension Schema {
         .optional("externalId", .text(1...255)),
     ])
 
+    private static let consent = Schema.object([
+        .required("purpose", .identifier, "As recording, or marketing.sms."), .required("granted", .flag),
+        .optional("time", .time, "When the customer said so; now, if it is not said."),
+        .optional("source", .text(1...200), "Where the customer said so."),
+    ])
+
     /// What is known of a customer; each list has all of its kind.
     static let customer = Schema.object(
         [
             .optional("name", .text(1...500)), .optional("segment", .identifier, "As rules name it."),
             .optional("attributes", attributes),
+            .optional(
+                "consents", .list(consent, 0...Consent.limit, unique: "purpose"),
+                "The last word about each purpose counts, by its time; purposes that are not named stay."),
         ]
             + CustomerIdentifier.Kind.allCases.map { kind in
                 .optional(CustomerBody.list(of: kind), .list(.text(1...CustomerIdentifier.longest), 0...12, unique: ""))

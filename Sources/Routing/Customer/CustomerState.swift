@@ -184,20 +184,24 @@ public struct CustomerProfile: Sendable, Equatable, WireValue {
     /// As rules name it, such as `gold`.
     public var segment: String?
     public var attributes: [Attribute]
+    /// One for each purpose that the customer has spoken of.
+    public var consents: [Consent]
 
-    public init(name: String? = nil, segment: String? = nil, attributes: [Attribute] = []) {
-        (self.name, self.segment, self.attributes) = (name, segment, attributes)
+    public init(name: String? = nil, segment: String? = nil, attributes: [Attribute] = [], consents: [Consent] = []) {
+        (self.name, self.segment, self.attributes, self.consents) = (name, segment, attributes, consents)
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(name)
         writer.write(segment)
         writer.write(attributes)
+        writer.write(consents)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         name = try reader.readOptional()
         segment = try reader.readOptional()
         attributes = try reader.readList(limit: Self.attributeLimit)
+        consents = try reader.readList(limit: Consent.limit)
     }
 }

@@ -57,6 +57,7 @@ public struct CustomerView: Sendable, Equatable, WireValue {
             whole.profile.attributes += other.profile.attributes.filter { attribute in
                 !whole.profile.attributes.contains { $0.name == attribute.name }
             }
+            whole.profile.consents = whole.profile.consents.joined(with: other.profile.consents)
             whole.history = whole.history.joined(with: other.history)
         }
     }
