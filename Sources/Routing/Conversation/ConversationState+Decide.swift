@@ -7,7 +7,7 @@ extension ConversationState {
     ) -> Decision<ConversationState> {
         var turn = ConversationTurn(self, context: context)
         let reply = turn.take(command)
-        if !turn.events.isEmpty { turn.tellCustomer() }
+        if !turn.events.isEmpty { turn.tellCustomer(since: self) }
         return Decision(
             reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
             forgetsAnswers: turn.events.contains(.erased))

@@ -225,7 +225,7 @@ public struct ConversationState: Entity, Equatable {
         owner = nil
     }
 
-    private func queue(of ticket: Ticket) -> QueueID { participant(ticket)?.queue ?? line }
+    func queue(of ticket: Ticket) -> QueueID { participant(ticket)?.queue ?? line }
 
     /// Whoever listens, or only this one, does so no longer.
     private mutating func endListening(_ segment: SegmentID? = nil, at time: Instant) {

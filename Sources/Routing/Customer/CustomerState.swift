@@ -116,14 +116,27 @@ public struct CustomerState: Entity, Equatable {
         _ profile: CustomerProfile, _ identifiers: [CustomerIdentifier], in context: DecisionContext
     ) -> Decision<CustomerState> {
         var after = self
-        let event = CustomerEvent.changed(profile, identifiers)
-        after.apply(event, at: context.now)
+        let news = update(to: profile, identifiers, at: context.now)
+        let events: [CustomerEvent] = [.changed(profile, identifiers)] + news.map { .told([$0], nil) }
+        for event in events { after.apply(event, at: context.now) }
         let (before, next) = (Set(self.identifiers), Set(identifiers))
         let told = identifiers.filter { !before.contains($0) }.map { (IdentifierCommand.hold(id), $0) }
         let left = self.identifiers.filter { !next.contains($0) }.map { (IdentifierCommand.letGo(id), $0) }
         return Decision(
-            .view(CustomerView(after)), events: [event], after: after,
-            outgoing: (told + left).map { .logged($0.0, to: $0.1.description) })
+            .view(CustomerView(after)), events: events, after: after,
+            outgoing: (told + left).map { .logged($0.0, to: $0.1.description) }, archived: news.map { $0.archived() })
+    }
+
+    /// What the journey hears of a change: which parts, never what they say, since it is not sealed.
+    private func update(to next: CustomerProfile, _ known: [CustomerIdentifier], at now: Instant) -> [JourneyEvent] {
+        let parts = [
+            ("name", next.name != profile.name), ("segment", next.segment != profile.segment),
+            ("attributes", next.attributes != profile.attributes), ("consents", next.consents != profile.consents),
+            ("identifiers", Set(known) != Set(identifiers)),
+        ]
+        let changed = parts.filter(\.1).map(\.0).joined(separator: ",")
+        guard created != nil, !changed.isEmpty else { return [] }
+        return [JourneyEvent(JourneyEvent.Kind.contactUpdateEvent.rawValue, at: now, [Attribute("changed", changed)])]
     }
 
     public mutating func apply(_ event: CustomerEvent, at time: Instant) {

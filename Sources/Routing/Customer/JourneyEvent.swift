@@ -5,6 +5,7 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
     /// Those that conversations tell; anybody else may tell of others.
     public enum Kind: String, Sendable, CaseIterable {
         case customerStartEvent, customerEndEvent, acdStartEvent, acdEndEvent, userStartEvent, userEndEvent, wrapUpEvent
+        case afterCallWorkEvent, outboundInitEvent, contactUpdateEvent
     }
 
     public static let longestType = 64

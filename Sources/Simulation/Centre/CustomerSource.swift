@@ -157,8 +157,17 @@ final class CustomerSource: @unchecked Sendable {
                         return "the \(kind) of \(one.id) is there \(told.count { $0 == one.id }) times"
                     }
                 }
-                return nil
+                return ended.lazy.compactMap { Self.unpairedWait(of: $0.id, in: events) }.first
             }
         }
+    }
+
+    private static func unpairedWait(of conversation: ConversationID, in events: [JourneyEvent]) -> String? {
+        let queues = [JourneyEvent.Kind.acdStartEvent, .acdEndEvent].map { kind in
+            events.filter { $0.conversation == conversation && $0.type == kind.rawValue }.flatMap(\.attributes).map(
+                \.value
+            ).sorted()
+        }
+        return queues[0] == queues[1] ? nil : "waits of \(conversation) began in \(queues[0]) and ended in \(queues[1])"
     }
 }

@@ -110,7 +110,7 @@ struct CE05Tests {
         #expect(customer["id"]?.text == id && customer["name"] == "Joy" && customer["segment"] == "gold")
         #expect(customer["facts"]?["pendingInteractions"] == 1, "the offered one is not pending: \(customer)")
         let types = customer["journey"]?.list.compactMap { $0["type"]?.text } ?? []
-        #expect(types.count == 8 && types.last == "order.placed" && types.contains("customerEndEvent"), "\(types)")
+        #expect(types.count == 9 && types.last == "order.placed" && types.contains("customerEndEvent"), "\(types)")
     }
 
     @Test func `CE05 check 8: a chat that is linked to a customer stands in the customer's history`() async throws {
