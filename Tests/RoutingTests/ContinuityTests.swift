@@ -53,4 +53,20 @@ import Testing
         #expect(try !session([other, ended, began], created: later, outboundBy: ann).isReactive, "the agent came")
         #expect(try session([other, began], created: later).lastTreatment == "gold")
     }
+
+    @Test func `who writes again in a thread that had ended came back`() throws {
+        var (customer, conversation) = (Bench<CustomerState>(Samples.zoe.key), Bench<ConversationState>("c1"))
+        var work = NewConversation(queue: sales, media: .message)
+        work.identification = .known(Samples.zoe)
+        let over = ConversationCommand.withdrawn(Ticket("c1", 1), wasConnected: false, triedDirect: false, attempts: [])
+        for command in [.create(work), .abandon, over, .follow(work, within: .seconds(60))] {
+            conversation.now = conversation.now + .seconds(1)
+            customer.now = conversation.now
+            for message in conversation.give(command).toCustomers { customer.give(message.command) }
+        }
+        guard let known = customer.state.view, case .view(let view) = conversation.give(.view).reply else {
+            throw WireError.truncated
+        }
+        #expect(ContinuitySession(view, of: known, CentreState(key: CentreState.key), at: customer.now).isReactive)
+    }
 }

@@ -5,6 +5,8 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     public var id: ConversationID
     public var work: NewConversation
     public var created: Instant
+    /// When the interaction began that it is in, or was in last: a thread has several.
+    public var began: Instant
     /// Since when it waits, or has waited last.
     public var waitingSince: Instant
     public var ticket: UInt32
@@ -29,6 +31,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         writer.write(id)
         writer.write(work)
         writer.write(created)
+        writer.write(began)
         writer.write(waitingSince)
         writer.write(ticket)
         writer.write(ended)
@@ -44,6 +47,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         id = try reader.read()
         work = try reader.read()
         created = try reader.readInstant()
+        began = try reader.readInstant()
         waitingSince = try reader.readInstant()
         ticket = try reader.read(UInt32.self)
         ended = try reader.readOptional()
@@ -58,7 +62,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     init(_ state: ConversationState, work: NewConversation) {
         id = state.id
         self.work = work
-        created = state.created
+        (created, began) = (state.created, state.began)
         waitingSince = state.waitingSince
         ticket = state.ticketNumber
         ended = state.ended
