@@ -99,12 +99,16 @@ extension Samples {
     ]
     static let auditStates: [NamedState<AuditState>] = [NamedState("of an audit", key: "p-zoe", [])]
 
-    static let identifierEvents: [IdentifierEvent] = [.held(zoe), .letGo(zoe)]
+    static let identifierEvents: [IdentifierEvent] = [
+        .held(zoe), .letGo(zoe), .mentioned(ConversationID("c-9"), stands: true),
+    ]
     static let identifierCommands: [IdentifierCommand] = [
-        .holders, .resolve(zoe), .hold(zoe), .letGo(zoe), .recovered(ShardID(5)),
+        .holders, .resolve(zoe), .hold(zoe), .letGo(zoe), .recovered(ShardID(5)), .mentions,
+        .mention(ConversationID("c-9"), stands: false),
     ]
     static let identifierStates: [NamedState<IdentifierState>] = [
         NamedState("free", key: contacts[0].description, []),
+        NamedState("mentioned", key: contacts[0].description, identifierEvents),
         NamedState("held", key: contacts[0].description, [.held(zoe), .held(CustomerID("p-ben"))]),
     ]
 }

@@ -15,6 +15,10 @@ enum JourneyBody {
     /// - Throws: a 422 problem for a time that is none, lies ahead, or so far back that nobody is told of it any more.
     static func read(_ body: JSONValue, _ centre: CentreState, at now: Instant) throws(Problem) -> JourneyEvent {
         let time = try past(body["time"], "/time", at: now)
+        // It is not sealed: no word about a person may stand in its place.
+        if let text = body["conversation"]?.text, ConversationName.id(text) == nil {
+            throw .invalid("/conversation", "must be the id of a conversation; put names of your own into attributes")
+        }
         let type = body["type"]?.text ?? ""
         let rule = centre.eventTypes[type]?.document
         let event = JourneyEvent(

@@ -94,6 +94,7 @@ extension CustomerRoutes {
         while seen.count < reportedAccesses, let item = try await accesses.next() {
             seen.append(AuditRoutes.view(try AuditEntry(decoding: item.content), of: item.entity.key))
         }
+        if try await accesses.next() != nil { isWhole = false }
         let purposes = types.sorted().compactMap { type in
             centre.eventTypes[type].map { EventTypeRoutes.view($0.document, id: type) }
         }

@@ -33,9 +33,11 @@ extension Schema {
             })
 
     private static let event: [Schema.Field] = [
-        .required("type", .text(1...JourneyEvent.longestType), "As customerStartEvent, or a name of your own."),
+        .required(
+            "type", .text(1...JourneyEvent.longestType),
+            "As customerStartEvent, or a name of your own. It outlasts an erasure: nothing personal belongs here."),
         .optional("time", .time, "When it happened; now, if it is not said."),
-        .optional("conversation", .text(1...300)),
+        .optional("conversation", .text(1...300), "The id of the conversation in which it happened."),
         .optional("attributes", .map(.free(1...64), .text(0...200), maximum: JourneyEvent.attributeLimit)),
     ]
 

@@ -152,7 +152,7 @@ extension ConversationCommand {
         case 25: self = .leave(try reader.read(), by: try reader.readOptional())
         case 26: self = .locate
         case 27: self = .requestWrapUp(try reader.read(), by: try reader.readOptional())
-        case 29: self = .erase(try reader.read())
+        case 29: self = .erase(try reader.readOptional())
         case 30: self = .follow(try reader.read(), within: Span(microseconds: try reader.read(Int64.self)))
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())

@@ -26,7 +26,7 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case identify(CustomerID)
     /// Forgets that it was this customer's, and all that was said; answered with what is there while it has not ended. Another
     /// customer's stays as it is.
-    case erase(CustomerID)
+    case erase(CustomerID?)
     /// Where its live ticket stands. A repetition with the same key is told of the same ticket.
     case locate
     case end(by: AgentID?)

@@ -8,6 +8,7 @@ extension ConversationState {
         var turn = ConversationTurn(self, context: context)
         let reply = turn.take(command)
         if !turn.events.isEmpty { turn.tellCustomer(since: self) }
+        turn.tellIdentifiers(since: self)
         return Decision(
             reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
             forgetsAnswers: turn.events.contains(.erased))
@@ -61,12 +62,7 @@ struct ConversationTurn {
             guard let work = state.work else { return .unknown }
             if work.identification.customer == nil, !state.isForgotten { log(.identified(customer)) }
             return take(.view)
-        case .erase(let customer):
-            guard let work = state.work else { return .unknown }
-            guard work.identification.customer == customer else { return .done }
-            guard state.ended != nil else { return take(.view) }
-            if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
-            log(.erased)
+        case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)
         case .copy: return state.copy
         case .restore(let state): return restore(state)
@@ -89,6 +85,7 @@ struct ConversationTurn {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
         log(.created(work))
         if work.isDegraded { notice("conversation.classificationDegraded", []) }
+        if work.identification == .ambiguous { notice("conversation.customerAmbiguous", []) }
         issueTicket()
         return .created(ConversationView(state, work: work), isNew: true)
     }

@@ -174,6 +174,7 @@ struct CE05Tests {
         for (body, pointer) in [
             (["type": "x", "time": "yesterday"] as JSON, "/time"),
             (["type": "x", "time": "2999-01-01T00:00:00Z"], "/time"),
+            (["type": "x", "conversation": "gus@example.test"], "/conversation"),
             (["time": "2026-01-01T00:00:00Z"], "/type"),
         ] {
             let refused = try await centre.ask("integration", "POST", path, body)

@@ -1,0 +1,44 @@
+internal import Primitives
+
+/// How a conversation is found when its customer is to be forgotten, and forgets (decision 0028).
+extension ConversationTurn {
+    /// - Parameter customer: whose it has to be; nil: nobody's.
+    /// - Returns: its view while it goes on, and nothing is forgotten.
+    mutating func erase(of customer: CustomerID?) -> ConversationReply {
+        guard let work = state.work else { return .unknown }
+        guard work.identification.customer == customer, !state.isForgotten else { return .done }
+        guard state.ended != nil else { return take(.view) }
+        if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
+        log(.erased)
+        return .done
+    }
+
+    /// While it is in nobody's journey, the addresses and numbers that it came with know of it.
+    mutating func tellIdentifiers(since before: ConversationState) {
+        guard events.contains(where: \.concernsCustomer) else { return }
+        let now = state.mentioned
+        for identifier in now.symmetricDifference(before.mentioned).sorted() {
+            let command = IdentifierCommand.mention(state.id, stands: now.contains(identifier))
+            outgoing.append(.logged(command, to: identifier.description))
+        }
+    }
+}
+
+extension ConversationState {
+    fileprivate var mentioned: Set<CustomerIdentifier> {
+        guard let work, work.identification.customer == nil else { return [] }
+        let given = work.customer.map { attribute in
+            CustomerIdentifier.Kind(rawValue: attribute.name).flatMap { CustomerIdentifier($0, attribute.value) }
+        }
+        return Set((given + [work.callback.flatMap { CustomerIdentifier(.phone, $0.number) }]).compactMap(\.self))
+    }
+}
+
+extension ConversationEvent {
+    fileprivate var concernsCustomer: Bool {
+        switch self {
+        case .created, .reopened, .restored, .callbackAgreed, .identified, .erased: true
+        default: false
+        }
+    }
+}
