@@ -130,7 +130,7 @@ enum Samples {
         work.identification = .known(zoe)
         work.media = .email
         centre.treat(&work, facts)
-        work.isDegraded = true
+        work.routing.isDegraded = true
         return work
     }
     static let conversation = NewConversation(

@@ -71,11 +71,14 @@ enum AgentBody {
     /// The offers that ring now.
     static func offers(_ view: AgentView, _ services: APIServices) async -> [(work: OfferedWork, body: JSONValue)] {
         var offers: [(work: OfferedWork, body: JSONValue)] = []
+        let context = OfferContext(services: services)
         for slot in view.slots {
             guard case .reserved(let work, let since) = slot.state else { continue }
             let conversation = work.ticket.conversation.key
             var customer: JSONValue?
-            if let id = work.customer { customer = await OfferContext(services: services).read(id, for: conversation) }
+            if let id = work.customer {
+                customer = await context.read(id, for: conversation, hasWaited: work.isDegraded)
+            }
             offers.append(
                 (
                     work,
@@ -84,6 +87,7 @@ enum AgentBody {
                         "queue": .text(work.queue.key), "mediaType": .text(work.media.description),
                         "role": .text(work.role.rawValue), "alertUntil": .time(since + work.alert),
                         "customer": customer, "agentMessage": work.agentMessage.map { .text($0) },
+                        "degraded": work.isDegraded ? true : nil,
                     ])
                 ))
         }

@@ -61,7 +61,7 @@ struct ConversationBody {
                 "skills": .list(work.routing.skills.map(Self.skill)),
                 "identification": .text(work.identification.name),
                 "customerId": work.identification.customer.map { .text($0.key) },
-                "degraded": work.isDegraded ? true : nil, "treatment": work.treatment.map(treatment),
+                "degraded": work.routing.isDegraded ? true : nil, "treatment": work.treatment.map(treatment),
                 "customer": Self.object(work.customer), "attributes": Self.object(work.attributes),
             ]).members ?? [])
         let interaction = interaction

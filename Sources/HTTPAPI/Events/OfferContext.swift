@@ -6,23 +6,23 @@ import Routing
 
 /// Who the customer of an offer is, for the agent's screen: with the offer, so that nobody has to ask again.
 struct OfferContext {
-    /// An offer does not wait longer for it (routing-semantics 11).
+    /// All offers that are told together do not wait longer for it (routing-semantics 11).
     private static let patience = Span.seconds(2)
+    /// For one that has waited in vain before it was routed: the shard may be back by now.
+    private static let secondPatience = Span.milliseconds(50)
 
-    let services: APIServices
+    private let services: APIServices
+    private let end: Instant
+
+    init(services: APIServices) { (self.services, end) = (services, services.now + Self.patience) }
 
     /// - Returns: `{"degraded": true}` where nobody could tell in time.
-    func read(_ customer: CustomerID, for conversation: String) async -> JSONValue {
-        do {
-            let group = try await CallContext.$current.withValue(CallContext(patience: Self.patience)) {
-                try await CustomerGroup(of: customer, services, mayBeOld: true)
-            }
-            guard let group else { return ["id": .text(customer.key), "degraded": true] }
-            return JourneyBody.context(
-                group.whole, besides: conversation, services.follower.current, at: services.now)
-        } catch {
+    func read(_ customer: CustomerID, for conversation: String, hasWaited: Bool) async -> JSONValue {
+        let end = hasWaited ? min(end, services.now + Self.secondPatience) : end
+        guard let group = try? await CustomerGroup(of: customer, services, mayBeOld: true, until: end) else {
             return ["id": .text(customer.key), "degraded": true]
         }
+        return JourneyBody.context(group.whole, besides: conversation, services.follower.current, at: services.now)
     }
 
     /// What is to go with the rings of a batch, by offer.
@@ -30,7 +30,8 @@ struct OfferContext {
         var contexts: [String: JSONValue] = [:]
         for notice in batch.notices where notice.entity == agent && notice.name == "offer.alerting" {
             guard let offer = notice.text("offerId"), let customer = notice.text("customer") else { continue }
-            contexts[offer] = await read(CustomerID(customer), for: notice.text("conversation") ?? "")
+            contexts[offer] = await read(
+                CustomerID(customer), for: notice.text("conversation") ?? "", hasWaited: notice["degraded"] != nil)
         }
         return contexts
     }

@@ -71,6 +71,7 @@ extension Schema {
         .required("mediaType", anyText), .required("role", choice(of: SegmentRole.self)),
         .required("alertUntil", .time), .optional("customer", offerContext),
         .optional("agentMessage", .text(0...500), "What the customer's treatment says to the agent."),
+        .optional("degraded", .flag, "Its customer's data did not come in time: it was routed as anybody's."),
     ])
 
     static let accepted = Schema.object([

@@ -64,3 +64,12 @@ struct APIServices: Sendable {
         return view
     }
 }
+
+extension APIServices {
+    /// Makes a call with the time that is left; with the usual patience where there is no end.
+    func call<Reply: Sendable>(until end: Instant?, _ call: () async throws -> Reply) async throws -> Reply {
+        guard let left = end.map({ $0 - now }) else { return try await call() }
+        guard left > .zero else { throw CallError.notExecuted(.expired) }
+        return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
+    }
+}

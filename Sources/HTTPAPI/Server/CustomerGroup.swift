@@ -13,10 +13,16 @@ struct CustomerGroup {
     let members: [CustomerView]
 
     /// Nil where there is no such customer. One call, and one more for each that is merged.
-    /// - Parameter mayBeOld: what this node's own replicas know will do, which costs no call.
-    init?(of id: CustomerID, _ services: APIServices, mayBeOld: Bool = false) async throws {
+    /// - Parameters:
+    ///   - mayBeOld: what this node's own replicas know will do, which costs no call.
+    ///   - end: of all calls together; nil: each has the patience of its request.
+    init?(of id: CustomerID, _ services: APIServices, mayBeOld: Bool = false, until end: Instant? = nil) async throws {
         func read(_ id: CustomerID) async throws -> CustomerView? {
-            try await Self.read(id, services, mayBeOld: mayBeOld)
+            if mayBeOld, let known = await services.node.replica(of: id.entity, as: CustomerState.self)?.view {
+                return known
+            }
+            let reply = try await services.call(until: end) { try await services.system.customer(id).perform(.view) }
+            return if case .view(let view) = reply { view } else { nil }
         }
         guard let asked = try await read(id) else { return nil }
         var primary = asked
@@ -32,15 +38,5 @@ struct CustomerGroup {
         self.primary = primary
         whole = primary.joined(with: others)
         members = ([primary] + others).sorted { $0.id < $1.id }
-    }
-
-    private static func read(
-        _ id: CustomerID, _ services: APIServices, mayBeOld: Bool
-    ) async throws -> CustomerView? {
-        if mayBeOld, let known = await services.node.replica(of: id.entity, as: CustomerState.self)?.view {
-            return known
-        }
-        guard case .view(let view) = try await services.system.customer(id).perform(.view) else { return nil }
-        return view
     }
 }

@@ -26,7 +26,7 @@ struct Identifying {
             work.identification = .known(known)
         }
         work.routing.customer = work.identification.customer
-        work.isDegraded = work.identification == .degraded
+        work.routing.isDegraded = work.identification == .degraded
         // Whom an agent calls is treated by that agent.
         guard work.outboundBy == nil else { return }
         let centre = services.follower.current
@@ -36,9 +36,9 @@ struct Identifying {
         var known: CustomerView?
         if let customer = work.identification.customer, returns || !centre.treatments.isEmpty {
             do {
-                known = try await inTime { try await CustomerGroup(of: customer, services, mayBeOld: true) }?.whole
+                known = try await CustomerGroup(of: customer, services, mayBeOld: true, until: end)?.whole
             } catch {
-                work.isDegraded = true
+                work.routing.isDegraded = true
             }
         }
         if returns { work.routing.targets.lastAgent = known?.history.lastAgent(at: services.now) }
@@ -47,7 +47,9 @@ struct Identifying {
 
     /// Of whom the conversation is that goes on there.
     private func whose(_ thread: ThreadID) async -> CustomerID? {
-        let found = try? await inTime { try await ConversationRoutes.conversation(of: thread, services) }
+        let found = try? await services.call(until: end) {
+            try await ConversationRoutes.conversation(of: thread, services)
+        }
         return found?.work.identification.customer
     }
 
@@ -82,7 +84,7 @@ struct Identifying {
     private func whose(_ holders: [CustomerID], mayBeOld: Bool = false) async throws -> Identification? {
         guard let first = holders.first else { return nil }
         guard holders.count > 1 else { return .known(first) }
-        let group = try await inTime { try await CustomerGroup(of: first, services, mayBeOld: mayBeOld) }
+        let group = try await CustomerGroup(of: first, services, mayBeOld: mayBeOld, until: end)
         return Set(holders).isSubset(of: group?.members.map(\.id) ?? []) ? .known(first) : .ambiguous
     }
 
@@ -96,18 +98,15 @@ struct Identifying {
                 continue
             }
             // Its own word is on the way; whoever asks for the customer now is to find it.
-            _ = try await inTime { try await services.system.customer(candidate).perform(.met(identifier)) }
+            _ = try await services.call(until: end) {
+                try await services.system.customer(candidate).perform(.met(identifier))
+            }
         }
         return .known(candidate)
     }
 
     private func ask(_ identifier: CustomerIdentifier, _ command: IdentifierCommand) async throws -> [CustomerID] {
-        try await inTime { try await services.system.identifier(identifier).perform(command) }.holders
-    }
-
-    private func inTime<Reply: Sendable>(_ call: () async throws -> Reply) async throws -> Reply {
-        let left = end - services.now
-        guard left > .zero else { throw CallError.notExecuted(.expired) }
-        return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
+        try await services.call(until: end) { try await services.system.identifier(identifier).perform(command) }
+            .holders
     }
 }

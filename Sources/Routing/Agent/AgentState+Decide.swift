@@ -203,17 +203,18 @@ struct AgentTurn {
         if state.room.isZero { soft.forgetBids() }
         tell(work.queue, .ringing(work.ticket, attempt: work.attempt, state.id))
         if work.isOwn { return }
+        var fields: [Notice.Pair] = [
+            .init("offerId", .text(work.offer.text)), .init("conversation", .text(work.ticket.conversation.key)),
+            .init("queue", .text(work.queue.key)), .init("mediaType", .text(work.media.description)),
+            .init("alertUntil", .time(context.now + work.alert)),
+        ]
+        if let customer = work.customer { fields.append(.init("customer", .text(customer.key))) }
+        if let message = work.agentMessage { fields.append(.init("agentMessage", .text(message))) }
+        if work.isDegraded { fields.append(.init("degraded", .flag(true))) }
         notices.append(
             Notice(
                 "offer.alerting", of: state.id.entity, division: state.settings.division, audience: .agentSession,
-                at: context.now,
-                [
-                    .init("offerId", .text(work.offer.text)),
-                    .init("conversation", .text(work.ticket.conversation.key)),
-                    .init("queue", .text(work.queue.key)), .init("mediaType", .text(work.media.description)),
-                    .init("alertUntil", .time(context.now + work.alert)),
-                ] + (work.customer.map { [.init("customer", .text($0.key))] } ?? [])
-                    + (work.agentMessage.map { [.init("agentMessage", .text($0))] } ?? [])))
+                at: context.now, fields))
     }
 
     private mutating func connected(_ ticket: Ticket, _ attempt: UInt32) {

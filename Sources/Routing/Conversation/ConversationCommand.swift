@@ -91,8 +91,6 @@ public struct NewConversation: Sendable, Equatable, WireValue {
     /// Where the customer is called instead of waiting.
     public var callback: Callback?
     public var identification = Identification.anonymous
-    /// What was known of the customer came too late: it is routed as anybody's (routing-semantics 11).
-    public var isDegraded = false
     public var treatment: AppliedTreatment?
     /// What its customer writes there later belongs to it, too.
     public var thread: ThreadID?
@@ -143,7 +141,6 @@ public struct NewConversation: Sendable, Equatable, WireValue {
         writer.write(callback)
         writer.write(subject)
         writer.write(identification)
-        writer.write(isDegraded)
         writer.write(treatment)
         writer.write(thread)
     }
@@ -162,7 +159,6 @@ public struct NewConversation: Sendable, Equatable, WireValue {
         callback = try reader.readOptional()
         subject = try reader.readOptional()
         identification = try reader.read()
-        isDegraded = try reader.readFlag()
         treatment = try reader.readOptional()
         thread = try reader.readOptional()
     }

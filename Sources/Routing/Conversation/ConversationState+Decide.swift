@@ -84,7 +84,7 @@ struct ConversationTurn {
     mutating func create(_ work: NewConversation) -> ConversationReply {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
         log(.created(work))
-        if work.isDegraded { notice("conversation.classificationDegraded", []) }
+        if work.routing.isDegraded { notice("conversation.classificationDegraded", []) }
         if work.identification == .ambiguous { notice("conversation.customerAmbiguous", []) }
         issueTicket()
         return .created(ConversationView(state, work: work), isNew: true)

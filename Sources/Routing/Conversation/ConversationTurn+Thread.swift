@@ -38,7 +38,7 @@ extension NewConversation {
     fileprivate func followed(by next: NewConversation, after agent: AgentID?) -> NewConversation {
         var work = next
         if let known = identification.customer {
-            (work.identification, work.routing.customer, work.isDegraded) = (.known(known), known, false)
+            (work.identification, work.routing.customer, work.routing.isDegraded) = (.known(known), known, false)
         }
         if let agent { work.routing.targets.lastAgent = agent }
         work.division = division

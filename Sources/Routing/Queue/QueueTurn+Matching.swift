@@ -142,7 +142,7 @@ extension QueueTurn {
             ticket: queued.ticket, queue: state.id, attempt: number,
             rank: isChosen ? .first(in: state.id, queued.rank.sequence) : rank(queued, for: agent), nonce: nonce,
             media: queued.media, label: queued.label, customer: queued.routing.customer,
-            agentMessage: queued.routing.agentMessage, role: queued.role,
+            agentMessage: queued.routing.agentMessage, isDegraded: queued.routing.isDegraded, role: queued.role,
             approach: approach,
             skills: asked, droppedSkills: dropped,
             afterContactWork: state.settings.offers.afterContactWork,

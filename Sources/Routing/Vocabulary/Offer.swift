@@ -13,6 +13,8 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
     public var label: String?
     public var customer: CustomerID?
     public var agentMessage: String?
+    /// See ``RoutingRequest/isDegraded``.
+    public var isDegraded: Bool
     public var role: SegmentRole
     public var approach: Approach
     /// What it asked of the agent when it was offered.
@@ -30,7 +32,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
 
     public init(
         ticket: Ticket, queue: QueueID, attempt: UInt32, rank: Rank, nonce: UInt64, media: MediaType,
-        label: String? = nil, customer: CustomerID? = nil, agentMessage: String? = nil,
+        label: String? = nil, customer: CustomerID? = nil, agentMessage: String? = nil, isDegraded: Bool = false,
         role: SegmentRole = .owner, approach: Approach = .offered,
         skills: [SkillRequest] = [],
         droppedSkills: [String] = [],
@@ -40,6 +42,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
     ) {
         self.customer = customer
         self.agentMessage = agentMessage
+        self.isDegraded = isDegraded
         self.role = role
         self.approach = approach
         self.onAgentLost = onAgentLost
@@ -73,6 +76,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
         writer.write(label)
         writer.write(customer)
         writer.write(agentMessage)
+        writer.write(isDegraded)
         writer.write(role)
         writer.write(approach)
         writer.write(skills)
@@ -94,6 +98,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
         label = try reader.readOptional()
         customer = try reader.readOptional()
         agentMessage = try reader.readOptional()
+        isDegraded = try reader.readFlag()
         role = try reader.read()
         approach = try reader.read()
         skills = try reader.readList(limit: RoutingRequest.skillLimit)

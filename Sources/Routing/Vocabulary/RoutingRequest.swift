@@ -14,6 +14,8 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {
     public var customer: CustomerID?
     /// What a treatment says to the agent.
     public var agentMessage: String?
+    /// What is known of the customer did not come in time: it is routed as anybody's.
+    public var isDegraded = false
 
     static let skillLimit = 100
 
@@ -50,6 +52,7 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {
         writer.write(closing)
         writer.write(customer)
         writer.write(agentMessage)
+        writer.write(isDegraded)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -62,5 +65,6 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {
         closing = try reader.readOptional()
         customer = try reader.readOptional()
         agentMessage = try reader.readOptional()
+        isDegraded = try reader.readFlag()
     }
 }
