@@ -81,8 +81,9 @@ extension ShardCore {
         resendStalled(at: clock)
         ticks += 1
         guard ticks % Self.ticksBeforeRest == 0 else { return }
-        // What has arrived is let go with the next record; where none comes, it gets one of its own.
-        if isLeading, pending.isEmpty, !overlay.trims.isEmpty { append(ShardRecord(time: now(clock)), releases: []) }
+        // What has arrived, or is too old, is let go with the next record; where none comes, it gets one of its own.
+        let isDue = !overlay.trims.isEmpty || state.archive.isDue(at: now(clock), settings.retention)
+        if isLeading, pending.isEmpty, isDue { append(ShardRecord(time: now(clock)), releases: []) }
         for id in cooling where !warm.contains(id) {
             guard let cell = awake(id) else { continue }
             guard cell.isAtRest else {

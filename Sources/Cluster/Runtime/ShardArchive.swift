@@ -3,8 +3,11 @@ public import Primitives
 
 /// What the entities of a shard have put aside: the newest here, the rest in files.
 ///
-/// It is cut into parts where so much has come together, which is at the same entry of the log on every replica.
+/// It is cut into parts where so much has come together, or a day has passed, which is at the same entry of the log on every replica.
 struct ShardArchive: WireValue, Equatable {
+    /// Only what has ended is ever let go, so a part of a quiet shard has to end, too.
+    private static let longestPart = Span.seconds(86_400)
+
     /// Parts that have ended and are kept; files hold them, or will before the log is cut.
     private(set) var parts: Range<UInt64> = 0..<0
     /// When each of them ended.
@@ -13,12 +16,15 @@ struct ShardArchive: WireValue, Equatable {
     private var count: UInt64 = 0
     private var entries: [ArchivedEntry] = []
     private var bytes = 0
+    /// When the first of them came.
+    private var begun: Instant?
 
     init() {}
 
     static func owner(_ entity: EntityID) -> String { entity.description }
 
-    mutating func add(_ item: Archived, of entity: EntityID) {
+    mutating func add(_ item: Archived, of entity: EntityID, at now: Instant) {
+        begun = begun ?? now
         count += 1
         let entry = ArchivedEntry(
             owner: Self.owner(entity), place: ArchivePlace(time: item.time.microseconds, number: count),
@@ -35,11 +41,18 @@ struct ShardArchive: WireValue, Equatable {
         }
     }
 
-    /// Ends a part that is full.
+    /// Whether time alone would end a part or let one go, with the next record.
+    func isDue(at now: Instant, _ retention: ArchiveRetention) -> Bool {
+        isOld(at: now) || endings.first.map { now - $0 > retention.age } ?? false
+    }
+
+    private func isOld(at now: Instant) -> Bool { begun.map { now - $0 >= Self.longestPart } ?? false }
+
+    /// Ends a part that is full or old.
     mutating func endPart(of limit: Int, at now: Instant) -> ArchivePart? {
-        guard bytes >= limit else { return nil }
+        guard bytes >= limit || isOld(at: now) else { return nil }
         let part = ArchivePart(number: parts.upperBound, entries: entries)
-        (entries, bytes) = ([], 0)
+        (entries, bytes, begun) = ([], 0, nil)
         endings.append(now)
         parts = parts.lowerBound..<part.number + 1
         return part
@@ -54,6 +67,7 @@ struct ShardArchive: WireValue, Equatable {
         parts.encode(into: &writer)
         for ending in endings { writer.write(ending) }
         writer.writeVariable(count)
+        writer.write(begun)
         writer.writeCount(entries.count)
         for entry in entries { entry.encode(into: &writer) }
     }
@@ -63,6 +77,7 @@ struct ShardArchive: WireValue, Equatable {
         // A range of foreign bytes may be of any length.
         for _ in parts { endings.append(try reader.readInstant()) }
         count = try reader.readVariable()
+        begun = try reader.readOptional()
         for _ in 0..<(try reader.readCount(each: 4)) { entries.append(try ArchivedEntry(from: &reader)) }
         bytes = entries.reduce(0) { $0 + $1.size }
     }

@@ -17,7 +17,7 @@ struct ShardState {
         time = max(time, record.time)
         if case .genesis(let epoch) = record.cause { self.epoch = epoch }
         streams.apply(record, map: map, planted: planted)
-        for item in record.archived { archive.add(item.content, of: item.entity) }
+        for item in record.archived { archive.add(item.content, of: item.entity, at: record.time) }
         requests.forget(record.forgotten)
         for kept in record.kept where planted != .forgetRequests { requests.keep(kept, at: record.time) }
     }
