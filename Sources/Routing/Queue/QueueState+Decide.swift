@@ -353,10 +353,14 @@ struct QueueTurn {
         outgoing.append(.logged(command, to: conversation.key))
     }
 
-    mutating func notice(_ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil) {
+    mutating func notice(
+        _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered
+    ) {
         var fields: [Notice.Pair] = [.init("conversation", .text(ticket.conversation.key))]
         if let agent { fields.append(.init("agent", .text(agent.key))) }
         if let attempt { fields.append(.init("attempt", .number(Double(attempt)))) }
+        // Promise 3: what may take an agent over its capacity says so.
+        if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
         notices.append(
             Notice(name, of: state.id.entity, division: state.settings.division, at: context.now, fields))
     }

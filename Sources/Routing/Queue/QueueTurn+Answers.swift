@@ -23,7 +23,7 @@ extension QueueTurn {
             owesCode: state.settings.offers.afterContactWork.owesCode, isOwn: attempt.approach == .own,
             receipt: attempt.receipt)
         tell(ticket.conversation, .connected(ticket, connection, attempts: attempts))
-        notice("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number)
+        notice("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach)
     }
 
     /// Somebody has chosen who is to have it now. Whoever was chosen before keeps it; what merely rings is withdrawn.

@@ -155,6 +155,9 @@ extension QueueTurn {
         guard let queued = state.tickets[ticket] else { return }
         log(.returned(ticket, outcome, excludedUntil: excludedUntil))
         notice("queue.returned", ticket, agent: queued.attempt?.agent, attempt: queued.attempt?.number)
+        if outcome.isRefusal, queued.exclusions.refusals + 1 == Exclusions.patience {
+            notice("queue.refusedOften", ticket)
+        }
         // Who was consulted and then given the customer is no consult any more.
         let isForOne = queued.assignment != nil || queued.role != .owner && queued.isConnected
         if isForOne, let over = state.tickets[ticket] { return close(over) }

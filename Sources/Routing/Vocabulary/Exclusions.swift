@@ -11,8 +11,8 @@ public struct Exclusions: Sendable, Equatable, WireValue {
 
     /// How long an agent who declined or gave away is not asked again.
     public static let length = Span.seconds(30)
-    /// Refusals after which the gap until the next offer doubles with each.
-    private static let patience: UInt32 = 5
+    /// Refusals after which supervisors are told, and the gap until the next offer doubles with each.
+    static let patience: UInt32 = 5
     private static let longestGap = Span.seconds(300)
     private static let agentLimit = 10_000
 
