@@ -14,18 +14,27 @@ struct InvariantChecker {
     /// How late a timer may be noticed by this check.
     private static let timerSlack = Span.seconds(4)
 
-    /// The first violation, or nil. Nearly always there is none, and then no order is needed to find that out.
+    /// The first violation by its text, which hash order does not change; or nil.
     func firstViolation() -> String? {
-        if let text = snapshot.conversations.values.compactMap(oneLiveTicket).min() { return text }
-        for queue in snapshot.queues.values.sorted(by: { $0.id < $1.id }) {
-            for queued in queue.tickets.values.sorted(by: { $0.ticket < $1.ticket }) {
-                if let text = holdsSlot(queue, queued) ?? timers(queue, queued) { return text }
+        var found: [String] = []
+        var standing: [ConversationID: Int] = [:]
+        for queue in snapshot.queues.values {
+            for queued in queue.tickets.values {
+                standing[queued.ticket.conversation, default: 0] += 1
+                if let text = holdsSlot(queue, queued) ?? timers(queue, queued) ?? isStuck(queue, queued) {
+                    found.append(text)
+                }
             }
         }
-        for agent in snapshot.agents.values.sorted(by: { $0.id < $1.id }) {
-            if let text = withinCapacity(agent) ?? slotsAgree(agent) { return text }
+        found += snapshot.agents.values.compactMap { withinCapacity($0) ?? slotsAgree($0) }
+        for (id, conversation) in snapshot.conversations {
+            let tickets = standing[id] ?? 0
+            if tickets > 1, let text = oneLiveTicket(conversation.value) { found.append(text) }
+            if tickets > 0 || conversation.value.ended == nil, let text = ticketAgrees(conversation.value) {
+                found.append(text)
+            }
         }
-        return snapshot.conversations.values.compactMap(ticketAgrees).min()
+        return found.min()
     }
 
     /// I1: one live ticket and one connected owner per conversation in the queues' logs, those who take part apart (I10).
@@ -75,7 +84,7 @@ struct InvariantChecker {
     /// The conversation has asked for the end or transfer, which `over` may have told the agent already.
     private func isOver(_ queued: QueuedTicket) -> Bool {
         guard case .connected = queued.state else { return false }
-        guard let conversation = snapshot.conversations[queued.ticket.conversation] else { return true }
+        guard let conversation = snapshot.conversations[queued.ticket.conversation]?.value else { return true }
         if let other = conversation.participants.first(where: { $0.ticket == queued.ticket.number }) {
             return other.isLeaving
         }
@@ -148,14 +157,16 @@ struct InvariantChecker {
                 return "I4: leaked slot at \(agent.id) for \(slot.ticket) of \(slot.queue)"
             }
         }
-        for queue in snapshot.queues.values where snapshot.isSettled(agent.id.entity, queue.id.entity) {
-            for queued in queue.tickets.values.sorted(by: { $0.ticket < $1.ticket }) {
-                guard let attempt = queued.attempt, attempt.agent == agent.id else { continue }
-                if hasSlot(agent, queued.ticket, attempt.number) || isOver(queued) { continue }
-                return "I4: stuck reservation of \(queued.ticket) at \(queue.id) for \(agent.id)"
-            }
-        }
         return nil
+    }
+
+    /// The same from the queue's side.
+    private func isStuck(_ queue: QueueState, _ queued: QueuedTicket) -> String? {
+        guard let attempt = queued.attempt, let agent = snapshot.agents[attempt.agent],
+            !hasSlot(agent, queued.ticket, attempt.number), !isOver(queued),
+            snapshot.isSettled(agent.id.entity, queue.id.entity)
+        else { return nil }
+        return "I4: stuck reservation of \(queued.ticket) at \(queue.id) for \(agent.id)"
     }
 
     /// I4 between conversation and queue.

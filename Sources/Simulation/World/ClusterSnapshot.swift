@@ -6,12 +6,46 @@ internal import Routing
 ///
 /// Proof for `@unchecked Sendable`: filled synchronously on the simulator's thread.
 final class ClusterSnapshot: @unchecked Sendable {
+    /// What one replica held when it was looked at. Its entities are sorted by kind anew only when something was committed.
+    struct Part {
+        var inspection: ShardInspection
+        fileprivate var registry: Shared<ClusterState>?
+        fileprivate var queues: [QueueState] = []
+        fileprivate var agents: [AgentState] = []
+        fileprivate var conversations: [Shared<ConversationState>] = []
+
+        init(_ inspection: ShardInspection, after known: Part?) {
+            if let known, known.inspection.committedIndex == inspection.committedIndex,
+                known.inspection.epoch == inspection.epoch
+            {
+                self = known
+                self.inspection = inspection
+                return
+            }
+            self = Part(inspection)
+        }
+
+        private init(_ inspection: ShardInspection) {
+            self.inspection = inspection
+            for (id, entity) in inspection.entities {
+                switch id.kind {
+                case .queue: if let queue = entity as? OrderCheckedQueue { queues.append(queue.state) }
+                case .agent: if let agent = entity as? OrderCheckedAgent { agents.append(agent.state) }
+                case .cluster: registry = (entity as? Counted<ClusterState>).map { Shared($0.state) }
+                case .conversation:
+                    if let one = entity as? Counted<ConversationState> { conversations.append(Shared(one.state)) }
+                default: break
+                }
+            }
+        }
+    }
+
     let map: ShardMap
     private(set) var shards: [ShardID: ShardInspection] = [:]
     private(set) var registry: ClusterState?
     private(set) var queues: [QueueID: QueueState] = [:]
     private(set) var agents: [AgentID: AgentState] = [:]
-    private(set) var conversations: [ConversationID: ConversationState] = [:]
+    private(set) var conversations: [ConversationID: Shared<ConversationState>] = [:]
 
     /// Who was last told that it leads a shard.
     private let leader: (ShardID) -> NodeID?
@@ -31,19 +65,13 @@ final class ClusterSnapshot: @unchecked Sendable {
     }
 
     /// Only the newest leader speaks for a shard: what another one holds may be of the past.
-    func take(_ inspection: ShardInspection, of node: NodeID) {
-        guard leader(inspection.shard) == node else { return }
-        shards[inspection.shard] = inspection
-        for entity in inspection.entities.values {
-            switch entity {
-            case let queue as OrderCheckedQueue: queues[queue.state.id] = queue.state
-            case let agent as OrderCheckedAgent: agents[agent.state.id] = agent.state
-            case let registry as Counted<ClusterState>: self.registry = registry.state
-            case let conversation as Counted<ConversationState>:
-                conversations[conversation.state.id] = conversation.state
-            default: break
-            }
-        }
+    func take(_ part: Part, of node: NodeID) {
+        guard leader(part.inspection.shard) == node else { return }
+        shards[part.inspection.shard] = part.inspection
+        if let found = part.registry { registry = found.value }
+        for queue in part.queues { queues[queue.id] = queue }
+        for agent in part.agents { agents[agent.id] = agent }
+        for conversation in part.conversations { conversations[conversation.value.id] = conversation }
     }
 
     func shard(of entity: EntityID) -> ShardInspection? { shards[map.shard(of: entity)] }
@@ -90,7 +118,7 @@ final class ClusterSnapshot: @unchecked Sendable {
     /// Where these conversations stand, and how the agents are: for the log of a run that does not end.
     func summary(of ids: [ConversationID]) -> [String] {
         var lines = ids.map { id -> String in
-            guard let conversation = conversations[id] else { return "\(id): unknown" }
+            guard let conversation = conversations[id]?.value else { return "\(id): unknown" }
             let queued = queues[conversation.line]?.tickets[conversation.ticket]
             return "\(conversation.ticket) in \(conversation.line), leaving \(conversation.isLeaving), "
                 + "owner \(conversation.owner?.agent.key ?? "-"), queue says \(queued.map { "\($0.ticket) \($0.state)" } ?? "nothing")"

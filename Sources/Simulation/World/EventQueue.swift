@@ -35,7 +35,7 @@ struct EventQueue {
         var parent = 0
         while true {
             var next = parent
-            for child in [2 * parent + 1, 2 * parent + 2] where child < heap.count && isBefore(child, next) {
+            for child in 2 * parent + 1...2 * parent + 2 where child < heap.count && isBefore(child, next) {
                 next = child
             }
             if next == parent { return first }

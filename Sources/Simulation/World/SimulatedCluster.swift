@@ -43,8 +43,6 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Those that came or are to come while the cluster runs.
     var joiners: [NodeID] = []
     let ledger: CommitLedger
-    /// What was last seen of each shard on each node.
-    private var inspected: [NodeID: [ShardID: ShardInspection]] = [:]
     /// Where groups were last seen, and since when.
     private var seenMap: ShardMap?
     private var placedAt: [ShardID: Instant] = [:]
@@ -198,7 +196,7 @@ final class SimulatedCluster: @unchecked Sendable {
         count(machine)
         machine.life.end()
         machine.running = nil
-        inspected[id] = nil
+        machine.inspected = [:]
         let map = map
         OrderLedger.record { $0.forget { map.hosts(id, map.shard(of: $0.entity)) } }
         network.detach(id)
@@ -378,10 +376,11 @@ final class SimulatedCluster: @unchecked Sendable {
         if let lastLook, lastLook.at > stirred + Self.settling { return lastLook.snapshot }
         let snapshot = ClusterSnapshot(
             map: map, started: machines.mapValues(\.started), leader: { [ledger] in ledger.leader(of: $0) })
-        for node in alive {
-            node.inspect(since: { [self] in inspected[node.id]?[$0] }) { [self] inspection in
-                inspected[node.id, default: [:]][inspection.shard] = inspection
-                snapshot.take(inspection, of: node.id)
+        for machine in nodeIDs.compactMap({ machines[$0] }) {
+            machine.running?.node.inspect(since: { machine.inspected[$0]?.inspection }) { inspection in
+                let part = ClusterSnapshot.Part(inspection, after: machine.inspected[inspection.shard])
+                machine.inspected[inspection.shard] = part
+                snapshot.take(part, of: machine.id)
             }
         }
         lastLook = (snapshot, world.now)
