@@ -51,8 +51,9 @@ final class CustomerSource: @unchecked Sendable {
         guard let known = CustomerIdentifier(.handle, "@\(dice.pick(1...5))") else { return }
         let profile = CustomerProfile(name: "\(dice.pick(1...99))")
         let other = CustomerID("p\(dice.pick(0...Int64(Self.count - 1)))")
-        switch dice.pick(0...12) {
-        case 0: calls.call(IdentifierCommand.holders, on: known.entity, key: nil) { _ in }
+        switch dice.pick(0...15) {
+        case 0:
+            calls.call(dice.chance(500) ? IdentifierCommand.holders : .mentions, on: known.entity, key: nil) { _ in }
         case 1: calls.call(IdentifierCommand.resolve(customer), on: known.entity, key: key()) { _ in }
         case 2: calls.call(CustomerCommand.create(profile, identifiers), on: customer.entity, key: key()) { _ in }
         case 3: change(customer, profile, identifiers)
@@ -64,12 +65,19 @@ final class CustomerSource: @unchecked Sendable {
             let key = key()
             calls.call(ConversationCommand.view, on: conversation.entity, key: nil) { [self] reply in
                 guard case .view(let view) = reply else { return }
-                let whose = view.work.identification.customer ?? customer
+                let whose = dice.chance(800) ? view.work.identification.customer : customer
                 calls.call(ConversationCommand.erase(whose), on: conversation.entity, key: key) { _ in }
             }
         case 8: calls.call(ThreadCommand.current, on: Self.thread(Int(dice.pick(0...3))).entity, key: nil) { _ in }
         case 9: begin(in: Self.thread(Int(dice.pick(0...3))))
         case 10: note(customer)
+        case 11:
+            let number = UInt64(dice.pick(1...3))
+            let commands: [ErasureCommand] = [
+                .pending, .find(number), .ask([customer]), .note(number, .done, openConversations: 0),
+            ]
+            calls.call(commands[Int(dice.pick(0...3))], on: ErasureState.id, key: key()) { _ in }
+        case 12: copy(customer)
         default: visit(customer)
         }
     }
@@ -80,6 +88,24 @@ final class CustomerSource: @unchecked Sendable {
             guard case .view(let view) = reply else { return }
             let change = CustomerCommand.change(revision: view.revision, profile, Array(Set(identifiers)).sorted())
             calls.call(change, on: customer.entity, key: key) { _ in }
+        }
+    }
+
+    /// As a backup reads them and gives them back; under other names, since a cluster keeps what it has.
+    private func copy(_ customer: CustomerID) {
+        let (twin, keys) = (CustomerID("f\(dice.pick(1...2))"), [key(), key(), key()])
+        calls.call(CustomerCommand.copy, on: customer.entity, key: nil) { [self] reply in
+            guard case .copy(let state, let sealing) = reply else { return }
+            calls.call(CustomerCommand.restore(state, sealing), on: twin.entity, key: keys[0]) { [self] _ in
+                let event = JourneyEvent("visit", at: world.now).archived()
+                calls.call(CustomerCommand.putAside([event]), on: twin.entity, key: keys[1]) { _ in }
+            }
+        }
+        let over = centre.customers.first { $0.isOver && $0.customer == nil }
+        guard let id = over?.id else { return }
+        calls.call(ConversationCommand.copy, on: id.entity, key: nil) { [self] reply in
+            guard case .copy(let state) = reply else { return }
+            calls.call(ConversationCommand.restore(state), on: ConversationID("restored").entity, key: keys[2]) { _ in }
         }
     }
 

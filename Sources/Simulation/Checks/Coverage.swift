@@ -21,7 +21,8 @@ public struct Coverage: Sendable {
             names(of: QueueState.self) + names(of: AgentState.self) + names(of: ConversationState.self)
             + names(of: CentreState.self) + names(of: RegisterState.self) + names(of: ClusterState.self)
             + names(of: CustomerState.self) + names(of: IdentifierState.self)
-            + names(of: ThreadState.self) + cases(AuditCommand.self).map { "audit command \($0)" }
+            + names(of: ErasureState.self) + names(of: ThreadState.self)
+            + cases(AuditCommand.self).map { "audit command \($0)" }
         return Set(all).subtracting(impossible).sorted()
     }()
 

@@ -19,6 +19,18 @@ final class Nemesis: @unchecked Sendable {
         var decaying: Int?
         /// Whether every record has copies on other nodes from the beginning.
         var hasCopies = false
+        /// Strikes, in thousandths, that are partitions.
+        var partitions = 0
+        /// Clocks jump, stand still and run fast.
+        var hasClockFaults = false
+    }
+
+    private enum ClockFault: String, CaseIterable {
+        /// It is set while its node is down.
+        case clockJump
+        case clockFast, clockFrozen
+        /// The virtual machine stands still, and its clock with it.
+        case machinePaused
     }
 
     private let powers: Powers
@@ -33,6 +45,10 @@ final class Nemesis: @unchecked Sendable {
     private(set) var strikes: [String] = []
     /// Nothing goes wrong any more.
     var isCalm = false
+    /// The furthest that it has put a clock off.
+    private(set) var clockError = Span.zero
+    /// No path is blocked beyond it.
+    private var end = Instant.zero
 
     init(
         _ powers: Powers, of cluster: SimulatedCluster, _ centre: SimulatedCentre, _ registers: RegisterClients,
@@ -46,6 +62,7 @@ final class Nemesis: @unchecked Sendable {
     }
 
     func begin(until end: Instant) {
+        self.end = end
         // Some runs have long calm stretches: what is promised between prompt shards only shows there.
         let isCalmer = world.chance(250)
         let pause = world.random { $0.pick(isCalmer ? 10_000_000...25_000_000 : 300_000...4_000_000) }
@@ -53,6 +70,7 @@ final class Nemesis: @unchecked Sendable {
         if world.chance(500) {
             cluster.network.delays.spikePerThousand = Int(world.random { $0.pick(0...30) })
             cluster.network.delays.softLossPerThousand = Int(world.random { $0.pick(0...300) })
+            if world.chance(500) { cluster.network.delays.replayPerThousand = Int(world.random { $0.pick(1...100) }) }
         }
         // The first comes early: no run with faults is without one.
         next(until: end, after: 0...10_000_000, pause)
@@ -90,7 +108,13 @@ final class Nemesis: @unchecked Sendable {
     }
 
     private func choose() {
-        if powers.moves, world.chance(300) {
+        if world.chance(powers.partitions) {
+            partition()
+        } else if powers.hasClockFaults, world.chance(100), let node = cluster.anyNode() {
+            upsetClock(of: node.id)
+        } else if world.chance(20) {
+            crashMany()
+        } else if powers.moves, world.chance(300) {
             count(world.chance(150) ? cluster.joinSome() : cluster.placeSome())
         } else if world.chance(250) {
             count("transfer")
@@ -111,6 +135,70 @@ final class Nemesis: @unchecked Sendable {
         } else if let node = cluster.anyNode() {
             trouble(node)
         }
+    }
+
+    /// Short ones only hold everything up; long ones outlast elections, and then the links.
+    private func partition() {
+        let longest: Int64 = world.chance(300) ? 12_000_000 : 3_000_000
+        let heals = min(end, world.now + world.span(100_000...longest))
+        if world.chance(100) {
+            count("gossipLost")
+            return cluster.network.delays.gossipLostUntil = heals
+        }
+        let (shape, nodes) = (world.shuffled(Partition.allCases)[0], world.shuffled(cluster.nodeIDs))
+        let classes = world.chance(800) ? LinkClass.allCases : [world.shuffled(LinkClass.allCases)[0]]
+        let paths = shape.paths(among: nodes)
+        guard !paths.isEmpty, heals > world.now else { return }
+        count(shape.rawValue)
+        let length = heals - world.now
+        world.note("\(shape.rawValue) \(nodes) on \(classes.map(\.rawValue)) for \(length.milliseconds) ms")
+        let spread = 0...(shape == .swizzle ? length.microseconds / 2 : 0)
+        for path in paths {
+            world.after(world.span(spread)) { [self] in
+                cluster.network.block(path, classes, until: heals + world.span(spread) * -1)
+            }
+        }
+    }
+
+    private func upsetClock(of id: NodeID) {
+        guard let clock = cluster.machines[id]?.clock else { return }
+        let (kind, length) = (world.shuffled(ClockFault.allCases)[0], world.span(100_000...3_000_000))
+        count(kind.rawValue)
+        world.note("\(kind) \(id) \(length.milliseconds) ms")
+        if kind == .clockJump {
+            crash(id)
+            clock.set(off: length * (world.chance(500) ? 1 : -1))
+        } else {
+            clock.run(at: kind == .clockFast ? 2 : 0, for: length)
+            if kind == .machinePaused { cluster.pause(id, for: length) }
+        }
+        clockError = max(clockError, clock.finalError)
+    }
+
+    /// Two nodes or more, up to all, in one moment; they are back within a second.
+    private func crashMany() {
+        let all = world.shuffled(cluster.alive.map(\.id))
+        guard all.count > 1 else { return }
+        let some = all.prefix(Int(world.random { $0.pick(2...Int64(all.count)) }))
+        count(some.count == all.count ? "crashAll" : "crashSeveral")
+        for id in some {
+            cluster.crash(id)
+            world.after(world.span(10_000...1_000_000)) { [self] in cluster.start(id) }
+        }
+    }
+
+    /// In half of the runs in which every shard can do without one node, one stays away while `work` is done.
+    func withQuorumAlone(_ work: () -> Void) {
+        let map = cluster.map
+        guard powers.decaying == nil, map.groups.allSatisfy({ map.replicas(of: $0).count >= 3 }), world.chance(500),
+            let machine = cluster.anyNode().flatMap({ cluster.machines[$0.id] })
+        else { return work() }
+        count("staysAway")
+        cluster.crash(machine.id)
+        machine.isGone = true
+        work()
+        machine.isGone = false
+        cluster.start(machine.id)
     }
 
     private func trouble(_ node: ClusterNode) {

@@ -54,7 +54,6 @@ public struct SimulationRun {
     private let cluster: SimulatedCluster
     private let centre: SimulatedCentre
     private let registers: RegisterClients
-    private let clockError: Span
     private let nemesis: Nemesis
     private let supervisor: SimulatedSupervisor
     private let hasSupervisor: Bool
@@ -83,6 +82,8 @@ public struct SimulationRun {
             // With the larger offsets some nodes are so far from the others that they should not lead.
             let isClockOff = world.chance(100)
             cluster.clockOffset = world.random { isClockOff ? $0.pick(500_000...3_000_000) : $0.pick(0...200_000) }
+            powers.hasClockFaults = isClockOff || world.chance(100)
+            powers.partitions = world.chance(700) ? Int(world.random { $0.pick(50...400) }) : 0
             cluster.clockDrift = world.random { $0.pick(0...500) }
             centre.queues = Int(world.random { $0.pick(1...4) })
             centre.agents = Int(world.random { $0.pick(2...6) })
@@ -110,9 +111,8 @@ public struct SimulationRun {
         if seed % 3 == 0, !settings.isFaultFree { centre.rules = SimulatedRules(seed: seed) }
         hasSupervisor = seed % 8 == 5 && !settings.isFaultFree
         centre.asksForWrapUp = hasSupervisor
-        centre.knowsCustomers = seed % 4 == 3 && !settings.isFaultFree
+        centre.knowsCustomers = !settings.isFaultFree
         cluster.isOperated = seed % 8 == 2 && !settings.isFaultFree
-        clockError = .microseconds(cluster.clockOffset + 200_000)
         self.cluster = SimulatedCluster(world: world, settings: cluster)
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)
         registers = RegisterClients(calls: self.centre.calls, world: world)
@@ -147,7 +147,7 @@ public struct SimulationRun {
         var violation: String?
     }
 
-    /// Faults stop, every node runs: everything that was acknowledged must end, and the logs must agree.
+    /// Faults stop for a quorum: everything that was acknowledged must end. Then every node runs, and the logs must agree.
     private func finish(_ state: Progress) {
         nemesis.isCalm = true
         world.note("calm")
@@ -155,7 +155,8 @@ public struct SimulationRun {
         for id in cluster.nodeIDs { cluster.start(id) }
         if cluster.wipes > 0 { centre.configure() }
         centre.calmDown()
-        centre.runToEnd(within: settings.patience) { state.violation != nil }
+        let work = { centre.runToEnd(within: settings.patience) { state.violation != nil } }
+        if settings.isFaultFree || centre.isOver { work() } else { nemesis.withQuorumAlone(work) }
         guard state.violation == nil else { return }
         guard centre.isOver else {
             let open = centre.customers.filter { !$0.isOver }.map(\.id).sorted()
@@ -210,6 +211,7 @@ public struct SimulationRun {
         world.after(world.span(4_000...160_000)) { [self] in
             guard state.violation == nil else { return }
             let snapshot = cluster.inspect()
+            let clockError = max(nemesis.clockError, .microseconds(cluster.settings.clockOffset)) + .milliseconds(200)
             let checker = InvariantChecker(
                 snapshot: snapshot, now: world.now, clockError: clockError, unparked: supervisor.unparked)
             state.violation =
@@ -227,7 +229,8 @@ public struct SimulationRun {
         }
         return Report(
             seed: seed, violation: state.violation, traceHash: world.traceHash, commands: centre.calls.calls,
-            frames: cluster.network.frames, virtualTime: world.now - begin, faults: nemesis.faults,
+            frames: cluster.network.frames, virtualTime: world.now - begin,
+            faults: nemesis.faults.merging(["replayedFrame": cluster.network.replays].filter { $0.value > 0 }) { $1 },
             strikes: nemesis.strikes,
             snapshots: [
                 "stored": cluster.snapshots.stored, "sent": cluster.snapshots.sent,

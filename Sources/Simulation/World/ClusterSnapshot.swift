@@ -50,7 +50,7 @@ final class ClusterSnapshot: @unchecked Sendable {
     /// Who was last told that it leads a shard.
     private let leader: (ShardID) -> NodeID?
 
-    /// When each node last started.
+    /// When each node last started, went on, or was no longer cut off.
     private let started: [NodeID: Instant]
 
     init(map: ShardMap, started: [NodeID: Instant], leader: @escaping (ShardID) -> NodeID?) {

@@ -30,7 +30,7 @@ extension SimulatedCluster {
         var isDamaged = false
         /// It refused what it found on its disk.
         var isOut = false
-        /// It was taken out of the cluster, and is switched off.
+        /// It is switched off, and nobody starts it.
         var isGone = false
 
         init(id: NodeID, clock: SimulatedClock, life: NodeLife, incarnation: UInt64) {

@@ -103,6 +103,7 @@ final class SimulatedCluster: @unchecked Sendable {
         table.register(Counted<IdentifierState>.self)
         table.register(Counted<ThreadState>.self)
         table.register(Counted<AuditState>.self)
+        table.register(Counted<ErasureState>.self)
         var nodeSettings = ClusterNode.Settings(
             cluster: "simulated", node: id, map: log.map, table: table, incarnation: machine.incarnation,
             planted: settings.planted)
@@ -375,7 +376,8 @@ final class SimulatedCluster: @unchecked Sendable {
         }
         if let lastLook, lastLook.at > stirred + Self.settling { return lastLook.snapshot }
         let snapshot = ClusterSnapshot(
-            map: map, started: machines.mapValues(\.started), leader: { [ledger] in ledger.leader(of: $0) })
+            map: map, started: machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) },
+            leader: { [ledger] in ledger.leader(of: $0) })
         for machine in nodeIDs.compactMap({ machines[$0] }) {
             machine.running?.node.inspect(since: { machine.inspected[$0]?.inspection }) { inspection in
                 let part = ClusterSnapshot.Part(inspection, after: machine.inspected[inspection.shard])

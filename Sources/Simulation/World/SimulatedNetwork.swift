@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 
 /// Links between simulated nodes. Order holds inside a link; links delay independently of each other; a cut loses a
-/// tail of what is under way in each direction, and both ends learn of it.
+/// tail of what is under way in each direction, and both ends learn of it. Of a blocked path nobody learns but by its silence.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedNetwork: @unchecked Sendable {
@@ -21,11 +21,19 @@ final class SimulatedNetwork: @unchecked Sendable {
         }
     }
 
+    /// One direction between two nodes.
+    struct Path {
+        let from: NodeID
+        let to: NodeID
+    }
+
     private struct Link {
         var generation: UInt64 = 0
         var isUp = false
         /// When the last frame in each direction arrives, so that order holds.
         var lastArrival: [NodeID: Instant] = [:]
+        /// Until when nothing gets through to each end.
+        var blocked: [NodeID: Instant] = [:]
     }
 
     struct Delays {
@@ -33,7 +41,15 @@ final class SimulatedNetwork: @unchecked Sendable {
         var spike: ClosedRange<Int64> = 20_000...400_000
         var spikePerThousand = 0
         var softLossPerThousand = 0
+        /// Frames that come once more, behind later ones. TLS lets none, but their protocols claim to bear it.
+        var replayPerThousand = 0
+        /// Nothing of the membership gets through until then, and all else does.
+        var gossipLostUntil = Instant.zero
     }
+
+    /// After so much silence nodes give their links up (`TLSTransport.Configuration.deadPeerTimeout`).
+    private static let silence = Span.seconds(5)
+    private static let replayed: [FrameType] = [.raft, .soft, .stream, .streamMark, .gossip]
 
     private let world: SimulatedWorld
     private var links: [LinkName: Link] = [:]
@@ -44,6 +60,9 @@ final class SimulatedNetwork: @unchecked Sendable {
     private var troubles: [LinkName: Instant] = [:]
     private(set) var frames: UInt64 = 0
     private(set) var cuts: UInt64 = 0
+    private(set) var replays: UInt64 = 0
+    /// Until when some path of each node is blocked, or was last.
+    private(set) var blockedUntil: [NodeID: Instant] = [:]
     /// When something last arrived, or a link came or went, that concerns more than logs and membership.
     private(set) var lastMessage = Instant.zero
     /// Called before each delivery, for faults at message boundaries.
@@ -84,7 +103,7 @@ final class SimulatedNetwork: @unchecked Sendable {
     private func connect(_ name: LinkName) {
         world.after(world.span(200...5_000)) { [self] in
             guard let low = nodes[name.low], let high = nodes[name.high] else { return }
-            let goesOn = max(standsUntil(name.low), standsUntil(name.high))
+            let goesOn = max(standsUntil(name.low), standsUntil(name.high), links[name]?.blocked.values.max() ?? .zero)
             guard goesOn <= world.now else { return world.at(goesOn) { [self] in connect(name) } }
             // A node refuses whom it does not know for a member, and is asked again.
             guard low.map.member(high.id) != nil, high.map.member(low.id) != nil else {
@@ -107,12 +126,14 @@ final class SimulatedNetwork: @unchecked Sendable {
         let name = LinkName(source, peer, linkClass)
         guard var link = links[name], link.isUp else { return false }
         if frame.type == .soft, world.chance(delays.softLossPerThousand) {
-            troubles[name] = world.now
+            troubles[name] = max(world.now, troubles[name] ?? .zero)
             return true
         }
+        if frame.type == .gossip, world.now < delays.gossipLostUntil { return true }
+        let leaves = max(world.now, link.blocked[peer] ?? .zero)
         let isHeldUp = world.chance(delays.spikePerThousand)
         let arrival = max(
-            world.now + world.span(isHeldUp ? delays.spike : delays.usual), link.lastArrival[peer] ?? .zero)
+            leaves + world.span(isHeldUp ? delays.spike : delays.usual), link.lastArrival[peer] ?? .zero)
         if isHeldUp { troubles[name] = max(arrival, troubles[name] ?? .zero) }
         link.lastArrival[peer] = arrival
         links[name] = link
@@ -121,7 +142,29 @@ final class SimulatedNetwork: @unchecked Sendable {
         let bytes = writer.bytes
         let generation = link.generation
         world.at(arrival) { [self] in deliver(bytes, from: source, to: peer, name, generation) }
+        if Self.replayed.contains(frame.type), world.chance(delays.replayPerThousand) {
+            replays += 1
+            let again = arrival + world.span(delays.spike)
+            troubles[name] = max(again, troubles[name] ?? .zero)
+            world.at(again) { [self] in deliver(bytes, from: source, to: peer, name, generation) }
+        }
         return true
+    }
+
+    /// Packets vanish on a path. As over TCP, what was sent arrives afterwards, unless the links were given up meanwhile.
+    func block(_ path: Path, _ classes: [LinkClass], until end: Instant) {
+        for id in [path.from, path.to] { blockedUntil[id] = max(end, blockedUntil[id] ?? .zero) }
+        for linkClass in classes {
+            let name = LinkName(path.from, path.to, linkClass)
+            let known = links[name]?.blocked[path.to] ?? .zero
+            links[name, default: Link()].blocked[path.to] = max(end, known)
+            troubles[name] = max(end, troubles[name] ?? .zero)
+        }
+        let givenUp = world.now + Self.silence + world.span(0...1_000_000)
+        guard classes.contains(.control), givenUp < end else { return }
+        world.at(givenUp) { [self] in
+            for linkClass in LinkClass.allCases { cut(LinkName(path.from, path.to, linkClass), reconnect: true) }
+        }
     }
 
     private func deliver(_ bytes: [UInt8], from source: NodeID, to peer: NodeID, _ name: LinkName, _ generation: UInt64)

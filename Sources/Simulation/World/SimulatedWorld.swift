@@ -37,6 +37,10 @@ final class SimulatedWorld: @unchecked Sendable {
     func chance(_ perThousand: Int) -> Bool { random { $0.chance(perThousand) } }
     func span(_ range: ClosedRange<Int64>) -> Span { random { .microseconds($0.pick(range)) } }
 
+    func shuffled<Element>(_ all: [Element]) -> [Element] {
+        all.map { one in (random { $0.next() }, one) }.sorted { $0.0 < $1.0 }.map(\.1)
+    }
+
     func after(_ delay: Span, _ run: @escaping () -> Void) {
         checked { queue.schedule(at: time + max(.zero, delay), run) }
     }
@@ -85,19 +89,6 @@ final class SimulatedWorld: @unchecked Sendable {
     private func checked<Result>(_ body: () -> Result) -> Result {
         precondition(pthread_equal(thread, pthread_self()) != 0, "a simulated world stays on its thread")
         return body()
-    }
-}
-
-/// A node's clock: virtual time with an offset and a rate of its own.
-struct SimulatedClock: NodeClock {
-    let world: SimulatedWorld
-    let offset: Span
-    /// Parts per million.
-    let drift: Int64
-
-    var now: Instant {
-        let elapsed = (world.now - SimulatedWorld.origin).microseconds
-        return world.now + offset + .microseconds(elapsed * drift / 1_000_000)
     }
 }
 
