@@ -46,6 +46,8 @@ import Testing
             }
             let wishes: [(String, JSONValue, Int, String)] = [
                 ("nodes/\(node)/drain", [:], 409, "needs a node"),
+                ("nodes/\(node)/drain", ["dryRun": true], 409, "needs a node"),
+                ("nodes/n9/replace", ["dryRun": true], 404, "no such node"),
                 ("nodes/n9/drain", [:], 404, "no such node"),
                 ("nodes/n9/replace", [:], 404, "no such node"),
                 ("nodes/\(node)/undrain", [:], 409, "drain it first"),
@@ -61,6 +63,8 @@ import Testing
                 #expect(answer.0 == status && answer.1.contains(words), "\(path): \(answer)")
             }
             #expect(try await post("shards/0/move", ["from": .text(node)]).0 == 422)
+            #expect(try await post("nodes/\(node)/drain", ["dryRun": "yes"]).0 == 422)
+            #expect(try await admin.send("POST", "/api/v1/cluster/nodes/\(node)/drain").status == 409, "no body")
             #expect(try await post("rebalance", ["maxConcurrentMoves": .integer(99)]).0 == 422)
             #expect(try await admin.send("GET", "/api/v1/cluster/operations/op-1").status == 404)
             let none = try await admin.send("GET", "/api/v1/cluster/operations").body["items"]?.list ?? ["?"]

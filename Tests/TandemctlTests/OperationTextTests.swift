@@ -45,6 +45,13 @@ import OperatorCommands
         #expect(StepText.row(.object([:])).suffix(3) == ["–", "–", "–"])
     }
 
+    @Test func `a plan lists its moves, or says that there are none`() throws {
+        let plan = try JSONValue(json: Array(#"{"steps":[{"shard":7,"from":["n1","n2"],"to":["n3","n2"]}]}"#.utf8))
+        let expected = ["SHARD  FROM   TO", "7      n1 n2  n3 n2", "1 move; nothing was changed. Go on."]
+        #expect(PlanText.lines(plan, idle: "None.", advice: "Go on.") == expected)
+        #expect(PlanText.lines(.object(["steps": .array([])]), idle: "None.") == ["None."])
+    }
+
     @Test func `who leads the registry is said, also when nobody is known to`() {
         #expect(RegistryText.line(.object(["registryLeader": .string("n2")])) == "The registry is led by n2.")
         #expect(RegistryText.line(.object([:])).contains("Nobody is known"))

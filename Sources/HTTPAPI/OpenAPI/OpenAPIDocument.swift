@@ -115,6 +115,8 @@ enum OpenAPIDocument {
         case .unread: nil
         case .json(let schema):
             ["required": true, "content": ["application/json": ["schema": schema.openAPI]]]
+        case .optional(let schema):
+            ["required": false, "content": ["application/json": ["schema": schema.openAPI]]]
         case .lines(let schema):
             ["required": true, "content": .object([.init(Route.jsonLines, ["schema": schema.openAPI])])]
         case .empty:
@@ -161,7 +163,7 @@ extension Route {
         }
         switch body {
         case .unread: break
-        case .json, .lines, .empty: statuses.formUnion([413, 415, 422])
+        case .json, .optional, .lines, .empty: statuses.formUnion([413, 415, 422])
         }
         return statuses
     }

@@ -6,6 +6,9 @@ import Primitives
 enum PlacementRoutes {
     private static let begun = Route.Answer(
         status: 202, note: "It has begun; Location says where its progress is.", schema: .operation)
+    private static let planned = Route.Answer(
+        status: 200, note: "With dryRun: the plan. Nothing changed.", schema: .placementPlan)
+    private static let dryRun = Schema.Field.optional("dryRun", .flag, "Only say what would move.")
 
     static let routes: [Route] =
         [
@@ -14,16 +17,14 @@ enum PlacementRoutes {
                 summary: "Even out replicas, leaders and bytes over the nodes", roles: [.admin],
                 body: .json(
                     .object([
-                        .optional("dryRun", .flag, "Only say what would move."),
+                        dryRun,
                         .optional(
                             "maxConcurrentMoves", .integer(1...16),
                             "Shards that move at a time; \(ClusterState.usualConcurrency) when absent."),
                         .optional(
                             "maxMoves", .integer(1...1_025), "The first so many steps of the plan; all when absent."),
                     ])),
-                answers: [
-                    .init(status: 200, note: "With dryRun: the plan. Nothing changed.", schema: .placementPlan), begun,
-                ], handler: rebalance),
+                answers: [planned, begun], handler: rebalance),
             Route(
                 method: "POST", template: "\(Route.base)/cluster/shards/{n}/move",
                 summary: "Move a replica of a shard to another node", roles: [.admin],
@@ -77,9 +78,11 @@ enum PlacementRoutes {
     ) -> Route {
         Route(
             method: "POST", template: "\(Route.base)/cluster/nodes/{id}/\(action)", summary: summary, roles: [.admin],
-            body: .empty, answers: [begun],
+            body: .optional(.object([dryRun])), answers: [planned, begun],
             handler: { request, services in
-                try await begin(command(NodeID(request.parameter("id"))), request, services)
+                let wish = command(NodeID(request.parameter("id")))
+                if request.body["dryRun"]?.flag == true { return try await rehearse(wish, request, services) }
+                return try await begin(wish, request, services)
             })
     }
 
@@ -92,7 +95,19 @@ enum PlacementRoutes {
             limit: Int(request.body["maxMoves"]?.integer ?? 0), sizes: await sizes(services.node))
         guard isDryRun else { return try await begin(command, request, services) }
         guard case .plan(let steps) = try await ask(command, request, services) else { throw Problem.failure() }
-        return APIAnswer(
+        return plan(steps, services)
+    }
+
+    private static func rehearse(
+        _ command: ClusterCommand, _ request: APIRequest, _ services: APIServices
+    ) async throws -> APIAnswer {
+        let reply = try await RegistryRehearsal.plan(command, at: services.now) { try await ask($0, request, services) }
+        guard case .plan(let steps) = try granted(reply) else { throw Problem.failure() }
+        return plan(steps, services)
+    }
+
+    private static func plan(_ steps: [Cluster.Operation.Step], _ services: APIServices) -> APIAnswer {
+        APIAnswer(
             200, ["asOf": .time(services.now), "moves": .integer(Int64(steps.count)), "steps": .list(steps.map(step))])
     }
 
@@ -142,6 +157,10 @@ enum PlacementRoutes {
         let reply = try await CallContext.$current.withValue(request.context(keyed: !command.isRead)) {
             try await registry.perform(command)
         }
+        return try granted(reply)
+    }
+
+    private static func granted(_ reply: ClusterReply) throws -> ClusterReply {
         guard case .refused(let reason) = reply else { return reply }
         let text = "\(reason)"
         let sentence = text.prefix(1).uppercased() + text.dropFirst()

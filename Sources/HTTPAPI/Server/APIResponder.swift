@@ -175,6 +175,7 @@ struct APIResponder: HTTPResponder {
         switch route.body {
         case .unread: return (.null, 0)
         case .json(let expected): (schema, mayBeEmpty) = (expected, false)
+        case .optional(let expected): (schema, mayBeEmpty) = (expected, true)
         case .lines: return try await lines(request)
         case .empty: (schema, mayBeEmpty) = (.noFields, true)
         }

@@ -10,6 +10,8 @@ struct Route: Sendable {
         /// GET and DELETE: whatever is sent is not read.
         case unread
         case json(Schema)
+        /// A document, or an empty body.
+        case optional(Schema)
         /// A document in each line; the route takes them apart.
         case lines(Schema)
         /// An empty body or an empty object.

@@ -7,6 +7,10 @@ struct NodeCommands: AsyncParsableCommand {
         commandName: "node", abstract: "Empty nodes, use them again, take them out.",
         subcommands: [NodeDrain.self, NodeUndrain.self, NodeRemove.self, NodeReplace.self])
 
+    /// The body that asks for the plan alone.
+    static let planOnly = JSONValue.object(["dryRun": .bool(true)])
+    static let noMoves = "Nothing would move; the node would take nothing new until it is undrained."
+
     static func check(_ name: String) throws {
         guard !name.isEmpty, name.allSatisfy({ $0.isLetter || $0.isNumber || ".-_".contains($0) }) else {
             throw ValidationError("“\(name)” is no name of a node.")
@@ -38,6 +42,7 @@ struct NodeDrain: AsyncParsableCommand {
             """)
 
     @Argument(help: "The node.") var node: String
+    @Flag(help: "Only show what would move.") var dryRun = false
     @OptionGroup var wait: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var options: ServerOptions
@@ -45,9 +50,10 @@ struct NodeDrain: AsyncParsableCommand {
     func validate() throws { try NodeCommands.check(node) }
 
     func run() async throws {
-        let operation = try await ClusterRequest(options: options, failure: "Node \(node) is not drained")
-            .send("POST", "/nodes/\(node)/drain")
-        try await wait.follow(operation, output, options)
+        let request = ClusterRequest(options: options, failure: "Node \(node) is not drained")
+        let answer = try await request.send("POST", "/nodes/\(node)/drain", dryRun ? NodeCommands.planOnly : nil)
+        if dryRun { return try PlanText.show(answer, idle: NodeCommands.noMoves, output) }
+        try await wait.follow(answer, output, options)
     }
 }
 
@@ -72,7 +78,7 @@ struct NodeUndrain: AsyncParsableCommand {
 struct NodeRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove", abstract: "Take an emptied node out of the cluster.",
-        discussion: "Drain it first. Stop its process afterwards; its data directory is of no use any more.")
+        discussion: "Drain it first: this moves nothing. Stop its process afterwards; its data is of no use any more.")
 
     @Argument(help: "The node.") var node: String
     @OptionGroup var confirm: ConfirmOptions
@@ -98,6 +104,7 @@ struct NodeReplace: AsyncParsableCommand {
             """)
 
     @Argument(help: "The lost node.") var node: String
+    @Flag(help: "Only show what would move.") var dryRun = false
     @OptionGroup var confirm: ConfirmOptions
     @OptionGroup var wait: WaitOptions
     @OptionGroup var output: OutputOptions
@@ -106,9 +113,16 @@ struct NodeReplace: AsyncParsableCommand {
     func validate() throws { try NodeCommands.check(node) }
 
     func run() async throws {
+        let request = ClusterRequest(options: options, failure: "Node \(node) is not replaced")
+        let path = "/nodes/\(node)/replace"
+        if dryRun || !confirm.yes {
+            let plan = try await request.send("POST", path, NodeCommands.planOnly)
+            if dryRun { return try PlanText.show(plan, idle: NodeCommands.noMoves, output) }
+            // Beside the question: standard output is for the result alone.
+            for line in PlanText.lines(plan, idle: NodeCommands.noMoves) { Console.complain(line) }
+        }
         try confirm.confirm("What node \(node) holds is given up, and copied anew to others.")
-        let operation = try await ClusterRequest(options: options, failure: "Node \(node) is not replaced")
-            .send("POST", "/nodes/\(node)/replace")
+        let operation = try await request.send("POST", path)
         try await wait.follow(operation, output, options)
     }
 }

@@ -45,14 +45,6 @@ struct ShardsRebalance: AsyncParsableCommand {
         let answer = try await ClusterRequest(options: options, failure: "The shards stay where they are")
             .send("POST", "/rebalance", .object(body))
         guard dryRun else { return try await wait.follow(answer, output, options) }
-        if output.output == .json {
-            return Console.say(String(decoding: try answer.json(pretty: true), as: UTF8.self))
-        }
-        let steps = answer["steps"]?.items ?? []
-        guard !steps.isEmpty else { return Console.say("All is balanced: nothing would move.") }
-        var table = TextTable("SHARD", "FROM", "TO")
-        for step in steps { table.add(StepText.row(step)) }
-        for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
-        Console.say("\(steps.count) moves; nothing was changed. Run it without --dry-run to do this.")
+        try PlanText.show(answer, idle: "All is balanced: nothing would move.", output)
     }
 }
