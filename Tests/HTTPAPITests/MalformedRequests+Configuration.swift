@@ -111,7 +111,10 @@ extension MalformedRequestTests {
             pointers: ["/serviceLevel/chat/percent", "/serviceLevel/chat/seconds"]),
         Case(
             name: "draining", method: "DELETE", path: "/api/v1/queues/service?drainTo=other", status: 422,
-            type: "not-yet-supported"),
+            pointers: ["/drainTo"]),
+        Case(
+            name: "draining into itself", method: "DELETE", path: "/api/v1/queues/service?drainTo=service", status: 422,
+            pointers: ["/drainTo"]),
         Case(name: "queue with work", method: "DELETE", path: "/api/v1/queues/service", status: 409, type: "conflict"),
         Case(name: "skill in use", method: "DELETE", path: "/api/v1/skills/billing", status: 409),
         Case(

@@ -117,14 +117,31 @@ struct ConfigurationKind: Sendable {
 
     private func remove(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = request.parameter("id")
-        if request.query["drainTo"] != nil { throw Problem.notYetSupported("Removing with drainTo") }
         let centre = try await services.centre()
         let entry = try entry(request, centre)
         let expected = try request.expectedVersion(current: entry.version)
-        try await checkRemoval(id, centre, services)
-        let reply = try await services.ask(.put(removal(id), expected: expected))
+        let command = CentreCommand.put(removal(id), expected: expected)
+        func carryOut() async throws {
+            try await checkRemoval(id, centre, services)
+            try requireRemoved(try await services.ask(command), id)
+        }
+        // Only the route of queues takes this parameter.
+        guard !removalQuery.isEmpty, let heir = request.query["drainTo"] else {
+            try await carryOut()
+            return .noContent
+        }
+        let drain = try QueueDrain(from: QueueID(id), to: QueueID(heir), centre, request.principal, services)
+        // No work moves for a removal that the centre would refuse.
+        var soft = CentreState.freshSoft()
+        var context = DecisionContext(now: services.now, random: SeededRandom(seed: 0), shardCount: 1)
+        try requireRemoved(centre.decide(command, soft: &soft, in: &context).reply, id)
+        try await drain.run(removing: carryOut)
+        return .noContent
+    }
+
+    private func requireRemoved(_ reply: CentreReply, _ id: String) throws(Problem) {
         switch reply {
-        case .removed: return .noContent
+        case .removed: break
         case .refused(let references):
             throw Problem.conflict(
                 "The \(singular) is in use: \(references.map(\.detail).joined(separator: "; "))")

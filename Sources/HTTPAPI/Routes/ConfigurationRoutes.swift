@@ -29,7 +29,10 @@ enum ConfigurationRoutes {
         removal: { .queue(QueueID($0), nil) },
         checkRemoval: checkQueueRemoval,
         removalQuery: [
-            .init(name: "drainTo", schema: .identifier, note: "The queue that takes over its work: not yet supported.")
+            .init(
+                name: "drainTo", schema: .identifier,
+                note: "The queue that takes over what waits, rings or is scheduled, at its age. While anything stays, "
+                    + "as work that agents have, the answer is 409; what has moved stays moved. Safe to repeat.")
         ],
         contradictions: { $0.contradictions(in: QueueID($1)) })
 

@@ -7,7 +7,7 @@ struct Problem: Error, Sendable {
     /// The kind of problem: a short name that programs may compare.
     let type: String
     let title: String
-    let detail: String
+    private(set) var detail: String
     var fields: [FieldProblem] = []
     var headers: [(name: String, value: String)] = []
 
@@ -139,6 +139,14 @@ extension Problem {
         } catch CallError.notExecuted(let reason) {
             throw Problem.outcomeUnknown("\(reason)".sentence, title: "It is done, and cannot be shown now")
         }
+    }
+
+    /// The same of a later step of a request: it says what the steps before have left, not that nothing changed.
+    func after(_ state: String) -> Problem {
+        var problem = self
+        problem.detail = detail.replacing("Nothing changed", with: state)
+        // 503 promises that nothing has happened.
+        return status == 503 ? Problem(504, "outcome-unknown", "It is done in part", problem.detail) : problem
     }
 
     static func failure() -> Problem {
