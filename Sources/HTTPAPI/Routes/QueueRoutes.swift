@@ -9,8 +9,48 @@ enum QueueRoutes {
         Route(
             method: "GET", template: "\(Route.base)/queues/{id}/waiting", summary: "List what waits, in rank order",
             roles: .everyReader, query: [.limit],
-            answers: [.init(status: 200, note: "The first of the line.", schema: .waiting)], handler: waiting)
+            answers: [.init(status: 200, note: "The first of the line.", schema: .waiting)], handler: waiting),
+        Route(
+            method: "GET", template: "\(Route.base)/queues/{id}/fairness",
+            summary: "Show for how long later arrivals may pass what waits", roles: .everyReader,
+            query: [
+                .init(
+                    name: "lowestPriority", schema: .priority,
+                    note: "Of the one who is passed, basePriority included; absent, the lowest that waits."),
+                .init(
+                    name: "highestPriority", schema: .priority,
+                    note: "Of those who pass, basePriority included; absent, the highest that waits."),
+            ],
+            answers: [.init(status: 200, note: "The bound, and what it follows from.", schema: .fairness)],
+            handler: fairness),
     ]
+
+    /// The first of a line whose priorities are looked at: as many as a queue tells.
+    private static let consideredLimit: UInt32 = 500
+
+    /// The bound of routing-semantics 1: `secondsPerPriorityPoint × (p_max − p)`.
+    private static func fairness(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let id = QueueID(request.parameter("id"))
+        guard let rules = try await services.queue(id, for: request.principal)?.rank else {
+            throw Problem.notFound("queue '\(id.key.prefix(64))'")
+        }
+        let reply = try await services.system.queue(id).perform(.waiting(limit: consideredLimit))
+        guard case .waiting(let total, let tickets) = reply else { throw Problem.failure() }
+        let priorities = tickets.map { Int64($0.priority) + Int64(rules.basePriority[$0.media] ?? 0) }
+        func asked(_ name: String) -> Int64? { request.query[name].flatMap { Int64($0) } }
+        let lowest = asked("lowestPriority") ?? priorities.min() ?? 0
+        let highest = asked("highestPriority") ?? priorities.max() ?? 0
+        let bound = JSONValue.integer(rules.secondsPerPriorityPoint * max(0, highest - lowest))
+        let body = JSONValue.fields([
+            "ordering": .text(rules.ordering.rawValue),
+            "secondsPerPriorityPoint": .integer(rules.secondsPerPriorityPoint),
+            "lowestPriority": .integer(lowest), "highestPriority": .integer(highest),
+            "boundSeconds": rules.ordering == .priority ? nil : bound,
+            "waiting": .integer(Int64(total)), "considered": .integer(Int64(tickets.count)),
+            "asOf": .time(services.now),
+        ])
+        return APIAnswer(200, body)
+    }
 
     private static func waiting(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = QueueID(request.parameter("id"))

@@ -258,6 +258,19 @@ extension Schema {
                 ]))),
     ])
 
+    package static let fairness = Schema.object([
+        .required("ordering", choice(of: Ordering.self)), .required("secondsPerPriorityPoint", count),
+        .required("lowestPriority", .integer(Int64.min...Int64.max)),
+        .required("highestPriority", .integer(Int64.min...Int64.max)),
+        .optional(
+            "boundSeconds", count,
+            "Between these priorities nothing is passed by what came more than so much later. Absent with ordering "
+                + "priority, which has no bound."),
+        .required("waiting", count),
+        .required("considered", count, "The first of the line, whose priorities were looked at."),
+        .required("asOf", .time),
+    ])
+
     package static let cluster = Schema.object([
         .required("cluster", anyText), .required("answeredBy", anyText), .required("shards", count),
         .required("mapEpoch", count, "Rises with each change of who keeps what."),
