@@ -11,7 +11,7 @@ struct QueueDrain: Sendable {
     /// After this no more moves begin; well within the time that a request may take.
     private static let patience = Duration.seconds(20)
     private static let movesAtOnce = 16
-    /// Tickets, or conversations, asked for at once.
+    /// Tickets asked for at once.
     private static let batch = 500
     /// Interactions that an answer names.
     private static let reasonsShown = 5
@@ -79,14 +79,15 @@ struct QueueDrain: Sendable {
             if next.isEmpty { break }
             try await move(next, until: deadline, &staying)
         }
-        // A queue lists only its line: what rings or is scheduled has to be found among all conversations.
+        // The line went first, in its order; now what rings, is scheduled or is with agents.
         var last: ConversationID?
-        while ContinuousClock.now < deadline, try await openTickets() > staying.count {
-            let views = try await services.conversations.list(limit: Self.batch, after: last)
-            try await move(views.filter { isHere($0) && staying[$0.id] == nil }.map(\.id), until: deadline, &staying)
-            if views.count < Self.batch { break }
-            last = views.last?.id
-        }
+        repeat {
+            let question = QueueCommand.interactions(after: last, limit: UInt32(Self.batch))
+            guard case .interactions(let tickets, let next) = try await services.system.queue(source).perform(question)
+            else { throw Problem.failure() }
+            try await move(tickets.map(\.ticket.conversation).filter { staying[$0] == nil }, until: deadline, &staying)
+            last = next
+        } while last != nil && ContinuousClock.now < deadline
         let left = try await openTickets()
         guard left > 0 else { return }
         var reasons = Array(staying.map { "\($0.key.key) \($0.value)" }.sorted().prefix(Self.reasonsShown))
