@@ -12,13 +12,13 @@ struct Disk: ParsableCommand {
         abstract: "Measures the archive of journeys on the disk of one node.",
         discussion: """
             Ten events of each contact, in the order of time, through the code that a node's snapshot thread runs: parts of 256 KiB, each \
-            synced, merged as they come. Two of the ten were told from outside: what they say is sealed with the customer's key. Then the newest 50 events of customers drawn at random, decoded. cold: the system has forgotten \
+            synced, merged as they come. Two of the ten were told from outside: what they say is sealed with the customer's key. Then the newest 50 events of the customers who have the most, decoded. cold: before each the system has forgotten \
             all files (root), the node has not. JSON=1 prints one JSON line per figure.
             """)
 
     @Option(help: "Events in all.") var events = 10_000_000
     @Option(help: "Customers who have them.") var customers = 1_000_000
-    @Option(help: "Customers who are looked up, warm and cold each.") var lookups = 5_000
+    @Option(help: "Customers who are looked up.") var lookups = 2_000
     @Flag(help: "Seal nothing.") var unsealed = false
     @Option(help: "Folder on the disk that is measured; it is emptied.") var data = ".build/bench-journey"
 
@@ -31,7 +31,7 @@ struct Disk: ParsableCommand {
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: data) }
         let journeys = Journeys(customers: customers)
-        let (parts, counts, jsonBytes) = try write(journeys)
+        let (parts, jsonBytes) = try write(journeys)
         let stored = try size()
         report("journey.compression.ratio", Double(jsonBytes) / Double(stored), "1", "JSON lines to bytes on disk")
         report("journey.bytes_per_event", Double(stored) / Double(events), "B")
@@ -41,8 +41,9 @@ struct Disk: ParsableCommand {
             _ = try reader.newest(1, of: "nobody", group: group, parts: 0..<parts[Int(group)])
         }
         report("journey.open", Self.milliseconds(ContinuousClock.now - began), "ms", "all directories read")
-        try look(&reader, parts, counts, "newest50")
-        if Self.forgetFiles() { try look(&reader, parts, counts, "newest50.cold") }
+        let longest = journeys.longest(lookups, after: events / Journeys.eventsOfContact)
+        try look(&reader, parts, longest[...], isCold: false)
+        if PageCache.forget() { try look(&reader, parts, longest.prefix(PageCache.coldLookups), isCold: true) }
     }
 
     private func group(of customer: CustomerID) -> Int { Int(StableHash.of(customer.key) % UInt64(Self.groups)) }
@@ -54,8 +55,8 @@ struct Disk: ParsableCommand {
             })
     }
 
-    /// - Returns: the parts of each group, the events of each customer, and what they take as lines of JSON.
-    private func write(_ journeys: Journeys) throws -> (parts: [UInt64], counts: [Int], jsonBytes: Int) {
+    /// - Returns: the parts of each group, and what the events take as lines of JSON.
+    private func write(_ journeys: Journeys) throws -> (parts: [UInt64], jsonBytes: Int) {
         var store = ArchiveStore(try POSIXDisk(root: data))
         var open = [[ArchivedEntry]](repeating: [], count: Int(Self.groups))
         var bytes = [Int](repeating: 0, count: open.count)
@@ -68,12 +69,11 @@ struct Disk: ParsableCommand {
             spent += ContinuousClock.now - began
             (open[group], bytes[group], parts[group]) = ([], 0, parts[group] + 1)
         }
-        var (counts, jsonBytes, number) = ([Int](repeating: 0, count: customers), 0, UInt64(0))
+        var (jsonBytes, number) = (0, UInt64(0))
         for place in 0..<events / Journeys.eventsOfContact {
             let contact = journeys.contact(place)
             let (customer, keys) = (Journeys.customer(contact.customer), Self.keys(contact.customer))
             let group = group(of: customer)
-            counts[contact.customer] += contact.events.count
             for (step, event) in contact.events.enumerated() {
                 number += 1
                 jsonBytes += Journeys.lineBytes(event, of: contact.customer)
@@ -92,15 +92,19 @@ struct Disk: ParsableCommand {
         report(
             "journey.append", Double(events) / Self.milliseconds(spent) * 1_000, "1/s", "written and merged, one thread"
         )
-        return (parts, counts, jsonBytes)
+        return (parts, jsonBytes)
     }
 
-    private func look(_ reader: inout ArchiveReader, _ parts: [UInt64], _ counts: [Int], _ name: String) throws {
-        var random = SeededRandom(seed: 11)
-        var times: [Double] = []
-        let blocks = reader.blocksRead
-        for _ in 0..<lookups {
-            let customer = Int(random.pick(0...Int64(customers - 1)))
+    private func look(
+        _ reader: inout ArchiveReader, _ parts: [UInt64], _ wanted: ArraySlice<(customer: Int, events: Int)>,
+        isCold: Bool
+    ) throws {
+        let name = isCold ? "newest50.cold" : "newest50"
+        var (times, most): ([Double], Int) = ([], 0)
+        for (customer, count) in wanted {
+            if isCold { PageCache.forget() }
+            let blocks = reader.blocksRead
+            defer { most = max(most, Int(reader.blocksRead - blocks)) }
             let id = Journeys.customer(customer)
             let (group, owner) = (group(of: id), id.entity.description)
             let began = ContinuousClock.now
@@ -108,14 +112,14 @@ struct Disk: ParsableCommand {
             let keys = Self.keys(customer)
             let read = try page.map { try JourneyEvent(archived: $0.content, keys: keys, by: sealer) }
             times.append(Self.milliseconds(ContinuousClock.now - began))
-            guard read.count == min(50, counts[customer]), !read.contains(where: \.attributes.isEmpty) else {
-                throw ValidationError("\(owner) has \(page.count) events instead of \(counts[customer])")
+            guard read.count == min(50, count), !read.contains(where: \.attributes.isEmpty) else {
+                throw ValidationError("\(owner) has \(page.count) events instead of \(count)")
             }
         }
         times.sort()
         report("journey.\(name).p50", times[times.count / 2], "ms")
         report("journey.\(name).p99", times[times.count * 99 / 100], "ms")
-        report("journey.\(name).blocks", Double(reader.blocksRead - blocks) / Double(lookups), "1", "read for each")
+        report("journey.\(name).blocks", Double(most), "1", "the most that one has read")
     }
 
     private func size() throws -> Int {
@@ -128,13 +132,6 @@ struct Disk: ParsableCommand {
 
     private static func milliseconds(_ duration: Duration) -> Double {
         Double(duration.components.seconds) * 1_000 + Double(duration.components.attoseconds) / 1e15
-    }
-
-    /// False where this is not allowed.
-    private static func forgetFiles() -> Bool {
-        sync()
-        guard let file = FileHandle(forWritingAtPath: "/proc/sys/vm/drop_caches") else { return false }
-        return (try? file.write(contentsOf: Data("3\n".utf8))) != nil
     }
 
     private func report(_ figure: String, _ value: Double, _ unit: String, _ note: String? = nil) {

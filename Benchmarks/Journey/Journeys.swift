@@ -24,9 +24,21 @@ struct Journeys: Sendable {
 
     static func customer(_ number: Int) -> CustomerID { CustomerID(name("p", number)) }
 
+    private func draw(_ random: inout SeededRandom) -> Int { Int(random.pick(0...Int64(customers - 1))) }
+
+    /// Who has the most events after so many contacts: the worst case of a lookup. Most others have ten or none.
+    func longest(_ count: Int, after contacts: Int) -> [(customer: Int, events: Int)] {
+        var events = [Int](repeating: 0, count: customers)
+        for number in 0..<contacts {
+            var random = SeededRandom(seed: UInt64(number))
+            events[draw(&random)] += Self.eventsOfContact
+        }
+        return events.indices.sorted { events[$0] > events[$1] }.prefix(count).map { ($0, events[$0]) }
+    }
+
     func contact(_ number: Int) -> Contact {
         var random = SeededRandom(seed: UInt64(number))
-        let customer = Int(random.pick(0...Int64(customers - 1)))
+        let customer = draw(&random)
         let conversation = ConversationID(Self.name("c", number))
         let agent = Attribute("agent", "agent-\(random.pick(1...2_000))")
         let queue = Attribute("queue", "queue-\(random.pick(1...200))")
@@ -52,7 +64,7 @@ struct Journeys: Sendable {
     static func lineBytes(_ event: JourneyEvent, of customer: Int) -> Int {
         let attributes = event.attributes.reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count + 6 }
         let conversation = event.conversation?.key.utf8.count ?? 0
-        return 75 + Self.customer(customer).key.utf8.count + event.type.utf8.count + 24 + conversation + attributes
+        return 69 + Self.customer(customer).key.utf8.count + event.type.utf8.count + 24 + conversation + attributes
     }
 
     /// As ids are: 26 letters and digits that say nothing.

@@ -23,12 +23,14 @@ struct JourneyLoad: Sendable {
 
     let system: TandemSystem
 
-    /// `tell FIRST COUNT CUSTOMERS AT_ONCE`, `look COUNT CONTACTS CUSTOMERS`: the newest 50 events of those whose contacts were told.
+    /// `tell FIRST COUNT CUSTOMERS AT_ONCE`, `look|cold COUNT CONTACTS CUSTOMERS`: the newest 50 events of those who have the most.
     func carryOut(_ name: String, _ numbers: [Double]) async throws -> Commands.Answer? {
         let numbers = numbers.map { Int($0) }
         switch (name, numbers.count) {
         case ("tell", 4): return try await tell(numbers[0]..<numbers[0] + numbers[1], numbers[2], atOnce: numbers[3])
-        case ("look", 3): return try await look(numbers[0], among: numbers[1], numbers[2])
+        case ("look", 3): return try await look(numbers[0], among: numbers[1], numbers[2], isCold: false)
+        case ("cold", 3):
+            return try await look(min(numbers[0], PageCache.coldLookups), among: numbers[1], numbers[2], isCold: true)
         default: return nil
         }
     }
@@ -68,20 +70,20 @@ struct JourneyLoad: Sendable {
         }
     }
 
-    private func look(_ count: Int, among contacts: Int, _ customers: Int) async throws -> Commands.Answer {
+    private func look(_ count: Int, among contacts: Int, _ customers: Int, isCold: Bool) async throws -> Commands.Answer
+    {
         let journeys = Journeys(customers: customers)
-        var random = SeededRandom(seed: 11)
         var times: [Double] = []
-        for _ in 0..<count {
-            let number = Int(random.pick(0...Int64(contacts - 1)))
-            let customer = Journeys.customer(journeys.contact(number).customer)
+        for (number, told) in journeys.longest(count, after: contacts) {
+            let customer = Journeys.customer(number)
+            if isCold { PageCache.forget() }
             let began = ContinuousClock.now
             let page = try await system.node.archived(Self.page, of: customer.entity)
             let events = try page.map {
                 try JourneyEvent(archived: $0.content, keys: CustomerKeys(), by: system.node.world.sealer)
             }
             times.append((ContinuousClock.now - began) / .milliseconds(1))
-            guard events.count >= Journeys.eventsOfContact else {
+            guard events.count >= min(Self.page, told) else {
                 throw BenchError("\(customer) has only \(events.count) events")
             }
         }
