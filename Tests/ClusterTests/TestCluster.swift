@@ -33,9 +33,12 @@ final class TestCluster: @unchecked Sendable {
     /// What nodes told of calls that they served for traced requests.
     private(set) var traced: [Told] = []
     private var machines: [NodeID: Machine] = [:]
+    private let adapt: (inout ClusterNode.Settings) -> Void
     private var cut: Set<NodeID> = []
 
-    init(nodes: Int, shardCount: UInt32 = 8) {
+    init(nodes: Int, shardCount: UInt32 = 8, adapting adapt: @escaping (inout ClusterNode.Settings) -> Void = { _ in })
+    {
+        self.adapt = adapt
         let ids = (1...nodes).map { NodeID("n\($0)") }
         map = ShardMap(shardCount: shardCount, nodes: ids)
         for id in ids { machines[id] = Machine(log: TestLog(map: map)) }
@@ -66,6 +69,7 @@ final class TestCluster: @unchecked Sendable {
         var settings = ClusterNode.Settings(
             cluster: "test", node: id, map: map, table: table, incarnation: machine.incarnation)
         settings.traced = { [weak self] call in self?.traced.append(Told(node: id, call: call)) }
+        adapt(&settings)
         let node = ClusterNode(
             settings,
             world: NodeWorld(clock: TestClock(world: world), loops: [loop], log: machine.log, seed: machine.lives))

@@ -140,4 +140,49 @@ import Testing
             #expect(try refused.body["errors"]?.list?.first?["pointer"] == "/consents/0/time")
         }
     }
+
+    @Test(.timeLimit(.minutes(1)))
+    func `while a customer's shard is away its call rings all the same, and the offer says what it lacks`() async throws
+    {
+        try await TestServer.run(nodes: ["n1", "n2"].map { NodeID($0) }) { server in
+            let names = (0..<64).map { "near-\($0)" }
+            let queue = try #require(names.first { server.leads(QueueID($0).entity) })
+            let agent = try #require(names.first { server.leads(AgentID($0).entity) })
+            let customer = try #require(names.first { !server.leads(CustomerID($0).entity) })
+            let known = try #require(
+                names.compactMap { CustomerIdentifier(.externalID, $0) }.first { server.leads($0.entity) })
+            _ = try await server.system.identifier(known).perform(.hold(CustomerID(customer)))
+            let (admin, desktop) = (try server.client("admin"), try server.agent(agent))
+            let documents: [(String, JSONValue)] = [
+                ("queues/\(queue)", ["name": "Near"]), ("agents/\(agent)", ["name": "Near"]),
+                ("queues/\(queue)/members/\(agent)", [:]),
+                (
+                    "treatments/known",
+                    ["name": "Known", "priority": 9, "conditions": [["fact": "repeatContacts", "maximum": 9]]]
+                ),
+                ("agents/\(agent)/presence", ["presence": "available", "onQueue": true]),
+            ]
+            for (path, document) in documents {
+                let answer = try await admin.send("PUT", "/api/v1/\(path)", json: document)
+                #expect(answer.status < 300, "\(answer)")
+            }
+            // Its own shard may be one of those that are away.
+            for name in names {
+                let call: JSONValue = [
+                    "mediaType": "chat", "queue": .text(queue), "externalId": .text(name),
+                    "customer": ["externalId": .text(known.value)],
+                ]
+                let answer = try await admin.send("POST", "/api/v1/conversations", json: call)
+                guard answer.status == 201 else { continue }
+                #expect(try answer.body["priority"] == 0, "\(answer)")
+                break
+            }
+            var offer: JSONValue?
+            while offer == nil {
+                try await Task.sleep(for: .milliseconds(10))
+                offer = try await desktop.send("GET", "/api/v1/agents/\(agent)/offers").body["items"]?.list?.first
+            }
+            #expect(offer?["degraded"] == true && offer?["customer"] == ["id": .text(customer), "degraded": true])
+        }
+    }
 }

@@ -13,6 +13,8 @@ public struct ShardInspection: Sendable {
     public let taken: [ShardID: UInt64]
     /// The recovery epochs of other shards, as far as this one knows them.
     public let epochs: [ShardID: UInt64]
+    /// Parts of its archive that have ended and are kept.
+    public let archiveParts: Range<UInt64>
 }
 
 /// What a replica of a shard holds after a record: the same for all replicas, or one of them is wrong.
@@ -43,7 +45,7 @@ extension ShardCore {
             shard: settings.id, epoch: epoch, committedIndex: state.index,
             entities: entities ?? committedEntities, unsettled: unsettled,
             sent: state.streams.outboxes.mapValues(\.last), taken: state.streams.marks,
-            epochs: state.streams.epochs)
+            epochs: state.streams.epochs, archiveParts: state.archive.parts)
     }
 
     private var committedEntities: [EntityID: any Entity] {
