@@ -15,6 +15,8 @@ REFUSAL_LIMIT = 30.0
 CLOCK_ERROR = 0.5
 # Where the identity file says how records are written (docs/log-format.md, "identity").
 FORMS_OFFSET = 8
+# Starts of a node behind the proxy, each for new connections, until every trouble has struck.
+PROXY_STARTS = 5
 
 
 def loss(stage, dice):
@@ -77,12 +79,16 @@ def proxy(stage, dice):
         # New connections take the way through the proxy: the node's own, and those of others to it.
         for one, other in [(victim, name) for name in others] + [(name, victim) for name in others]:
             stage.net.redirect(one, other, PEER_PORT, between.route(stage.net.address(other), PEER_PORT))
-        stage.cluster.kill([victim])
-        stage.cluster.start([victim])
-        stage.wait(dice.uniform(10.0, 25.0))
+        for _ in range(PROXY_STARTS):
+            stage.cluster.kill([victim])
+            stage.cluster.start([victim])
+            stage.wait(dice.uniform(10.0, 25.0))
+            if not between.lacking():
+                break
         stage.cluster.heal()
-    seen = ", ".join(f"{count} {trouble}" for trouble, count in sorted(between.seen.items()))
-    stage.tally.note(f"{victim}; connections: {seen}")
+    stage.tally.note(f"{victim}, {between.connections} connections")
+    for trouble, connections in between.struck.items():
+        stage.tally.struck(f"connections struck by the proxy: {trouble}", len(connections))
 
 
 def stranger(stage, dice):

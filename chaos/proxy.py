@@ -1,6 +1,7 @@
 """A TCP proxy between nodes that does what bad networks do to connections: what it carries is TLS, which it cannot read.
 
-Connections to the ports that `route` gives go to the node behind them, until the proxy is closed. Each draws its own trouble.
+Connections to the ports that `route` gives go to the node behind them, until the proxy is closed. Each draws its own trouble,
+first of those that have not struck yet. A trouble has struck when it did something to bytes: a connection may end or be idle before.
 """
 import asyncio
 import random
@@ -10,6 +11,9 @@ import threading
 
 # Trouble, and how often connections have it.
 TROUBLES = {"none": 2, "delay": 3, "drip": 1, "corrupt": 2, "silence": 2, "reset": 2, "deaf": 1}
+# These let a connection work for so many seconds first.
+LATE = ("corrupt", "silence", "reset")
+GRACE = (0.5, 8.0)
 CHUNK = 16_384
 
 
@@ -21,7 +25,10 @@ class Proxy:
         self.dice = random.Random(seed)
         self.loop = asyncio.new_event_loop()
         self.thread = threading.Thread(target=self.loop.run_forever, daemon=True)
-        self.seen = {}
+        # The connections that each trouble has struck, by their numbers.
+        self.struck = {trouble: set() for trouble in TROUBLES if trouble != "none"}
+        self.connections = 0
+        self.due = []
         self.tasks = set()
         self.servers = []
 
@@ -39,6 +46,16 @@ class Proxy:
         """A port of this machine that leads to another address."""
         return asyncio.run_coroutine_threadsafe(self.open(address, port), self.loop).result(10)
 
+    def lacking(self):
+        """The troubles that have not struck yet."""
+        return [trouble for trouble, connections in self.struck.items() if not connections]
+
+    def draw(self):
+        if not self.due:
+            self.due = self.lacking()
+            self.dice.shuffle(self.due)
+        return self.due.pop() if self.due else self.dice.choices(list(TROUBLES), TROUBLES.values())[0]
+
     async def open(self, address, port):
         server = await asyncio.start_server(lambda *ends: self.carry(address, port, *ends), self.host, 0)
         self.servers.append(server)
@@ -54,18 +71,19 @@ class Proxy:
     async def carry(self, address, port, near_reader, near_writer):
         """One connection, to its end."""
         self.tasks.add(asyncio.current_task())
-        trouble = self.dice.choices(list(TROUBLES), TROUBLES.values())[0]
-        self.seen[trouble] = self.seen.get(trouble, 0) + 1
+        self.connections += 1
+        number, trouble = self.connections, self.draw()
         writers = [near_writer]
         try:
             if trouble == "deaf":
                 # Taken, and never read.
+                self.struck[trouble].add(number)
                 await asyncio.sleep(3_600)
             far_reader, far_writer = await asyncio.open_connection(address, port)
             writers.append(far_writer)
             # Both ways; when one ends, so does the other.
-            ways = [asyncio.ensure_future(self.pump(near_reader, far_writer, trouble)),
-                    asyncio.ensure_future(self.pump(far_reader, near_writer, trouble))]
+            ways = [asyncio.ensure_future(self.pump(near_reader, far_writer, number, trouble)),
+                    asyncio.ensure_future(self.pump(far_reader, near_writer, number, trouble))]
             try:
                 await asyncio.wait(ways, return_when=asyncio.FIRST_COMPLETED)
             finally:
@@ -80,11 +98,15 @@ class Proxy:
                 self.drop(writer, with_reset=trouble == "reset")
             self.tasks.discard(asyncio.current_task())
 
-    async def pump(self, reader, writer, trouble):
-        end = self.dice.uniform(0.5, 8.0)
-        began = self.loop.time()
+    async def pump(self, reader, writer, number, trouble):
+        """One way of a connection."""
+        onset = self.loop.time() + (self.dice.uniform(*GRACE) if trouble in LATE else 0.0)
         while data := await reader.read(CHUNK):
-            late = self.loop.time() - began > end
+            if trouble == "none" or self.loop.time() < onset:
+                writer.write(data)
+                await writer.drain()
+                continue
+            self.struck[trouble].add(number)
             if trouble == "delay":
                 await asyncio.sleep(self.dice.uniform(0.0, 0.2))
             elif trouble == "drip":
@@ -93,13 +115,13 @@ class Proxy:
                     await writer.drain()
                     await asyncio.sleep(0.005)
                 continue
-            elif trouble == "corrupt" and late:
+            elif trouble == "corrupt":
                 place = self.dice.randrange(len(data))
                 data = data[:place] + bytes([data[place] ^ (1 << self.dice.randrange(8))]) + data[place + 1:]
-            elif trouble == "silence" and late:
+            elif trouble == "silence":
                 # Half open: both ends stand, and nothing arrives any more.
                 await asyncio.sleep(3_600)
-            elif trouble == "reset" and late:
+            elif trouble == "reset":
                 return
             writer.write(data)
             await writer.drain()

@@ -33,6 +33,12 @@ class Tally:
     def add(self, name, number):
         self.counts[name] += number
 
+    def struck(self, name, number):
+        """Counts what shows that a fault was one; a run without it fails."""
+        self.add(name, number)
+        if number == 0:
+            self.broke(f"a fault did not strike, so that the run shows too little: 0 {name}")
+
     def longest(self, name, seconds):
         self.spans[name] = max(self.spans.get(name, 0.0), seconds)
 
