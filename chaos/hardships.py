@@ -72,7 +72,7 @@ def damage(stage, dice):
 
 
 def proxy(stage, dice):
-    """All connections of one node go through a proxy that delays, corrupts, silences and resets them."""
+    """All connections of one node go through a proxy that delays, reorders, doubles, corrupts, silences and resets them."""
     victim = dice.choice(stage.cluster.names)
     others = [name for name in stage.cluster.names if name != victim]
     with Proxy(stage.net.root, dice.random()) as between:

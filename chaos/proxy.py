@@ -4,16 +4,22 @@ Connections to the ports that `route` gives go to the node behind them, until th
 first of those that have not struck yet. A trouble has struck when it did something to bytes: a connection may end or be idle before.
 """
 import asyncio
+import itertools
 import random
 import socket
 import struct
 import threading
 
 # Trouble, and how often connections have it.
-TROUBLES = {"none": 2, "delay": 3, "drip": 1, "corrupt": 2, "silence": 2, "reset": 2, "deaf": 1}
+TROUBLES = {"none": 2, "delay": 3, "drip": 1, "corrupt": 2, "silence": 2, "reset": 2, "deaf": 1,
+            "reorder": 2, "duplicate": 2, "preamble": 1, "handshake": 2}
 # These let a connection work for so many seconds first.
-LATE = ("corrupt", "silence", "reset")
+LATE = ("corrupt", "silence", "reset", "reorder", "duplicate")
 GRACE = (0.5, 8.0)
+# These strike one chunk: (way, which of its chunks), way 0 being that from the caller. `preamble` puts noise before the first byte
+# of TLS; `handshake` flips a bit of the caller's hello, of the answer to it, or of the flight with the caller's certificate.
+EARLY = {"preamble": ((0, 0), (1, 0)), "handshake": ((0, 0), (1, 0), (0, 1))}
+LONGEST_PREAMBLE = 64
 CHUNK = 16_384
 
 
@@ -81,9 +87,10 @@ class Proxy:
                 await asyncio.sleep(3_600)
             far_reader, far_writer = await asyncio.open_connection(address, port)
             writers.append(far_writer)
+            hit, only = self.dice.choice(EARLY[trouble]) if trouble in EARLY else (None, None)
             # Both ways; when one ends, so does the other.
-            ways = [asyncio.ensure_future(self.pump(near_reader, far_writer, number, trouble)),
-                    asyncio.ensure_future(self.pump(far_reader, near_writer, number, trouble))]
+            ways = [asyncio.ensure_future(self.pump(*ends, number, trouble if hit in (None, way) else "none", only))
+                    for way, ends in enumerate(((near_reader, far_writer), (far_reader, near_writer)))]
             try:
                 await asyncio.wait(ways, return_when=asyncio.FIRST_COMPLETED)
             finally:
@@ -98,14 +105,21 @@ class Proxy:
                 self.drop(writer, with_reset=trouble == "reset")
             self.tasks.discard(asyncio.current_task())
 
-    async def pump(self, reader, writer, number, trouble):
-        """One way of a connection."""
+    async def pump(self, reader, writer, number, trouble, only):
+        """One way of a connection; with `only`, no other chunk than that has the trouble."""
         onset = self.loop.time() + (self.dice.uniform(*GRACE) if trouble in LATE else 0.0)
+        chunks = itertools.count()
         while data := await reader.read(CHUNK):
-            if trouble == "none" or self.loop.time() < onset:
+            if trouble == "none" or self.loop.time() < onset or only not in (None, next(chunks)):
                 writer.write(data)
                 await writer.drain()
                 continue
+            if trouble == "reorder":
+                # Held until there is another to overtake it.
+                later = await reader.read(CHUNK)
+                if not later:
+                    return
+                data = later + data
             self.struck[trouble].add(number)
             if trouble == "delay":
                 await asyncio.sleep(self.dice.uniform(0.0, 0.2))
@@ -115,7 +129,11 @@ class Proxy:
                     await writer.drain()
                     await asyncio.sleep(0.005)
                 continue
-            elif trouble == "corrupt":
+            elif trouble == "duplicate":
+                data += data
+            elif trouble == "preamble":
+                data = self.dice.randbytes(self.dice.randint(1, LONGEST_PREAMBLE)) + data
+            elif trouble in ("corrupt", "handshake"):
                 place = self.dice.randrange(len(data))
                 data = data[:place] + bytes([data[place] ^ (1 << self.dice.randrange(8))]) + data[place + 1:]
             elif trouble == "silence":
