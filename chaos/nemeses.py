@@ -67,6 +67,27 @@ class Stage:
         return self.cluster.read(f"/cluster/operations/{operation}")
 
 
+def keepers(stage, asked):
+    """The nodes of each shard that does not move."""
+    return {item["shard"]: {replica["node"] for replica in item["replicas"]}
+            for item in stage.cluster.shards(names=asked) if not item.get("movingTo")}
+
+
+def probe(stage, dice, kept, side, who="a side"):
+    """Nodes that hear of no others refuse writes without a majority of copies; if they are most nodes, they take the rest."""
+    node = dice.choice(side)
+    lost = sorted(shard for shard, nodes in kept.items() if len(nodes & set(side)) * 2 < len(nodes))
+    broken, refused = stage.registers.refusals(dice.sample(lost, min(PROBED, len(lost))), node)
+    stage.tally.add(f"refused by {who} without a majority", refused)
+    if len(side) * 2 > len(stage.cluster.names):
+        held = sorted(shard for shard, nodes in kept.items() if len(nodes & set(side)) * 2 > len(nodes))
+        unserved, taken = stage.registers.services(dice.sample(held, min(PROBED, len(held))), node)
+        stage.tally.add(f"taken by {who} with a majority", taken)
+        broken += unserved
+    for text in broken:
+        stage.tally.broke(text)
+
+
 def kill(stage, dice):
     """SIGKILL to one node; it is started again."""
     victim = dice.choice(stage.cluster.names)
@@ -74,6 +95,26 @@ def kill(stage, dice):
     stage.cluster.kill([victim])
     stage.wait(dice.uniform(0.2, 10.0))
     stage.cluster.heal()
+
+
+def kill_minority(stage, dice, count=2):
+    """SIGKILL to two nodes at once; writes without a majority of copies must be refused, the others taken."""
+    victims = dice.sample(stage.cluster.names, count)
+    left = [name for name in stage.cluster.names if name not in victims]
+    stage.tally.note(" ".join(sorted(victims)))
+    stage.cluster.wait_ready(left)
+    kept = keepers(stage, left)
+    stage.cluster.kill(victims)
+    stage.tally.add(f"nodes killed {count} at once", count)
+    stage.wait(SETTLED)
+    probe(stage, dice, kept, left, f"{len(left)} survivors")
+    stage.wait(dice.uniform(0.5, 5.0))
+    stage.cluster.heal()
+
+
+def kill_majority(stage, dice):
+    """SIGKILL to three nodes at once; writes without a majority of copies must be refused."""
+    kill_minority(stage, dice, count=3)
 
 
 def pause(stage, dice):
@@ -112,21 +153,9 @@ def halves(stage, dice, small=None):
     stage.tally.note(f"{' '.join(sorted(small))} | {' '.join(large)}")
     stage.net.part(small)
     stage.wait(SETTLED)
-    keepers = {item["shard"]: {replica["node"] for replica in item["replicas"]}
-               for item in stage.cluster.shards(names=large) if not item.get("movingTo")}
-    for side, other in ((small, large), (large, small)):
-        lost = sorted(shard for shard, nodes in keepers.items() if len(nodes & set(side)) * 2 < len(nodes))
-        node = dice.choice(side)
-        broken, refused = stage.registers.refusals(dice.sample(lost, min(PROBED, len(lost))), node)
-        stage.tally.add("refused by a side without a majority", refused)
-        for text in broken:
-            stage.tally.broke(text)
-        if side is large:
-            held = sorted(shard for shard, nodes in keepers.items() if len(nodes & set(side)) * 2 > len(nodes))
-            broken, taken = stage.registers.services(dice.sample(held, min(PROBED, len(held))), node)
-            stage.tally.add("taken by a side with a majority", taken)
-            for text in broken:
-                stage.tally.broke(text)
+    kept = keepers(stage, large)
+    for side in (small, large):
+        probe(stage, dice, kept, side)
     stage.wait(dice.uniform(0.5, 5.0))
     stage.cluster.heal()
 
@@ -263,7 +292,7 @@ def coordinator(stage, dice):
 
 
 ALL = {
-    "kill": kill, "pause": pause, "isolate": isolate, "one-way": one_way, "halves": halves, "minority": minority,
-    "ring": ring, "storm": storm, "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL,
-    **shortages.ALL,
+    "kill": kill, "kill-minority": kill_minority, "kill-majority": kill_majority, "pause": pause, "isolate": isolate,
+    "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "storm": storm,
+    "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL, **shortages.ALL,
 }
