@@ -3,6 +3,7 @@
 Root and its clients stand at the bridge itself: they reach every node, whatever is cut between the nodes.
 """
 import os
+import re
 import shutil
 import subprocess
 
@@ -14,8 +15,9 @@ ROOT_ADDRESS = f"{NET}.254"
 TABLE = "tandem_chaos"
 # What a node sends is lost on the bridge, in silence, when (from, to) stands in this set.
 RULES = f"""table bridge {TABLE} {{
+  counter lost {{ }}
   set cut {{ type ipv4_addr . ipv4_addr; }}
-  chain forward {{ type filter hook forward priority 0; policy accept; ip saddr . ip daddr @cut drop; }}
+  chain forward {{ type filter hook forward priority 0; policy accept; ip saddr . ip daddr @cut counter name lost drop; }}
   chain loss {{ type filter hook forward priority 1; policy accept; }}
 }}
 """
@@ -139,7 +141,12 @@ class Net:
         address = self.address(name)
         run("nft", "-f", "-", text="".join(
             f"add rule bridge {TABLE} loss ip {end} {address} ip {other} {NET}.0-{NET}.250 "
-            f"numgen random mod 100 < {percent} drop\n" for end, other in (("saddr", "daddr"), ("daddr", "saddr"))))
+            f"numgen random mod 100 < {percent} counter name lost drop\n"
+            for end, other in (("saddr", "daddr"), ("daddr", "saddr"))))
+
+    def lost(self):
+        """How many packets were lost on purpose so far."""
+        return int(re.search(r"packets (\d+)", run("nft", "list", "counter", "bridge", TABLE, "lost"))[1])
 
     def redirect(self, name, other, port, elsewhere):
         """New connections of one node to another one go to a port of the root."""
@@ -152,9 +159,9 @@ class Net:
         for name in self.names:
             run("ip", "netns", "exec", self.space(name), "nft", "flush", "chain", "ip", "tandem_chaos", "output")
 
-    def part(self, side):
-        """Nobody of `side` and nobody else hear of each other."""
-        others = [name for name in self.names if name not in side]
+    def part(self, side, bridging=None):
+        """Nobody of `side` and nobody else hear of each other; a bridging node hears of all, and all of it."""
+        others = [name for name in self.names if name not in side and name != bridging]
         self.cut([pair for one in side for other in others for pair in ((one, other), (other, one))])
 
     def ring(self, order):

@@ -2,6 +2,7 @@
 
 A nemesis gets the stage and dice of its own, so that a seed decides what it does whatever happened before it.
 """
+import contextlib
 import time
 
 import hardships
@@ -47,6 +48,14 @@ class Stage:
             if left <= 0:
                 return
             time.sleep(min(0.05, left))
+
+    @contextlib.contextmanager
+    def losing(self, name):
+        """Around a fault of the network, which must lose packets; then the cluster is healed."""
+        before = self.net.lost()
+        yield
+        self.cluster.heal()
+        self.tally.struck(f"packets lost: {name}", self.net.lost() - before)
 
     def begin(self, text, path, body=None):
         """Begins an operation; `None` if the registry refuses it, which is its right."""
@@ -180,6 +189,15 @@ def ring(stage, dice):
     stage.cluster.heal()
 
 
+def bridge(stage, dice):
+    """Two nodes here, two there, and one that hears of all."""
+    middle, *side = dice.sample(stage.cluster.names, 3)
+    stage.tally.note(f"{middle} between {' '.join(sorted(side))} and the others")
+    with stage.losing("bridge"):
+        stage.net.part(side, bridging=middle)
+        stage.wait(dice.uniform(SETTLED, 20.0))
+
+
 def storm(stage, dice):
     """All nodes restarted within a second; soon each must see all alive."""
     order = dice.sample(stage.cluster.names, len(stage.cluster.names))
@@ -293,6 +311,6 @@ def coordinator(stage, dice):
 
 ALL = {
     "kill": kill, "kill-minority": kill_minority, "kill-majority": kill_majority, "pause": pause, "isolate": isolate,
-    "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "storm": storm,
+    "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "bridge": bridge, "storm": storm,
     "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL, **shortages.ALL,
 }
