@@ -7,6 +7,7 @@ import time
 
 import hardships
 import shortages
+import upkeep
 from cluster import Failed
 
 # From a cut on: leaders without a majority have stepped down, and others are elected.
@@ -312,5 +313,5 @@ def coordinator(stage, dice):
 ALL = {
     "kill": kill, "kill-minority": kill_minority, "kill-majority": kill_majority, "pause": pause, "isolate": isolate,
     "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "bridge": bridge, "storm": storm,
-    "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL, **shortages.ALL,
+    "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL, **shortages.ALL, **upkeep.ALL,
 }
