@@ -5,6 +5,7 @@ import json
 import os
 import random
 import re
+import shutil
 import signal
 import ssl
 import time
@@ -104,14 +105,25 @@ class FiveNodes(Cluster):
             raise Failed(f"{self.sample}/{name}.yaml has another form than this program expects")
         return text
 
-    def join(self, name, seeds):
-        """A node without data, which is no member, joins with a token of its own (docs/operations.md)."""
+    def remove(self, name):
+        """A node that keeps nothing and does not run is a member no more, and its data are gone."""
+        self.control("node", "remove", name, "--yes")
+        if any(item["id"] == name for item in self.read("/cluster")["nodes"]):
+            raise Failed(f"{name} is a member after its removal", is_violation=True)
+        shutil.rmtree(self.path("data", name))
+
+    def invite(self, name, seeds):
+        """A token and a file with which the node joins at its next start."""
         token = self.control("join-token", "create", "--node", name)
         with open(self.path(f"{name}.token"), "w", encoding="utf-8") as file:
             file.write(token)
         self.welcome(name)
         self.seeds[name] = seeds
         self.configure(name)
+
+    def join(self, name, seeds):
+        """A node without data, which is no member, joins with a token of its own (docs/operations.md)."""
+        self.invite(name, seeds)
         self.start([name])
         self.wait_ready([name])
         self.wait_alive()

@@ -1,7 +1,6 @@
 """A node that does not come back, and is replaced by the cluster itself."""
 import json
 import random
-import shutil
 import time
 
 from cluster import Failed, say
@@ -52,10 +51,7 @@ class Replace(Play):
         stage.tally.measured[f"replacement of {victim}"] = {"moves": ended["moves"], "done": ended["done"]}
         self.wait_for_copies(stage, victim)
         say(f"{victim} is removed, and joins anew with a token and an empty directory")
-        cluster.control("node", "remove", victim, "--yes")
-        if any(item["id"] == victim for item in cluster.read("/cluster")["nodes"]):
-            stage.tally.broke(f"{victim} is a member after its removal")
-        shutil.rmtree(cluster.path("data", victim))
+        cluster.remove(victim)
         cluster.join(victim, [name for name in cluster.names if name != victim][:2])
         rebalance = Rebalance(stage, f"with {victim} again")
         rebalance.begin()

@@ -4,6 +4,8 @@ import time
 # So long a fault stands after a node was started, at least and at most: it may rightly keep the node from being ready.
 SHORTEST = 2.0
 RESTART_PATIENCE = 8.0
+# A seed that is silent is given up after 10 s.
+JOIN_PATIENCE = 20.0
 
 # Each gets the network and nodes, and strikes the first of them.
 FAULTS = {
@@ -54,4 +56,30 @@ def restarts(stage, dice):
         stage.tally.count(f"restarts under a fault, {'ready' if is_ready else 'not ready'} amid it")
 
 
-ALL = {"restarts": restarts}
+def join(stage, dice):
+    """A node is emptied and removed, and joins anew under a fault of the network; then it is given shards."""
+    cluster = stage.cluster
+    # The last one is alone in its zone.
+    node, fault = dice.choice(cluster.names[:-1]), dice.choice(list(FAULTS))
+    others = shuffled_others(stage, dice, node)
+    cluster.wait_ready(cluster.names)
+    stage.begin(f"drain {node}", f"/cluster/nodes/{node}/drain")
+    cluster.wait_for_operations(stage.wait)
+    cluster.end([node])
+    cluster.remove(node)
+    cluster.invite(node, seeds=others[:-1])
+    with stage.losing(f"join under {fault}"):
+        disturb(stage, fault, node, others)
+        is_ready = start(stage, node, JOIN_PATIENCE)
+    cluster.wait_ready(cluster.names)
+    cluster.wait_alive()
+    stage.tally.count(f"joins under a fault, {'ready' if is_ready else 'not ready'} amid it")
+    stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": 4})
+    cluster.wait_for_operations(stage.wait)
+    kept = sum(replica["node"] == node for item in cluster.shards() for replica in item["replicas"])
+    stage.tally.add("shards given to nodes that joined", kept)
+    if kept == 0:
+        stage.tally.broke(f"{node} has joined, and keeps no shard after a rebalance")
+
+
+ALL = {"restarts": restarts, "join": join}
