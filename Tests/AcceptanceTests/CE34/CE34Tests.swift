@@ -1,7 +1,7 @@
 import Testing
 
 /// CE34, messaging: who writes again, as clients see it. CE16 and CE29 ask the same of emails and text messages.
-@Suite(.oneNode(5, agents: ["ann-3", "bob-3", "ann-4"]), .timeLimit(.minutes(2)))
+@Suite(.oneNode(6, agents: ["ann-3", "bob-3", "ann-4"]), .timeLimit(.minutes(2)))
 struct CE34Tests {
     /// A second in hours.
     private static let second = 1.0 / 3_600
