@@ -1,27 +1,32 @@
 import Foundation
 import Testing
 
-/// CE05 with three nodes: customers who want to be forgotten.
-@Suite(.timeLimit(.minutes(5))) struct CE05ClusterTests {
-    private static let nodes = ["n1", "n2", "n3"]
-    /// Nobody else writes this.
-    private static let secret = "zq7xk29vwp4"
+/// CE05 with nodes of its own for each test, at one address: customers who want to be forgotten.
+@Suite(.serialized, .timeLimit(.minutes(5))) struct CE05ClusterTests {
+    static let nodes = ["n1", "n2", "n3"]
+    /// Nobody else writes these.
+    private static let (secret, number) = ("zq7xk29vwp4", "4930738291645")
+    /// Of nobody, so it stays; only who decompresses finds it.
+    private static let refrain = String(repeating: "la", count: 1_000)
+    let cluster = ProcessCluster(4)
 
     @Test func `nothing of a customer who was forgotten is on any disk, though a node was away`() async throws {
-        let cluster = ProcessCluster(4)
-        try await cluster.prepare(agents: ["ann"])
-        for node in try await cluster.prepareFounders() { try cluster.start(node) }
-        for node in Self.nodes { try await cluster.waitUntilReady(node) }
-        let centre = try cluster.centre(Self.nodes)
+        let centre = try await startFounders()
         let (customer, conversation) = try await plant(centre)
         try await plantInThread(cluster.centre(["n1"]), cluster.centre(["n2"]))
+        let merged = try await plantCallback(mergedInto: customer, centre)
+        try await fillArchive(of: customer, saying: Self.secret)
+        let traces = try await keys(of: [customer, merged]) + [Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
-            #expect(
-                try !cluster.files(in: "data/\(node)", holding: Self.secret).isEmpty, "\(node) has nothing to forget")
+            for (place, trace) in (traces + [Data(Self.refrain.utf8)]).enumerated() {
+                try await cluster.wait("\(node) has trace \(place)") {
+                    try !cluster.files(in: "data/\(node)", holdingAnyOf: [trace]).isEmpty
+                }
+            }
         }
         let report = try await centre.get("compliance", "GET", "/customers/\(customer)/report")
-        #expect(report["conversations"]?.list.count == 2 && report["isWhole"] == .flag(true))
-        #expect(report["journey"]?.list.last?["attributes"]?["card"]?.text == Self.secret)
+        #expect(report["conversations"]?.list.count == 3 && report["isWhole"] == .flag(true))
+        #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.secret])
 
         cluster.signal(SIGKILL, "n3")
         _ = try await cluster.end(of: "n3")
@@ -31,23 +36,73 @@ import Testing
         let begun = try await others.get("compliance", "DELETE", "/customers/\(customer)")
         let operation = "/cluster/operations/\(try #require(begun["id"]?.text))"
         try await others.wait("entities forget", operation) { $0["state"] == "purging" }
-        #expect(try await others.ask("admin", "GET", "/customers/\(customer)").status == 404)
+        for id in [customer, merged] { #expect(try await others.ask("admin", "GET", "/customers/\(id)").status == 404) }
         #expect(try await others.get("admin", "GET", "/customers?handle=@\(Self.secret)")["items"]?.list == [])
         let left = try await others.conversation(conversation)
         #expect(left["state"] == "ended" && left["customer"] == [:] && left["attributes"] == [:], "\(left)")
 
         try await cluster.startAndWait("n3")
         try await centre.wait("disks forget", operation, within: .seconds(60)) { $0["state"] == "done" }
+        try await stop(Self.nodes)
         for node in Self.nodes {
-            cluster.signal(SIGTERM, node)
-            #expect(try await cluster.end(of: node).code == 0)
-            let left = try cluster.files(in: "data/\(node)", holding: Self.secret)
-            #expect(left.isEmpty, "\(node): \(left)")
+            #expect(try cluster.files(in: "data/\(node)", holdingAnyOf: traces) == [])
+            // What is there would be found.
+            #expect(try !cluster.files(in: "data/\(node)/snapshots", holding: Self.refrain).isEmpty)
+            #expect(try !cluster.files(in: "data/\(node)/archive", holding: Self.filler).isEmpty)
         }
         // All else is as it was.
         for node in Self.nodes { try cluster.start(node) }
         for node in Self.nodes { try await cluster.waitUntilReady(node) }
         try await centre.wait("the conversation is there", "/conversations/\(conversation)") { $0["state"] == "ended" }
+        try await stop(Self.nodes)
+    }
+
+    func startFounders() async throws -> Centre {
+        try await cluster.prepare(agents: ["ann"])
+        for node in try await cluster.prepareFounders() { try cluster.start(node) }
+        for node in Self.nodes { try await cluster.waitUntilReady(node) }
+        return try cluster.centre(Self.nodes)
+    }
+
+    func stop(_ nodes: [String]) async throws {
+        for node in nodes {
+            cluster.signal(SIGTERM, node)
+            #expect(try await cluster.end(of: node).code == 0)
+        }
+    }
+
+    /// With what their journeys are sealed.
+    private func keys(of customers: [String]) async throws -> [Data] {
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: Self.nodes)
+        let lines = try JSON.lines(of: cluster.contents(of: "keys.jsonl"))
+        return try customers.map { customer in
+            let line = lines.first { $0["customer"]?.text == customer }
+            let keys = try #require(line?["keys"]?.bytes)
+            // The lasting key comes first, behind its length.
+            try #require(keys.first == 32)
+            return Data(keys.dropFirst().prefix(32))
+        }
+    }
+
+    /// Somebody asks to be called back, and turns out to be the customer.
+    /// - Returns: who that was taken for.
+    private func plantCallback(mergedInto customer: String, _ centre: Centre) async throws -> String {
+        let number = JSON.text("+\(Self.number)")
+        let created = try await centre.get(
+            "integration", "POST", "/customers", ["name": .text("Dr \(Self.secret)"), "phones": [number]])
+        let other = try #require(created["id"]?.text)
+        try await centre.wait("it is found", "/customers?phone=%2B\(Self.number)") { $0["items"]?.list.count == 1 }
+        try await centre.queue("later", ["callback": ["enabled": true]])
+        _ = try await centre.call("later", ["attributes": ["song": .text(Self.refrain)]])
+        let callback = try await centre.get(
+            "integration", "POST", "/callbacks", ["queue": "later", "number": number, "customer": ["phone": number]])
+        #expect(callback["customerId"]?.text == other, "\(callback)")
+        try await centre.get("integration", "DELETE", "/callbacks/\(try #require(callback["id"]?.text))")
+        try await centre.wait("it is over", "/customers/\(other)/journey?types=customerEndEvent") {
+            $0["items"]?.list.count == 1
+        }
+        try await centre.get("admin", "POST", "/customers/\(customer)/merge", ["customer": .text(other)])
+        return other
     }
 
     /// What is written in one thread comes to two nodes at once, and to one conversation.
@@ -72,7 +127,7 @@ import Testing
         let secret = JSON.text(Self.secret)
         try await centre.agents("ann")
         try await centre.queue(
-            "line", ["afterContactWork": "mandatory", "wrapUpCodes": ["done"], "callback": ["enabled": .flag(true)]],
+            "line", ["afterContactWork": "mandatory", "wrapUpCodes": ["done"]],
             of: ["ann"])
         try await centre.get(
             "admin", "PUT", "/treatments/greeting",

@@ -39,11 +39,7 @@ import Testing
 
     /// What the records of a backup hold, without the base64 around it.
     private func decoded(_ path: String) throws -> [Data] {
-        try cluster.contents(of: path).split(separator: UInt8(ascii: "\n")).compactMap { line in
-            guard let text = try JSONDecoder().decode(JSON.self, from: line)["content"]?.text else { return nil }
-            let base64 = text.replacing("-", with: "+").replacing("_", with: "/")
-            return Data(base64Encoded: base64 + String(repeating: "=", count: (4 - base64.count % 4) % 4))
-        }
+        try JSON.lines(of: cluster.contents(of: path)).compactMap { $0["content"]?.bytes }
     }
 
     @Test func `a new cluster has what the lost one had, but nothing of who was forgotten since`() async throws {

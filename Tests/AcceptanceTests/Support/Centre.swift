@@ -16,18 +16,25 @@ struct Centre: Sendable {
     }
 
     private let client: APIClient
+    private let servers: [String]
     private let tokens: [String: String]
 
     /// - Parameter tokens: by name, as `tandemctl certs tokens` writes them: `admin`, `integration`, `agent:ID`.
     init(servers: [String], tokens: [String: String]) {
         client = APIClient(servers: servers, token: nil, group: MultiThreadedEventLoopGroup.singleton)
+        self.servers = servers
         self.tokens = tokens
+    }
+
+    private func token(of who: String) throws -> String {
+        guard let token = tokens[who] else { throw Failure(description: "nobody has the token \(who)") }
+        return token
     }
 
     func ask(
         _ who: String, _ method: String, _ path: String, _ body: JSON? = nil, key: String? = nil
     ) async throws -> Answer {
-        guard let token = tokens[who] else { throw Failure(description: "nobody has the token \(who)") }
+        let token = try token(of: who)
         // A repetition has the same bytes.
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
@@ -69,6 +76,27 @@ struct Centre: Sendable {
             guard ContinuousClock.now < deadline else { throw Failure(description: "never: \(what); at last \(last)") }
             try await Task.sleep(for: .milliseconds(50))
         }
+    }
+
+    /// Adds events to journeys, as an integration.
+    /// - Returns: the results of the lines.
+    func tell(_ lines: [String], key: String) async throws -> [JSON] {
+        let headers = [
+            ("Authorization", "Bearer \(try token(of: "integration"))"), ("Idempotency-Key", key),
+            ("Content-Type", "application/x-ndjson"),
+        ]
+        let answer = try await client.send(
+            "POST", "/api/v1/journey-events/batch", body: Array(lines.joined(separator: "\n").utf8), headers: headers)
+        guard answer.status == 200 else { throw Failure(description: String(decoding: answer.body, as: UTF8.self)) }
+        return try JSON.lines(of: Data(answer.body))
+    }
+
+    /// The stream that an agent's desktop reads.
+    func events(of agent: String) throws -> AsyncThrowingStream<ServerSentEvent, any Error> {
+        APIClient(
+            servers: servers, token: try token(of: "agent:\(agent)"), group: MultiThreadedEventLoopGroup.singleton
+        )
+        .events("/api/v1/events?topics=agent:\(agent)")
     }
 
     // MARK: configuration

@@ -35,6 +35,17 @@ enum JSON: Sendable, Equatable {
             .timeIntervalSince1970
     }
 
+    /// What a text in base64url holds.
+    var bytes: Data? {
+        guard let base64 = text?.replacing("-", with: "+").replacing("_", with: "/") else { return nil }
+        return Data(base64Encoded: base64 + String(repeating: "=", count: (4 - base64.count % 4) % 4))
+    }
+
+    /// A value for each line.
+    static func lines(of text: Data) throws -> [JSON] {
+        try text.split(separator: UInt8(ascii: "\n")).map { try JSONDecoder().decode(JSON.self, from: $0) }
+    }
+
     /// These members over those of the value.
     func with(_ others: JSON) -> JSON {
         guard case .object(let own) = self, case .object(let new) = others else { return others }

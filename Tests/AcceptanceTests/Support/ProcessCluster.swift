@@ -144,19 +144,40 @@ final class ProcessCluster {
     /// Its disk is empty from now on.
     func wipe(_ name: String) throws { try FileManager.default.removeItem(at: folder.appending(path: name)) }
 
-    /// The files below a folder that hold this text.
+    /// The files below a folder, or the file itself.
+    func files(in path: String) throws -> [String] {
+        var isFolder: ObjCBool = false
+        let place = folder.appending(path: path).path
+        guard FileManager.default.fileExists(atPath: place, isDirectory: &isFolder) else { return [] }
+        guard isFolder.boolValue else { return [path] }
+        return try FileManager.default.contentsOfDirectory(atPath: place).flatMap { try files(in: "\(path)/\($0)") }
+    }
+
+    /// Those that hold this text, compressed or not.
     func files(in path: String, holding text: String) throws -> [String] {
-        let search = Process()
-        search.executableURL = URL(filePath: "/usr/bin/grep")
-        search.arguments = ["--recursive", "--files-with-matches", "--text", "--fixed-strings", text, path]
-        search.currentDirectoryURL = folder
-        let output = Pipe()
-        search.standardOutput = output
-        try search.run()
-        let found = try output.fileHandleForReading.readToEnd() ?? Data()
-        search.waitUntilExit()
-        guard search.terminationStatus < 2 else { throw Unexpected(description: "\(path) cannot be searched") }
-        return String(decoding: found, as: UTF8.self).split(separator: "\n").map(String.init)
+        try files(in: path, holdingAnyOf: [Data(text.utf8)])
+    }
+
+    func files(in path: String, holdingAnyOf sought: [Data]) throws -> [String] {
+        let all = try files(in: path)
+        guard !all.isEmpty else { throw Unexpected(description: "\(path) has nothing to be searched") }
+        return try all.filter { file in
+            do {
+                return try StoredFile(folder.appending(path: file)).holds(anyOf: sought)
+            } catch CocoaError.fileReadNoSuchFile {
+                // A node that runs has removed it since.
+                return false
+            }
+        }
+    }
+
+    /// Turns over the bits of one byte, in place.
+    func damage(_ path: String, at place: Int) throws {
+        let byte = try contents(of: path)[place]
+        let file = try FileHandle(forUpdating: folder.appending(path: path))
+        try file.seek(toOffset: UInt64(place))
+        try file.write(contentsOf: [~byte])
+        try file.close()
     }
 
     func contents(of path: String) throws -> Data { try Data(contentsOf: folder.appending(path: path)) }
