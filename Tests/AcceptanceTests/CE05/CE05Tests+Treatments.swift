@@ -3,7 +3,7 @@ import Testing
 /// What rules make of that which is known of a customer (CE05, BL2 and BL3), and customers who turn out to be one.
 extension CE05Tests {
     /// A customer whom emails and chats of an address find.
-    private func customer(_ name: String, _ address: String, segment: String? = nil) async throws -> String {
+    func customer(_ name: String, _ address: String, segment: String? = nil) async throws -> String {
         let centre = try Centre.running
         let more: JSON = segment.map { ["segment": .text($0)] } ?? [:]
         let created = try await centre.get(
@@ -14,13 +14,13 @@ extension CE05Tests {
         return try #require(created["id"]?.text)
     }
 
-    private func treatment(_ id: String, for queue: String, _ rules: JSON) async throws {
+    func treatment(_ id: String, for queue: String, _ rules: JSON) async throws {
         try await Centre.running.get(
             "admin", "PUT", "/treatments/\(id)",
             JSON.object(["name": .text(id), "queues": [.text(queue)]]).with(rules))
     }
 
-    private func isIn(_ segment: JSON) -> JSON { [["fact": "segment", "isOneOf": [segment]]] }
+    func isIn(_ segment: JSON) -> JSON { [["fact": "segment", "isOneOf": [segment]]] }
 
     @Test func `CE05 check 4: a gold customer is offered before others who came earlier`() async throws {
         let centre = try Centre.running
@@ -82,6 +82,10 @@ extension CE05Tests {
             let mail = try await write("email", to: "mail-6", from: ["email": .text(address)])
             #expect(mail["treatment"]?["message"]?.text == answer, "\(mail)")
         }
+        // A new address makes a customer; without one there is none.
+        let anonymous = try await write("email", to: "mail-6", from: [:])
+        #expect(anonymous["identification"] == "anonymous" && anonymous["customerId"] == nil, "\(anonymous)")
+        #expect(anonymous["treatment"]?["message"] == "Dear customer, we have your email.", "\(anonymous)")
     }
 
     @Test func `CE05 check 7: the agent reads exactly what the rule says`() async throws {

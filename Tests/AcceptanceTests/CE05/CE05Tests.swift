@@ -4,7 +4,8 @@ import Testing
 ///
 /// Each check has a queue and customers of its own, so that all use one node at the same time.
 @Suite(
-    .oneNode(3, agents: ["ann-j", "ann-8", "bob-8", "ann-4", "eve-5", "rex-5", "ann-7", "ann-12", "ann-l", "bob-l"]),
+    .oneNode(
+        3, agents: ["ann-j", "ann-8", "bob-8", "ann-4", "eve-5", "rex-5", "ann-7", "ann-12", "ann-l", "bob-l", "ann-e"]),
     .timeLimit(.minutes(2)))
 struct CE05Tests {
     /// What comes by a medium, from a customer of whom this is known.
@@ -61,12 +62,15 @@ struct CE05Tests {
     @Test func `CE05 check 9: who shares an address with somebody is not taken for either`() async throws {
         let centre = try Centre.running
         try await centre.queue("mail-9")
-        for name in ["Ben", "Cid"] {
-            try await centre.get("admin", "POST", "/customers", ["name": .text(name), "emails": ["home@example.test"]])
-        }
+        try await treatment("gold-9", for: "mail-9", ["conditions": isIn("gold"), "priority": 100])
+        _ = try await customer("Ben", "home@example.test", segment: "gold")
+        let alone = try await write("email", to: "mail-9", from: ["email": "home@example.test"])
+        #expect(alone["treatment"]?["id"] == "gold-9" && alone["priority"] == 100, "\(alone)")
+        _ = try await customer("Cid", "home@example.test", segment: "gold")
         try await centre.wait("both are found", "/customers?email=home@example.test") { $0["items"]?.list.count == 2 }
         let mail = try await write("email", to: "mail-9", from: ["email": "home@example.test"])
         #expect(mail["identification"] == "ambiguous" && mail["customerId"] == nil)
+        #expect(mail["treatment"] == nil && mail["priority"] == 0, "though the rule fits either: \(mail)")
         let resolved = try await centre.get("admin", "POST", "/customers/resolve", ["email": "home@example.test"])
         #expect(resolved == ["match": "several"])
     }
