@@ -13,8 +13,6 @@ struct Simulate: ParsableCommand {
 
     @Option(help: "How many seeds to run.") var seeds = 100
     @Option(name: .customLong("from"), help: "The first seed.") var from: UInt64 = 1
-    @Option(help: "From each seed to the next. Every fourth, from 3 on, has customers with journeys.")
-    var every: UInt64 = 1
     @Option(help: "Begin no seed after so many seconds.") var seconds: Double?
     @Option(help: "Run the seeds of this file instead, one a line, as in chaos/seeds/found.txt.") var kept: String?
     @Option(help: "Only these faults of a seed, by number, with commas between, as a violation tells them; or none.")
@@ -27,7 +25,7 @@ struct Simulate: ParsableCommand {
     @Flag(help: "Print a line for each seed.") var verbose = false
 
     func validate() throws {
-        guard seeds > 0, every > 0 else { throw ValidationError("--seeds and --every must be at least 1") }
+        guard seeds > 0 else { throw ValidationError("--seeds must be at least 1") }
         guard !(calm && diskFaults) else { throw ValidationError("--calm and --disk-faults exclude each other") }
         guard seconds ?? 1 > 0 else { throw ValidationError("--seconds must be above 0") }
         guard minutes > 0, minutes <= 600 else { throw ValidationError("--minutes must be above 0 and at most 600") }
@@ -35,7 +33,7 @@ struct Simulate: ParsableCommand {
 
     func run() throws {
         var total = SimulationTotal()
-        let runs = try kept.map(KeptSeed.read) ?? (0..<UInt64(seeds)).map { KeptSeed(seed: from &+ $0 &* every) }
+        let runs = try kept.map(KeptSeed.read) ?? (0..<UInt64(seeds)).map { KeptSeed(seed: from &+ $0) }
         let began = ContinuousClock.now
         for run in runs {
             if let seconds, began.duration(to: .now) > .seconds(seconds) { break }
