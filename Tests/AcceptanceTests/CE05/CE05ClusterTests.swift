@@ -15,6 +15,7 @@ import Testing
         let (customer, conversation) = try await plant(centre)
         try await plantInThread(cluster.centre(["n1"]), cluster.centre(["n2"]))
         let merged = try await plantCallback(mergedInto: customer, centre)
+        try await plantAnonymously(centre)
         try await fillArchive(of: customer, saying: Self.secret)
         let traces = try await keys(of: [customer, merged]) + [Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
@@ -103,6 +104,20 @@ import Testing
         }
         try await centre.get("admin", "POST", "/customers/\(customer)/merge", ["customer": .text(other)])
         return other
+    }
+
+    /// A chat knows nobody by a handle, nor a callback by the number to call: no journey has these.
+    private func plantAnonymously(_ centre: Centre) async throws {
+        let bodies: [String: JSON] = [
+            "/conversations": ["mediaType": "chat", "customer": ["handle": .text("@\(Self.secret)")]],
+            "/callbacks": ["number": .text("+\(Self.number)")],
+        ]
+        for (path, body) in bodies {
+            let made = try await centre.get(
+                "integration", "POST", path, body.with(["queue": "later", "attributes": ["text": .text(Self.secret)]]))
+            #expect(made["identification"] == "anonymous", "\(made)")
+            try await centre.get("admin", "POST", "/conversations/\(try #require(made["id"]?.text))/end")
+        }
     }
 
     /// What is written in one thread comes to two nodes at once, and to one conversation.
