@@ -124,7 +124,7 @@ import Testing
         #expect(
             QueueCommand.enqueue(Samples.enqueue).encoded.hex
                 == "010263310102000a0107656e676c69736814ff01ffd0ca080103616e6e010362656e00000203616e6e640362656e"
-                + "28000105702d7a6f6500000203616e6e0000ceeeb54006000362656effffffffffffff7f0000000000")
+                + "28000105702d7a6f650000000203616e6e0000ceeeb54006000362656effffffffffffff7f0000000000")
         #expect(
             QueueCommand.acceptOffer(Samples.offer, ann).encoded.hex
                 == "0a0573616c65730263310103efcdab896745230103616e6e")
@@ -132,7 +132,7 @@ import Testing
             AgentCommand.reserve(Samples.work).encoded.hex
                 == "01026331010573616c65730300000000202c28c8990100000000ceeeb54006000573616c657309000000000000"
                 + "00"
-                + "efcdab896745230102000105702d7a6f650104476f6c64000000000380c3c90100000000000080c3c901000000000000")
+                + "efcdab896745230102000105702d7a6f650104476f6c6400000000000380c3c90100000000000080c3c901000000000000")
         var attempt = Samples.attempt
         attempt.receipt = nil
         #expect(
