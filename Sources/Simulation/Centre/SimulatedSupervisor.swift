@@ -43,9 +43,9 @@ final class SimulatedSupervisor: @unchecked Sendable {
         let questions: [QueueCommand] = [
             .figures, .openTickets, .ticket(ticket), .whyWaiting(ticket),
             .expectedWait(.chat, dice.chance(500) ? [SkillRequest(skill: "billing", minimum: 5)] : []),
-            .claim(number: number, ticket.conversation),
+            .claim(number: number, ticket.conversation), .interactions(after: nil, limit: 5),
         ]
-        let command = questions[Int(dice.pick(0...5))]
+        let command = questions[Int(dice.pick(0...6))]
         calls.call(command, on: queue.entity, key: command.isRead ? nil : key()) { _ in }
     }
 
