@@ -219,4 +219,23 @@ import Testing
         network.run(for: .seconds(60))
         #expect(network.agrees)
     }
+
+    @Test func `two find each other though what they said when their link came up was lost`() {
+        let ids = [NodeID("a"), NodeID("b")]
+        var both = ids.map { Swim(id: $0, incarnation: 1, seed: 1, at: .zero) }
+        for place in 0...1 {
+            both[place].linkUp(ids[1 - place], at: .zero)
+            _ = both[place].takeEffects()
+        }
+        for tick: Int64 in 1...60 {
+            let now = Instant.zero + .milliseconds(50 * tick)
+            for place in 0...1 {
+                both[place].tick(at: now)
+                for (_, message) in both[place].takeEffects().messages {
+                    both[1 - place].receive(message, from: ids[place], at: now)
+                }
+            }
+        }
+        #expect(both.map { $0.others.map(\.status) } == [[.alive], [.alive]])
+    }
 }

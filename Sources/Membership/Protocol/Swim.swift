@@ -13,6 +13,9 @@ public struct Swim: Sendable {
     /// Probes for others at a time.
     static let relaysLimit = 64
 
+    /// Between two exchanges with somebody who has a link here and is not known to live.
+    private static let recallInterval = Span.seconds(2)
+
     /// What is to be done after an input.
     public struct Effects: Sendable {
         public var messages: [(to: NodeID, GossipMessage)] = []
@@ -78,6 +81,7 @@ public struct Swim: Sendable {
     private var nextProbe: Instant
     private var nextGossip: Instant
     private var nextSync: Instant
+    private var nextRecall: Instant
     private var nextForget: Instant
     private(set) var lastTick: Instant
 
@@ -97,6 +101,7 @@ public struct Swim: Sendable {
         nextProbe = now + jitter
         nextGossip = now
         nextSync = now + settings.syncInterval
+        nextRecall = now + Self.recallInterval
         nextForget = now + .seconds(60)
         lastTick = now
     }
@@ -159,6 +164,7 @@ public struct Swim: Sendable {
             nextSync = now + settings.syncInterval
             if let peer = choose(1, where: { $0.status != .left }).first { sync(with: peer, wantsAnswer: true) }
         }
+        if now >= nextRecall { recall(at: now) }
         if now >= nextForget {
             nextForget = now + .seconds(60)
             forget(now)
@@ -240,6 +246,17 @@ public struct Swim: Sendable {
             if words.isEmpty { return }
             send(GossipMessage(.gossip, news: words), to: peer)
         }
+    }
+
+    /// Nobody probes the unknown or the dead: were the exchange at the start of a link lost, they might stay so for ever.
+    private mutating func recall(at now: Instant) {
+        nextRecall = now + Self.recallInterval
+        let missing = links.filter { peer in
+            guard admitted?.contains(peer) ?? true else { return false }
+            return members[peer].map { $0.status == .dead && now - $0.since >= Self.recallInterval } ?? true
+        }
+        guard !missing.isEmpty else { return }
+        sync(with: missing.sorted()[Int(random.pick(0...Int64(missing.count - 1)))], wantsAnswer: true)
     }
 
     /// A node that stood still has heard nobody: that is its own fault, and everybody gets the time back.
