@@ -151,10 +151,19 @@ public struct BackupReader: Sendable {
         var reader = ByteReader(state)
         let known = try ConversationState(key: id.key, decodingState: &reader)
         // Who is forgotten is named by no conversation any more; one who is named and not there was lost with its shard.
-        guard let customer = known.work?.identification.customer, let keys = try await keys(of: customer) else {
+        guard let customer = try await whose(known), let keys = try await keys(of: customer) else {
             return [BackupRecord(.conversation, id: id.key, content: state)]
         }
         let sealed = node.world.sealer.seal(state, with: keys.lasting)
         return [BackupRecord(.conversation, id: id.key, customer: customer, content: sealed)]
+    }
+
+    /// Whose erasure would take it along.
+    private func whose(_ conversation: ConversationState) async throws -> CustomerID? {
+        for identifier in conversation.mentioned.sorted() {
+            let holders = try await system.identifier(identifier).perform(.holders).holders
+            if holders.count == 1 { return holders[0] }
+        }
+        return conversation.work?.identification.customer
     }
 }

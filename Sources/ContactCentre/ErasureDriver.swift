@@ -56,7 +56,9 @@ public struct ErasureDriver: Sendable {
         }
         for erasure in pending where erasure.stage == .erasing {
             var open: Set<ConversationID> = []
-            for customer in erasure.customers { open.formUnion(try await erase(customer, with: erasure.customers)) }
+            for customer in erasure.customers {
+                open.formUnion(try await erase(customer, with: pending.flatMap(\.customers)))
+            }
             let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
             _ = try await system.erasures.perform(
                 .note(erasure.number, stage, openConversations: UInt64(open.count)))
@@ -83,18 +85,14 @@ public struct ErasureDriver: Sendable {
     }
 
     /// Takes what is known of a customer from its conversations, then from itself.
-    /// - Parameter others: all who are the same person.
+    /// - Parameter others: all who are to be forgotten.
     /// - Returns: conversations that go on; nothing is taken from the customer before they have ended.
     private func erase(_ id: CustomerID, with others: [CustomerID]) async throws -> Set<ConversationID> {
         let customer = try system.customer(id)
         guard case .view(let view) = try await customer.perform(.view) else { return [] }
         var open: Set<ConversationID> = []
         var found: [(ConversationID, of: CustomerID?)] = try await conversations(of: view).map { ($0, id) }
-        for identifier in view.identifiers {
-            let known = try await system.identifier(identifier).perform(.mentions)
-            // What came with an address that somebody else has, too, may be that one's.
-            if known.holders.allSatisfy(others.contains) { found += known.mentions.map { ($0, nil) } }
-        }
+        found += try await system.conversations(mentioning: view.identifiers, heldBy: others).map { ($0, nil) }
         for (conversation, whose) in found {
             if case .view = try await system.conversation(conversation).perform(.erase(whose)) {
                 open.insert(conversation)

@@ -81,10 +81,12 @@ extension CustomerRoutes {
             types.insert(next.event.type)
         }
         var told: [JSONValue] = []
-        for conversation in conversations.sorted() {
+        let members = group.members.map(\.id)
+        let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
+        for conversation in conversations.union(mentioning).sorted() {
             guard let view = try await ConversationRoutes.view(conversation, services),
                 // Whoever tells an event may name any conversation in it.
-                let customer = view.work.identification.customer, group.members.contains(where: { $0.id == customer })
+                view.work.identification.customer.map(members.contains) ?? mentioning.contains(conversation)
             else { continue }
             told.append(ConversationBody(view, services).body)
         }

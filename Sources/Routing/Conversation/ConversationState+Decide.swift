@@ -295,6 +295,7 @@ struct ConversationTurn {
 
     /// The queue's shard lost what it held: the ticket counts as withdrawn (docs/models/recovery.md).
     private mutating func recovered(_ shard: ShardID) {
+        remindIdentifiers(on: shard)
         for participant in state.participants
         where participant.queue.entity.shard(of: context.shardCount) == shard {
             over(participant, [])

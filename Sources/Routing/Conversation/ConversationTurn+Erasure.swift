@@ -22,10 +22,18 @@ extension ConversationTurn {
             outgoing.append(.logged(command, to: identifier.description))
         }
     }
+
+    /// Those of a shard that lost what it held have forgotten it.
+    mutating func remindIdentifiers(on shard: ShardID) {
+        for identifier in state.mentioned.sorted() where identifier.entity.shard(of: context.shardCount) == shard {
+            outgoing.append(.logged(IdentifierCommand.mention(state.id, stands: true), to: identifier.description))
+        }
+    }
 }
 
 extension ConversationState {
-    fileprivate var mentioned: Set<CustomerIdentifier> {
+    /// The addresses and numbers that it came with, while it is nobody's.
+    public var mentioned: Set<CustomerIdentifier> {
         guard let work, work.identification.customer == nil else { return [] }
         let given = work.customer.map { attribute in
             CustomerIdentifier.Kind(rawValue: attribute.name).flatMap { CustomerIdentifier($0, attribute.value) }

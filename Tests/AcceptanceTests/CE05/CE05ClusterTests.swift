@@ -25,8 +25,10 @@ import Testing
                 }
             }
         }
-        let report = try await centre.get("compliance", "GET", "/customers/\(customer)/report")
-        #expect(report["conversations"]?.list.count == 3 && report["isWhole"] == .flag(true))
+        let report = try await centre.wait("the report has all", "/customers/\(customer)/report") {
+            $0["conversations"]?.list.count == 5
+        }
+        #expect(report["isWhole"] == .flag(true))
         #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.secret])
 
         cluster.signal(SIGKILL, "n3")

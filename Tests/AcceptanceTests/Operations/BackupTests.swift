@@ -50,6 +50,9 @@ import Testing
         try await centre.queue("line", ["name": .text(Self.document)], of: ["ann"])
         let gone = try await plant(Self.forgotten, centre)
         let there = try await plant(Self.kept, centre)
+        // A call knows nobody by an address.
+        let anonymous = try await centre.call("line", ["customer": ["email": .text("\(Self.forgotten)@example.org")]])
+        try await centre.get("integration", "POST", "/conversations/\(anonymous)/abandon")
         let call = try await centre.call("line")
         let told = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
         #expect(told.contains("the keys of 2 customers"), "\(told)")
