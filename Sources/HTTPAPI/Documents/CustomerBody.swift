@@ -51,7 +51,7 @@ enum CustomerBody {
         let profile = CustomerProfile(
             name: body["name"]?.text ?? old.name, segment: body["segment"]?.text ?? old.segment,
             attributes: RoutingRequestBody.attributes(body["attributes"]) ?? old.attributes,
-            consents: old.consents.joined(with: try consents(body, at: now)))
+            consents: old.consents.joined(with: try consents(body, after: old.consents, at: now)))
         guard profile.consents.count <= Consent.limit else {
             throw .invalid("/consents", "would give the customer more than \(Consent.limit) purposes")
         }
@@ -65,15 +65,20 @@ enum CustomerBody {
         ])
     }
 
-    private static func consents(_ body: JSONValue, at now: Instant) throws(Problem) -> [Consent] {
+    private static func consents(
+        _ body: JSONValue, after known: [Consent], at now: Instant
+    ) throws(Problem) -> [Consent] {
         var consents: [Consent] = []
         for (index, item) in (body["consents"]?.list ?? []).enumerated() {
-            let time = try JourneyBody.past(item["time"], "/consents/\(index)/time", at: now)
+            let purpose = item["purpose"]?.text ?? ""
             // One that lay ahead would outlast a withdrawal.
+            var time = min(now, try JourneyBody.past(item["time"], "/consents/\(index)/time", at: now))
+            // What is said now is the last word, though the node that took the one before had a faster clock.
+            if item["time"] == nil, let last = known.first(where: { $0.purpose == purpose }) {
+                time = max(time, last.time + .microseconds(1))
+            }
             consents.append(
-                Consent(
-                    item["purpose"]?.text ?? "", isGranted: item["granted"]?.flag ?? false, at: min(time, now),
-                    source: item["source"]?.text))
+                Consent(purpose, isGranted: item["granted"]?.flag ?? false, at: time, source: item["source"]?.text))
         }
         return consents
     }
