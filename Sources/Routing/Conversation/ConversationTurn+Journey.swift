@@ -9,10 +9,13 @@ extension ConversationTurn {
         guard let work = state.work, let customer = work.identification.customer else { return }
         var news: [JourneyEvent] = []
         var step: ContactStep?
+        var before = before
         for event in events {
             news += told(of: event, work, since: before)
             switch event {
-            case .restored: if state.isOpen { step = .began(state.id, treatment: nil) }
+            case .restored(let bytes):
+                before = state.restored(from: bytes) ?? before
+                if state.isOpen { step = .began(state.id, treatment: nil) }
             case .created, .reopened: step = .began(state.id, treatment: work.treatment?.id)
             case .identified: step = state.endReason.map(finished) ?? .began(state.id, treatment: nil)
             case .ended(let reason): step = finished(as: reason)
@@ -33,8 +36,7 @@ extension ConversationTurn {
         case .ticketIssued(_, let queue): return [waits(in: queue, since: context.now)]
         case .invited(let participant): return [waits(in: participant.queue, since: context.now)]
         case .withdrawn(let ticket, _, _):
-            // Of one that comes from a backup nothing was here before.
-            return served(ticket, in: before.work == nil ? state.line : before.queue(of: ticket), until: context.now)
+            return served(ticket, in: before.queue(of: ticket), until: context.now)
         case .dialled(let outcome, _):
             let agent = ("agent", before.owner?.agent.key ?? "")
             return [happened(.outboundInitEvent, at: context.now, agent, ("outcome", "\(outcome)"))]
