@@ -78,9 +78,10 @@ class Stage:
 
 
 def keepers(stage, asked):
-    """The nodes of each shard that does not move."""
+    """The nodes of each shard that does not move, and whose replicas all vote: one under repair does not."""
     return {item["shard"]: {replica["node"] for replica in item["replicas"]}
-            for item in stage.cluster.shards(names=asked) if not item.get("movingTo")}
+            for item in stage.cluster.shards(names=asked)
+            if not item.get("movingTo") and all(replica.get("condition") in (None, "intact") for replica in item["replicas"])}
 
 
 def probe(stage, dice, kept, side, who="a side"):

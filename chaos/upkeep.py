@@ -63,7 +63,8 @@ def join(stage, dice):
     node, fault = dice.choice(cluster.names[:-1]), dice.choice(list(FAULTS))
     others = shuffled_others(stage, dice, node)
     cluster.wait_ready(cluster.names)
-    stage.begin(f"drain {node}", f"/cluster/nodes/{node}/drain")
+    if stage.begin(f"drain {node}", f"/cluster/nodes/{node}/drain") is None:
+        return
     cluster.wait_for_operations(stage.wait)
     cluster.end([node])
     cluster.remove(node)
