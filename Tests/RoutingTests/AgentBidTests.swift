@@ -26,6 +26,14 @@ import Testing
         #expect(second.refusals == [Ticket("c9")] && second.awards.map(\.ticket) == [Ticket("c1")])
     }
 
+    @Test func `a bid whose window waits for a late timer still keeps a lower push away`() {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.bids([agent.bid("c0", queue: "help", place: 1)]))
+        agent.now = agent.now + AgentState.bidClaim * 2
+        let said = agent.give(.reserve(agent.work("c1", place: 2)))
+        #expect(said.refusals == [Ticket("c1")] && said.awards.map(\.ticket) == [Ticket("c0")])
+    }
+
     @Test func `a bid of the queue that pushes keeps its push not away`() throws {
         var agent = Bench.agent()
         agent.give(.bids([agent.bid("c0", place: 1)]))

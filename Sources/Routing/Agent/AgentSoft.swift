@@ -94,9 +94,10 @@ public struct AgentSoft: Sendable, Equatable {
 
     /// Bids in hand, in no order.
     var bids: [Bid] { words.values.flatMap(\.bids) }
-    /// Those that say what waits now.
+    /// Those that say what waits now. While a window waits for a late timer they grow no older: it will award one of them.
     func claims(at now: Instant) -> [Bid] {
-        words.values.flatMap { now - $0.heard <= AgentState.bidClaim ? $0.bids : [] }
+        let time = min(now, windowEnds ?? now)
+        return words.values.flatMap { time - $0.heard <= AgentState.bidClaim ? $0.bids : [] }
     }
 
     /// A queue's new word takes the place of its last one.
