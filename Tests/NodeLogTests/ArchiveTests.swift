@@ -105,7 +105,7 @@ import Testing
             let disk = MemoryDisk()
             let parts = Parts(8, each: 600)
             var first = store(parts, on: disk, merging: false)
-            for _ in 0..<random.below(9) where first.tidy(group: Self.group) {}
+            for _ in 0..<random.below(24) where first.tidy(group: Self.group) {}
             disk.losePower(&random)
             try expect(parts, on: disk)
             var second = ArchiveStore(disk)
@@ -114,6 +114,21 @@ import Testing
             #expect(try second.names(group: Self.group).count == 1)
             #expect(disk.files.keys.filter { $0.hasSuffix(".arc") }.count == 1)
         }
+    }
+
+    @Test func `merging is spread over later parts, and keeps up with them`() throws {
+        let disk = MemoryDisk()
+        let parts = Parts(90)
+        var store = ArchiveStore(disk)
+        var largest: [Int] = []
+        for (number, part) in parts.parts.enumerated() {
+            store.store(part, part: UInt64(number), group: Self.group)
+            store.tidy(inReturnFor: part.reduce(0) { $0 + $1.size })
+            largest.append(try store.names(group: Self.group).first?.parts.count ?? 0)
+        }
+        #expect(largest[68] == 8 && largest[89] == 64)
+        #expect(try store.names(group: Self.group).count <= 16)
+        try expect(parts, on: disk)
     }
 
     @Test func `what a full disk does not take waits`() throws {

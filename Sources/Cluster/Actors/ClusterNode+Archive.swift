@@ -164,14 +164,7 @@ extension ClusterNode {
         entered?.enter { $0.leaves(part) }
         shelf.run { files in
             if files.store(part, group: shard.number) { entered?.enter { $0.isWritten(part.number) } }
-        }
-        tidy(shard)
-    }
-
-    private func tidy(_ shard: ShardID) {
-        world.shelf?.run { [weak self] files in
-            guard let self, !isStopped.load(ordering: .relaxed) else { return }
-            if files.tidy(group: shard.number) { tidy(shard) }
+            files.tidy(after: part)
         }
     }
 
@@ -184,7 +177,7 @@ extension ClusterNode {
         }
     }
 
-    /// Looks from time to time whether all parts of an archive are here.
+    /// Looks from time to time whether all parts of an archive are here, and goes on merging.
     func mendArchives() {
         let shards = shardsInOrder
         if !shards.isEmpty, let turn = mending.begin() { mend(shards[turn % shards.count]) }
@@ -196,6 +189,7 @@ extension ClusterNode {
             guard !parts.isEmpty, let shelf = self?.world.shelf else { return self?.mending.end() ?? () }
             shelf.run { [weak self] files in
                 guard let self else { return }
+                files.tidy()
                 guard let part = files.missingPart(group: id.number, of: parts) else { return mending.end() }
                 fetch(part, of: shard, at: 0, from: map.replicas(of: id).filter { $0 != self.id }[...])
             }

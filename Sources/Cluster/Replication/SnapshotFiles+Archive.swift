@@ -14,7 +14,10 @@ extension SnapshotFiles {
         archive.store(part.entries, part: part.number, group: group)
     }
 
-    mutating func tidy(group: UInt32) -> Bool { archive.tidy(group: group) }
+    /// Goes on merging: as far as a new part makes work, or one step.
+    mutating func tidy(after part: ArchivePart? = nil) {
+        archive.tidy(inReturnFor: part?.entries.reduce(0) { $0 + $1.size } ?? 0)
+    }
 
     /// A file whose damage somebody has found; what cannot be renamed is found again.
     func distrust(_ name: ArchiveName, group: UInt32) { try? archive.distrust(name, group: group) }

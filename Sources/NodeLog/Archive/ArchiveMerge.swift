@@ -17,7 +17,7 @@ final class ArchiveMerge {
     }
 
     /// Raw bytes that one step writes.
-    private static let stepBytes = 1 << 20
+    static let stepBytes = 128 << 10
 
     let name: ArchiveName
     let group: UInt32

@@ -9,6 +9,8 @@ public struct ArchiveStore {
     /// What could not be written: no snapshot may say that the log is not needed until it is.
     private var waiting: [UInt32: [UInt64: [ArchivedEntry]]] = [:]
     private var merge: ArchiveMerge?
+    /// Groups that may have files to merge, in the order in which they got them.
+    private var untidy: [UInt32] = []
     /// Groups whose folder is there for certain.
     private var folders: Set<UInt32> = []
     /// By path.
@@ -90,6 +92,7 @@ public struct ArchiveStore {
     /// - Returns: whether nothing waits.
     @discardableResult public mutating func store(_ entries: [ArchivedEntry], part: UInt64, group: UInt32) -> Bool {
         waiting[group, default: [:]][part] = entries
+        if !untidy.contains(group) { untidy.append(group) }
         return (try? settle(group: group)) != nil
     }
 
@@ -126,6 +129,15 @@ public struct ArchiveStore {
         folders.insert(group)
     }
 
+    /// Merges as much as so many new raw bytes will cost on their way through all levels, and one step at least.
+    ///
+    /// So merging keeps up with any rate, and takes no processor for minutes when all groups fill a large file at once.
+    public mutating func tidy(inReturnFor bytes: Int) {
+        for _ in 0...bytes * Int(ArchiveName.highestLevel) / ArchiveMerge.stepBytes {
+            while let group = untidy.first, !tidy(group: group) { untidy.removeFirst() }
+        }
+    }
+
     /// Does a bounded piece of the work of merging a group's files.
     /// - Returns: true while there is more to do.
     public mutating func tidy(group: UInt32) -> Bool {
@@ -134,7 +146,7 @@ public struct ArchiveStore {
             if let merge {
                 current = merge
             } else {
-                let names = try Set(names(group: group))
+                let names = try names(group: group)
                 let next = names.lazy.compactMap(\.merged).first { $0.sources.allSatisfy(names.contains) }
                 guard let next else {
                     // What a crash has left behind a merge.
@@ -183,6 +195,7 @@ public struct ArchiveStore {
     /// Removes what belongs to a group that does not live here any more.
     public mutating func forget(group: UInt32) throws(ArchiveError) {
         waiting[group] = nil
+        untidy.removeAll { $0 == group }
         letGo { $0.hasPrefix(ArchiveName.folder(of: group)) }
         if merge?.group == group {
             merge?.cancel()
