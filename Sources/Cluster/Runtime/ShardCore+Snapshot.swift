@@ -25,7 +25,7 @@ extension ShardCore {
     private func sliced(through index: UInt64) -> SnapshotInSlices {
         var writer = ByteWriter(reserving: 1 << 12)
         state.encode(into: &writer)
-        let known = cells.filter { $0.value.isCommitted }.keys.sorted()
+        let known = cells.compactMap { $0.value.isCommitted ? $0.key : nil }.sorted()
         writer.writeCount(known.count)
         return SnapshotInSlices(index: index, writer: writer, left: known[...])
     }

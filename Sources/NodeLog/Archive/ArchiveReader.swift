@@ -37,6 +37,11 @@ public struct ArchiveReader {
         where next < parts.upperBound && name.parts.upperBound > next {
             guard name.first <= next else { throw .missing(part: next) }
             next = name.parts.upperBound
+            // A name always stands for the same entries: a file without the owner is not even opened.
+            if let file = known[group]?[name], !file.directory.mayHold(owner) {
+                files[name] = file
+                continue
+            }
             let file = try ArchiveFile(disk, name, in: group, known: known[group]?[name])
             files[name] = file
             found += try file.newest(limit, of: owner, before: place, on: disk, blocksRead: &blocksRead)
