@@ -196,16 +196,13 @@ public final class ClusterNode: Sendable {
         for shard in shardsInOrder { shard.enter { if let digest = $0.digest() { body(digest) } } }
     }
 
-    /// What is committed in the shards that this node leads, for invariant checks. Gives at once where all loops are
-    /// one, as in the simulator.
-    /// - Parameter known: what was seen of a shard before; what has not changed since is taken from it.
+    /// What is committed in a shard, if this node leads it, for invariant checks. Gives at once where all loops are one, as in the
+    /// simulator.
+    /// - Parameter known: what was seen of it before; what has not changed since is taken from it.
     public func inspect(
-        since known: @escaping @Sendable (ShardID) -> ShardInspection? = { _ in nil },
-        _ body: @escaping @Sendable (ShardInspection) -> Void
+        _ id: ShardID, since known: ShardInspection?, _ body: @escaping @Sendable (ShardInspection) -> Void
     ) {
-        for shard in shardsInOrder {
-            shard.enter { if let inspection = $0.inspect(since: known($0.id)) { body(inspection) } }
-        }
+        shard(id)?.enter { if let inspection = $0.inspect(since: known) { body(inspection) } }
     }
 }
 

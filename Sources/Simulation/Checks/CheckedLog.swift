@@ -28,6 +28,7 @@ final class CommitLedger: @unchecked Sendable {
     private let world: SimulatedWorld
 
     private var shards: [ShardID: Shard] = [:]
+    private var stirred: Set<ShardID> = []
     private(set) var violation: String?
     /// How often a node was told that it leads.
     private(set) var leaderships: UInt64 = 0
@@ -36,7 +37,16 @@ final class CommitLedger: @unchecked Sendable {
 
     init(world: SimulatedWorld) { self.world = world }
 
-    func stir() { lastEvent = world.now }
+    func stir(_ shard: ShardID) {
+        lastEvent = world.now
+        stirred.insert(shard)
+    }
+
+    /// The shards whose logs have taken in or told something since the last question.
+    func takeStirred() -> Set<ShardID> {
+        defer { stirred = [] }
+        return stirred
+    }
 
     func committed(_ record: CommittedRecord, of shard: ShardID, on node: NodeID) {
         let hash = StableHash.of(record.record)
@@ -140,7 +150,7 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
     }
 
     private func check(_ event: ShardLogEvent, of shard: ShardID) {
-        ledger.stir()
+        ledger.stir(shard)
         switch event {
         case .committed(let records): for record in records { ledger.committed(record, of: shard, on: node) }
         case .leading(let term): ledger.leads(node, shard, in: term)
@@ -153,7 +163,7 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
     }
 
     func append(_ record: [UInt8], to shard: ShardID, term: UInt64, isAwaited: Bool) -> UInt64? {
-        ledger.stir()
+        ledger.stir(shard)
         ledger.appended(record, to: shard, in: term)
         return log.append(record, to: shard, term: term, isAwaited: isAwaited)
     }

@@ -3,30 +3,32 @@ internal import Primitives
 internal import Routing
 
 /// The committed state of every shard whose node runs.
-///
-/// Proof for `@unchecked Sendable`: filled synchronously on the simulator's thread.
-final class ClusterSnapshot: @unchecked Sendable {
+final class ClusterSnapshot {
     /// What one replica held when it was looked at. Its entities are sorted by kind anew only when something was committed.
-    struct Part {
-        var inspection: ShardInspection
-        fileprivate var registry: Shared<ClusterState>?
-        fileprivate var queues: [QueueState] = []
-        fileprivate var agents: [AgentState] = []
-        fileprivate var conversations: [Shared<ConversationState>] = []
+    final class Part: Sendable {
+        let inspection: ShardInspection
+        let leader: NodeID
+        fileprivate let entities: Entities
 
-        init(_ inspection: ShardInspection, after known: Part?) {
+        init(_ inspection: ShardInspection, of leader: NodeID, after known: Part?) {
+            (self.inspection, self.leader) = (inspection, leader)
             if let known, known.inspection.committedIndex == inspection.committedIndex,
                 known.inspection.epoch == inspection.epoch
             {
-                self = known
-                self.inspection = inspection
-                return
+                entities = known.entities
+            } else {
+                entities = Entities(inspection)
             }
-            self = Part(inspection)
         }
+    }
 
-        private init(_ inspection: ShardInspection) {
-            self.inspection = inspection
+    fileprivate struct Entities {
+        var registry: Shared<ClusterState>?
+        var queues: [QueueState] = []
+        var agents: [AgentState] = []
+        var conversations: [Shared<ConversationState>] = []
+
+        init(_ inspection: ShardInspection) {
             for (id, entity) in inspection.entities {
                 switch id.kind {
                 case .queue: if let queue = entity as? OrderCheckedQueue { queues.append(queue.state) }
@@ -41,40 +43,35 @@ final class ClusterSnapshot: @unchecked Sendable {
     }
 
     let map: ShardMap
-    private(set) var shards: [ShardID: ShardInspection] = [:]
-    private(set) var registry: ClusterState?
+    /// By the number of the group.
+    private let parts: [Part?]
     private(set) var queues: [QueueID: QueueState] = [:]
     private(set) var agents: [AgentID: AgentState] = [:]
     private(set) var conversations: [ConversationID: Shared<ConversationState>] = [:]
 
-    /// Who was last told that it leads a shard.
-    private let leader: (ShardID) -> NodeID?
-
     /// When each node last started, went on, or was no longer cut off.
     private let started: [NodeID: Instant]
 
-    init(map: ShardMap, started: [NodeID: Instant], leader: @escaping (ShardID) -> NodeID?) {
-        self.map = map
-        self.leader = leader
-        self.started = started
+    init(_ parts: [Part?], map: ShardMap, started: [NodeID: Instant]) {
+        (self.parts, self.map, self.started) = (parts, map, started)
+        conversations.reserveCapacity(parts.reduce(0) { $0 + ($1?.entities.conversations.count ?? 0) })
+        for case let part? in parts {
+            for queue in part.entities.queues { queues[queue.id] = queue }
+            for agent in part.entities.agents { agents[agent.id] = agent }
+            for conversation in part.entities.conversations { conversations[conversation.value.id] = conversation }
+        }
     }
+
+    var registry: ClusterState? { parts.lazy.compactMap { $0?.entities.registry }.first?.value }
+    /// The shards that wait for an acknowledgement, in order.
+    var unsettled: [ShardInspection] { parts.compactMap { $0?.inspection }.filter { !$0.unsettled.isEmpty } }
 
     /// When the last of the nodes that keep an entity started.
     func start(of entity: EntityID) -> Instant {
         map.replicas(of: map.shard(of: entity)).compactMap { started[$0] }.max() ?? .zero
     }
 
-    /// Only the newest leader speaks for a shard: what another one holds may be of the past.
-    func take(_ part: Part, of node: NodeID) {
-        guard leader(part.inspection.shard) == node else { return }
-        shards[part.inspection.shard] = part.inspection
-        if let found = part.registry { registry = found.value }
-        for queue in part.queues { queues[queue.id] = queue }
-        for agent in part.agents { agents[agent.id] = agent }
-        for conversation in part.conversations { conversations[conversation.value.id] = conversation }
-    }
-
-    func shard(of entity: EntityID) -> ShardInspection? { shards[map.shard(of: entity)] }
+    func shard(of entity: EntityID) -> ShardInspection? { parts[Int(map.shard(of: entity).number)]?.inspection }
 
     /// True when both shards run, know each other's epoch, and each has taken in all that the other has sent.
     func isSettled(_ one: EntityID, _ other: EntityID) -> Bool {
@@ -93,8 +90,7 @@ final class ClusterSnapshot: @unchecked Sendable {
 
     /// Messages between shards that were sent and never acknowledged.
     var underWay: String? {
-        let waiting = shards.values.filter { !$0.unsettled.isEmpty }.min { $0.shard < $1.shard }
-        return waiting.map { "I5: \($0.shard) waits for ever for word from \($0.unsettled.sorted())" }
+        unsettled.first.map { "I5: \($0.shard) waits for ever for word from \($0.unsettled.sorted())" }
     }
 
     /// Where queues and agents have not counted the same of the same interactions, once all of them are over.

@@ -23,8 +23,6 @@ extension SimulatedCluster {
         var running: (node: ClusterNode, follower: CentreFollower)?
         var log: ReplicatedLog?
         var shelf: SimulatedShelf?
-        /// What was last seen of each shard here.
-        var inspected: [ShardID: ClusterSnapshot.Part] = [:]
         var started = Instant.zero
         /// Its disk has gone bad at least once.
         var isDamaged = false

@@ -142,7 +142,8 @@ extension SimulatedCluster {
     /// that does not end.
     func noteUnsettled() {
         let snapshot = inspect()
-        for (shard, inspection) in snapshot.shards.sorted(by: { $0.key < $1.key }) where !inspection.unsettled.isEmpty {
+        for inspection in snapshot.unsettled {
+            let shard = inspection.shard
             world.note("shard \(shard) on \(map.replicas(of: shard)) waits for \(inspection.unsettled.sorted())")
             for target in inspection.unsettled.sorted() {
                 let views = alive.map {

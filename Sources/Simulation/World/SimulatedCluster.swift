@@ -48,6 +48,8 @@ final class SimulatedCluster: @unchecked Sendable {
     private var placedAt: [ShardID: Instant] = [:]
     /// The last look at everything, and when it was.
     private var lastLook: (snapshot: ClusterSnapshot, at: Instant)?
+    /// What it found at the leader of each group, by number.
+    private var parts: [ClusterSnapshot.Part?]
     /// When a node last started, crashed or was made to stand still.
     private var lastLife = Instant.zero
     private(set) var crashes: UInt64 = 0
@@ -64,6 +66,7 @@ final class SimulatedCluster: @unchecked Sendable {
         let ids = (1...settings.nodes).map { NodeID("n\($0)") }
         founding = ShardMap(
             shardCount: settings.shardCount, nodes: ids, replicationFactor: settings.replicationFactor)
+        parts = Array(repeating: nil, count: founding.groupCount)
         for id in ids {
             let life = NodeLife()
             let offset = world.random { Span.microseconds($0.pick(-settings.clockOffset...settings.clockOffset)) }
@@ -197,7 +200,7 @@ final class SimulatedCluster: @unchecked Sendable {
         count(machine)
         machine.life.end()
         machine.running = nil
-        machine.inspected = [:]
+        parts = parts.map { $0?.leader == id ? nil : $0 }
         let map = map
         OrderLedger.record { $0.forget { map.hosts(id, map.shard(of: $0.entity)) } }
         network.detach(id)
@@ -375,16 +378,18 @@ final class SimulatedCluster: @unchecked Sendable {
             machines[id]?.log?.configurations { [ledger] in for led in $0 { ledger.leads(led, on: id) } }
         }
         if let lastLook, lastLook.at > stirred + Self.settling { return lastLook.snapshot }
-        let snapshot = ClusterSnapshot(
-            map: map, started: machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) },
-            leader: { [ledger] in ledger.leader(of: $0) })
-        for machine in nodeIDs.compactMap({ machines[$0] }) {
-            machine.running?.node.inspect(since: { machine.inspected[$0]?.inspection }) { inspection in
-                let part = ClusterSnapshot.Part(inspection, after: machine.inspected[inspection.shard])
-                machine.inspected[inspection.shard] = part
-                snapshot.take(part, of: machine.id)
+        let unsettled = parts.compactMap { $0?.inspection.unsettled.isEmpty == false ? $0?.inspection.shard : nil }
+        for shard in ledger.takeStirred().union(unsettled) {
+            let last = parts[Int(shard.number)].take()
+            // Only the newest leader speaks for a shard: what another one holds may be of the past.
+            guard let leader = ledger.leader(of: shard) else { continue }
+            let known = last?.leader == leader ? last : nil
+            node(leader)?.inspect(shard, since: known?.inspection) { [self] in
+                parts[Int(shard.number)] = ClusterSnapshot.Part($0, of: leader, after: known)
             }
         }
+        let started = machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) }
+        let snapshot = ClusterSnapshot(parts, map: map, started: started)
         lastLook = (snapshot, world.now)
         return snapshot
     }

@@ -37,8 +37,8 @@ final class SimulatedDisk: Disk {
     func createDirectory(_ path: String) throws(DiskError) { folders.insert(path) }
 
     private func isIn(_ folder: String, _ name: String) -> Bool {
-        let prefix = folder.isEmpty ? "" : folder + "/"
-        return name.hasPrefix(prefix) && !name.dropFirst(prefix.count).contains("/")
+        let end = name.utf8.lastIndex(of: UInt8(ascii: "/")) ?? name.startIndex
+        return name.utf8.distance(from: name.startIndex, to: end) == folder.utf8.count && name.hasPrefix(folder)
     }
 
     func list(_ path: String) throws(DiskError) -> [String] {

@@ -27,13 +27,16 @@ final class SimulatedNetwork: @unchecked Sendable {
         let to: NodeID
     }
 
-    private struct Link {
+    private final class Link {
+        let linkClass: LinkClass
         var generation: UInt64 = 0
         var isUp = false
         /// When the last frame in each direction arrives, so that order holds.
         var lastArrival: [NodeID: Instant] = [:]
         /// Until when nothing gets through to each end.
         var blocked: [NodeID: Instant] = [:]
+
+        init(_ linkClass: LinkClass) { self.linkClass = linkClass }
     }
 
     struct Delays {
@@ -109,7 +112,7 @@ final class SimulatedNetwork: @unchecked Sendable {
             guard low.map.member(high.id) != nil, high.map.member(low.id) != nil else {
                 return world.after(world.span(20_000...500_000)) { [self] in connect(name) }
             }
-            var link = links[name] ?? Link()
+            let link = links[name] ?? Link(name.linkClass)
             guard !link.isUp else { return }
             link.isUp = true
             link.generation += 1
@@ -124,7 +127,7 @@ final class SimulatedNetwork: @unchecked Sendable {
 
     func send(_ frame: Frame, from source: NodeID, to peer: NodeID, on linkClass: LinkClass) -> Bool {
         let name = LinkName(source, peer, linkClass)
-        guard var link = links[name], link.isUp else { return false }
+        guard let link = links[name], link.isUp else { return false }
         if frame.type == .soft, world.chance(delays.softLossPerThousand) {
             troubles[name] = max(world.now, troubles[name] ?? .zero)
             return true
@@ -136,17 +139,16 @@ final class SimulatedNetwork: @unchecked Sendable {
             leaves + world.span(isHeldUp ? delays.spike : delays.usual), link.lastArrival[peer] ?? .zero)
         if isHeldUp { troubles[name] = max(arrival, troubles[name] ?? .zero) }
         link.lastArrival[peer] = arrival
-        links[name] = link
         var writer = ByteWriter()
         frame.encode(into: &writer)
         let bytes = writer.bytes
         let generation = link.generation
-        world.at(arrival) { [self] in deliver(bytes, from: source, to: peer, name, generation) }
+        world.at(arrival) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
         if Self.replayed.contains(frame.type), world.chance(delays.replayPerThousand) {
             replays += 1
             let again = arrival + world.span(delays.spike)
             troubles[name] = max(again, troubles[name] ?? .zero)
-            world.at(again) { [self] in deliver(bytes, from: source, to: peer, name, generation) }
+            world.at(again) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
         }
         return true
     }
@@ -156,8 +158,9 @@ final class SimulatedNetwork: @unchecked Sendable {
         for id in [path.from, path.to] { blockedUntil[id] = max(end, blockedUntil[id] ?? .zero) }
         for linkClass in classes {
             let name = LinkName(path.from, path.to, linkClass)
-            let known = links[name]?.blocked[path.to] ?? .zero
-            links[name, default: Link()].blocked[path.to] = max(end, known)
+            let link = links[name] ?? Link(linkClass)
+            link.blocked[path.to] = max(end, link.blocked[path.to] ?? .zero)
+            links[name] = link
             troubles[name] = max(end, troubles[name] ?? .zero)
         }
         let givenUp = world.now + Self.silence + world.span(0...1_000_000)
@@ -167,12 +170,11 @@ final class SimulatedNetwork: @unchecked Sendable {
         }
     }
 
-    private func deliver(_ bytes: [UInt8], from source: NodeID, to peer: NodeID, _ name: LinkName, _ generation: UInt64)
-    {
-        guard let link = links[name], link.isUp, link.generation == generation, let node = nodes[peer] else { return }
+    private func deliver(_ bytes: [UInt8], from source: NodeID, to peer: NodeID, _ link: Link, _ generation: UInt64) {
+        guard link.isUp, link.generation == generation, let node = nodes[peer] else { return }
         let goesOn = standsUntil(peer)
         guard goesOn <= world.now else {
-            return world.at(goesOn) { [self] in deliver(bytes, from: source, to: peer, name, generation) }
+            return world.at(goesOn) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
         }
         var decoder = FrameDecoder()
         decoder.append(bytes)
@@ -181,19 +183,18 @@ final class SimulatedNetwork: @unchecked Sendable {
         world.note("", UInt64(decoded.type.rawValue), StableHash.of(bytes), keep: false)
         beforeDelivery(decoded, peer)
         // The fault at this boundary may have ended the node or the link.
-        guard links[name]?.generation == generation, links[name]?.isUp == true, nodes[peer] != nil else { return }
+        guard link.generation == generation, link.isUp else { return }
         switch decoded.type {
         case .raft, .beat, .beatAnswer, .snapshot, .snapshotAnswer, .gossip, .ping, .pong: break
         default: lastMessage = world.now
         }
-        node.received([decoded], from: source, on: name.linkClass)
+        node.received([decoded], from: source, on: link.linkClass)
     }
 
     /// Cuts a link; what is under way on it is lost.
     func cut(_ name: LinkName, reconnect: Bool, after pause: Span = .zero) {
-        guard var link = links[name], link.isUp else { return }
+        guard let link = links[name], link.isUp else { return }
         link.isUp = false
-        links[name] = link
         cuts += 1
         lastMessage = world.now
         world.note("cut \(name.low)–\(name.high) \(name.linkClass)")
