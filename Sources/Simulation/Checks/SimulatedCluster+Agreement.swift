@@ -1,0 +1,39 @@
+internal import Cluster
+internal import Membership
+internal import Primitives
+
+/// What all nodes have to agree on in the end.
+extension SimulatedCluster {
+    /// Two replicas that have taken in the same records and hold something else, if there are any.
+    func differingReplicas() -> String? {
+        let found = Digests()
+        for node in alive { node.digests { found.take($0, of: node.id) } }
+        return found.difference
+    }
+
+    /// A node that does not take another one for alive, though both run; nil when all views are right.
+    func wrongMembership() -> String? {
+        for node in alive {
+            let seen = node.membership.members
+            for peer in alive where seen.first(where: { $0.id == peer.id })?.status != .alive {
+                return "membership: \(node.id) does not see that \(peer.id) is alive"
+            }
+        }
+        return nil
+    }
+
+    /// Proof for `@unchecked Sendable`: filled synchronously on the simulator's thread.
+    private final class Digests: @unchecked Sendable {
+        private var known: [ShardID: [UInt64: (hash: UInt64, node: NodeID)]] = [:]
+        private(set) var difference: String?
+
+        func take(_ digest: ShardDigest, of node: NodeID) {
+            guard let other = known[digest.shard]?[digest.index] else {
+                known[digest.shard, default: [:]][digest.index] = (digest.hash, node)
+                return
+            }
+            guard other.hash != digest.hash, difference == nil else { return }
+            difference = "replicas: \(other.node) and \(node) differ in shard \(digest.shard) at index \(digest.index)"
+        }
+    }
+}
