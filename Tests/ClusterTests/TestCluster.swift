@@ -216,10 +216,3 @@ private final class TestTransport: Transport, @unchecked Sendable {
         cluster.post(frame, from: from, to: peer, on: linkClass)
     }
 }
-
-extension ClusterNode {
-    /// What is committed in all the shards that it leads.
-    func inspect(_ body: @escaping @Sendable (ShardInspection) -> Void) {
-        for shard in map.groups { inspect(shard, since: nil, body) }
-    }
-}

@@ -204,6 +204,11 @@ public final class ClusterNode: Sendable {
     ) {
         shard(id)?.enter { if let inspection = $0.inspect(since: known) { body(inspection) } }
     }
+
+    /// The same for all shards.
+    public func inspect(_ body: @escaping @Sendable (ShardInspection) -> Void) {
+        for shard in shardsInOrder { inspect(shard.id, since: nil, body) }
+    }
 }
 
 // MARK: calls
