@@ -36,6 +36,9 @@ extension MalformedRequestTests {
             item("forced by a word", "conversations/\(id)/assign", #"{"agent":"ana","force":"yes"}"#, 422, ["/force"]),
             item("chat taken as a work item", "workitems/\(id)/take", "{}", 422, ["/agent"]),
             item("taken by a stranger", "workitems/\(id)/take", #"{"agent":"none"}"#, 404),
+            item(
+                "a work item as second medium", "conversations/\(id)/interactions", #"{"mediaType":"workitem"}"#, 422,
+                ["/mediaType"]),
             item("joined while it waits", "conversations/\(id)/participants", #"{"agent":"ana"}"#, 409),
             item("joined by a stranger", "conversations/\(id)/participants", #"{"agent":"none"}"#, 422, ["/agent"]),
             item(

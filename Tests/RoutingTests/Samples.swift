@@ -245,6 +245,7 @@ enum Samples {
     static var inThread: NewConversation {
         var work = conversation
         work.thread = ThreadID("t-1")
+        work.partOf = ConversationID("c0")
         return work
     }
     static let conversationCommands: [ConversationCommand] = [
@@ -256,6 +257,7 @@ enum Samples {
         .requestWrapUp(segment, by: ann),
         .wrapUpTimedOut(ticket, attempt: 3, code: "lost"), .create(conversation), .claimKey, .identify(zoe),
         .erase(zoe),
+        .add(ConversationID("c3"), .voice, sales, after: ConversationID("c2"), by: ann), .refer(ConversationID("c2")),
         .end(by: ann),
         .end(by: nil), .finish(.completed, by: ann), .abandon,
         .change(change), .change(ConversationChange()), .transfer(Transfer(to: .queue(sales), by: ann, keepsAge: true)),
@@ -270,7 +272,7 @@ enum Samples {
         .restore([4]),
     ]
     static let conversationEvents: [ConversationEvent] = [
-        .reopened(inThread), .followed(inThread), .restored([4]),
+        .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
         .created(conversation), .ticketIssued(2, sales),
         .connected(ticket, connection, attempts: []),
         .withdrawalAsked(.move, Destination(sales, keepsAge: false, leaver: ben)), .withdrawalAsked(.end, nil),
@@ -292,7 +294,8 @@ enum Samples {
         var replies: [ConversationReply] = [
             .done, .unknown, .alreadyConnected, .alreadyEnded, .notOwner, .unknownSegment, .segmentOpen,
             .notConnected, .leaving, .agentOffQueue, .handledOtherwise(.held), .consulting, .notConsulting, .isCallback,
-            .dialing, .notDialing, .crowded, .located(ticket, sales), .copy([4]),
+            .dialing, .notDialing, .crowded, .located(ticket, sales), .copy([4]), .mediumOpen, .referred(nil),
+            .referred(ConversationID("c2")),
         ]
         if let view = bench.view {
             replies += [.created(view, isNew: true), .created(view, isNew: false), .view(view)]

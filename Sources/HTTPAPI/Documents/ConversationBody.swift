@@ -8,6 +8,8 @@ struct ConversationBody {
     let view: ConversationView
     /// The ticket at the queue's shard; nil when it is on its way there or back, or the conversation has ended.
     let live: QueuedTicketView?
+    /// Its interactions in a second medium, where they have been read.
+    var added: [ConversationBody] = []
     private let centre: CentreState
 
     init(_ view: ConversationView, live: QueuedTicketView? = nil, _ services: APIServices) {
@@ -58,6 +60,8 @@ struct ConversationBody {
                 "endedAt": .time(view.ended), "owner": view.owner.map { .text($0.key) },
                 "label": work.label.map { .text($0) }, "externalId": work.externalID.map { .text($0) },
                 "callback": work.callback.map(callback),
+                "partOf": work.partOf.map { .text($0.key) },
+                "addedInteractions": addedNames,
                 "skills": .list(work.routing.skills.map(Self.skill)),
                 "identification": .text(work.identification.name),
                 "customerId": work.identification.customer.map { .text($0.key) },
@@ -66,8 +70,15 @@ struct ConversationBody {
             ]).members ?? [])
         let interaction = interaction
         members += interaction
-        members.append(.init("interactions", .list([.object(interaction)])))
+        let all = [named(interaction)] + added.map { $0.named($0.interaction) }
+        members.append(.init("interactions", .list(all)))
         return .object(members)
+    }
+
+    private var addedNames: JSONValue? { view.added.isEmpty ? nil : .list(view.added.map { .text($0.id.key) }) }
+
+    private func named(_ interaction: [JSONValue.Member]) -> JSONValue {
+        .object([JSONValue.Member("id", .text(view.id.key))] + interaction)
     }
 
     private func treatment(_ applied: AppliedTreatment) -> JSONValue {
@@ -88,7 +99,7 @@ struct ConversationBody {
         ])
     }
 
-    /// The one interaction; its members stand at the top too.
+    /// Its own interaction; its members stand at the top too.
     private var interaction: [JSONValue.Member] {
         let position = (live?.position).flatMap { $0 > 0 && isWaiting ? JSONValue.integer(Int64($0)) : nil }
         return JSONValue.fields([

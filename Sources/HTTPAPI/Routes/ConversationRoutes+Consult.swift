@@ -35,14 +35,15 @@ extension ConversationRoutes {
 
     /// - Parameter command: what is asked, given the agent who asks; nil for those who may do it for every agent.
     static func ask(
-        _ request: APIRequest, _ services: APIServices, _ command: (AgentID?) -> ConversationCommand
+        _ request: APIRequest, _ services: APIServices, seen: ConversationView? = nil,
+        _ command: (AgentID?) -> ConversationCommand
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
         let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
-        try await awaitConnection(of: agent, id, request, services, watch)
+        try await awaitConnection(of: agent, id, request, services, watch, seen: seen)
         try await perform(command(agent), on: id, request, services)
         return try await shown(text, request, services)
     }

@@ -36,9 +36,13 @@ extension ConversationRoutes {
         + HandlingChange.allCases.map { change in
             Route(
                 method: "POST", template: "\(Route.base)/conversations/{id}/\(change)", summary: change.summary,
-                roles: [.admin, .supervisor, .agent], body: .empty,
+                roles: [.admin, .supervisor, .agent], query: [interaction], body: .empty,
                 answers: [.init(status: 200, note: "As it is now.", schema: .conversation)]
-            ) { try await ask($0, $1) { .handle(change, by: $0) } }
+            ) { request, services in
+                try await onInteraction(request, services) {
+                    try await ask($0, services, seen: $1) { .handle(change, by: $0) }
+                }
+            }
         }
 
     // MARK: change
@@ -151,7 +155,14 @@ extension ConversationRoutes {
                 "That agent is off queue, or has no room", state: "The customer stays with the first agent")
         case .consulting: throw Problem.conflict("Somebody else takes part: complete or end that first")
         case .notConsulting: throw Problem.conflict("Nobody else is there who could have the customer")
-        case .crowded: throw Problem.conflict("As many take part as may")
+        case .mediumOpen: throw Problem.conflict("That medium is open already, or a second one is: end that first")
+        case .referred(let other): throw Referral(interaction: other)
+        case .crowded:
+            if case .add = command {
+                throw Problem.conflict(
+                    "\(AddedInteraction.limit) interactions were added: begin an outbound conversation")
+            }
+            throw Problem.conflict("As many take part as may")
         case .isCallback: throw Problem.conflict("The customer is called back already")
         case .dialing: throw Problem.conflict("The customer is being called: say first how that went")
         case .notDialing: throw Problem.conflict("Nobody is being called")

@@ -60,7 +60,8 @@ extension ConversationRoutes {
         case .segmentOpen: throw Problem.conflict("The contact of this segment goes on")
         case .notConnected: throw Problem.conflict("The contact of this segment is over")
         case .created, .view, .alreadyConnected, .alreadyEnded, .leaving, .agentOffQueue, .handledOtherwise,
-            .consulting, .notConsulting, .isCallback, .dialing, .notDialing, .crowded, .located, .copy:
+            .consulting, .notConsulting, .isCallback, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen,
+            .referred:
             throw Problem.failure()
         }
         let changed = try await Problem.afterChange { try await view(conversation, services) }

@@ -23,10 +23,11 @@ enum ConversationRoutes {
             answers: [.init(status: 200, note: "As it is now.", schema: .conversation)], handler: read),
         Route(
             method: "POST", template: "\(one)/abandon", summary: "The customer gives up waiting",
-            roles: [.admin, .integration], body: .empty, answers: endAnswers, handler: abandon),
+            roles: [.admin, .integration], query: [interaction], body: .empty, answers: endAnswers, handler: abandon),
         Route(
             method: "POST", template: "\(one)/end", summary: "End a conversation, connected or not",
-            roles: [.admin, .supervisor, .integration, .agent], body: .empty, answers: endAnswers, handler: end),
+            roles: [.admin, .supervisor, .integration, .agent], query: [interaction], body: .empty, answers: endAnswers,
+            handler: end),
         Route(
             method: "POST", template: "\(Route.base)/segments/{id}/wrap-up",
             summary: "Give a segment its wrap-up code", roles: [.admin, .supervisor, .agent], body: .json(.wrapUp),
@@ -80,30 +81,37 @@ enum ConversationRoutes {
     }
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        APIAnswer(200, try await body(request.parameter("id"), request, services).body)
+        var found = try await body(request.parameter("id"), request, services)
+        for one in found.view.added {
+            if let view = try await view(one.id, services) { found.added.append(try await body(of: view, services)) }
+        }
+        return APIAnswer(200, found.body)
     }
 
     // MARK: ending
 
     private static func abandon(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        try await finish(request, services, by: nil, .abandon)
+        try await onInteraction(request, services) { try await finish($0, services, by: nil, .abandon, seen: $1) }
     }
 
     private static func end(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
-        return try await finish(request, services, by: agent, .end(by: agent))
+        return try await onInteraction(request, services) {
+            try await finish($0, services, by: agent, .end(by: agent), seen: $1)
+        }
     }
 
     /// As long as nothing is in its way: a look at the conversation, its command, and a look when word of the end came.
     static func finish(
-        _ request: APIRequest, _ services: APIServices, by agent: AgentID?, _ command: ConversationCommand
+        _ request: APIRequest, _ services: APIServices, by agent: AgentID?, _ command: ConversationCommand,
+        seen: ConversationView? = nil
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
         // Before the command, so that its end cannot come unheard.
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
-        try await awaitConnection(of: agent, id, request, services, watch)
+        try await awaitConnection(of: agent, id, request, services, watch, seen: seen)
         let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.conversation(id).perform(command)
         }
@@ -115,8 +123,9 @@ enum ConversationRoutes {
         case .notOwner: throw Problem.forbidden("Only the agent who is connected may end it")
         // Hanging up is what the customer was to do.
         case .isCallback: return try await shown(text, request, services)
+        case .referred(let other): throw Referral(interaction: other)
         case .created, .view, .unknownSegment, .segmentOpen, .notConnected, .leaving, .agentOffQueue, .handledOtherwise,
-            .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy:
+            .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen:
             throw Problem.failure()
         }
         // The queue's word that the ticket is out of its line takes a moment.
@@ -134,12 +143,15 @@ enum ConversationRoutes {
 
     /// Checks that the principal sees the conversation, and waits until the conversation knows its agent: who was told that
     /// the accept holds may be faster than the queue's word to it, above all while one of the two has no leader.
+    /// - Parameter seen: stands for the first look, where the caller has just had one.
     static func awaitConnection(
-        of agent: AgentID?, _ id: ConversationID, _ request: APIRequest, _ services: APIServices, _ watch: EntityWatch
+        of agent: AgentID?, _ id: ConversationID, _ request: APIRequest, _ services: APIServices, _ watch: EntityWatch,
+        seen: ConversationView? = nil
     ) async throws {
         var looked: ContinuousClock.Instant?
         repeat {
-            if let view = try await view(id, services), agent == nil || view.owner == agent,
+            let current = if looked == nil, seen != nil { seen } else { try await view(id, services) }
+            if let view = current, agent == nil || view.owner == agent,
                 mayRead(ConversationBody(view, services), request.principal)
             {
                 return

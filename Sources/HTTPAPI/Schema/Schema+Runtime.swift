@@ -67,6 +67,11 @@ extension Schema {
                     + "belongs to the same conversation, for the queue's threadingHours after its end: 200."),
         ] + newInteraction)
 
+    static let secondMedium = Schema.object([
+        .required("mediaType", .choice(MediaType.routed.filter { $0 != .workitem }.map(\.description))),
+        .optional("queue", .identifier, "On whose behalf; the conversation's own, if it is not said."),
+    ])
+
     static let newCallback = Schema.object(
         [
             CallbackRoutes.number, CallbackRoutes.scheduledAt, CallbackRoutes.timeZone,

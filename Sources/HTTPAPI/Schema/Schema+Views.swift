@@ -175,7 +175,12 @@ extension Schema {
                 "Whether it is known whose it is; degraded where nobody could tell in time."),
             .optional("customerId", anyText),
             .optional("degraded", .flag, "What is known of the customer came too late: it is routed as anybody's."),
-            .optional("treatment", appliedTreatment), .required("interactions", .list(.object(interaction))),
+            .optional("treatment", appliedTreatment),
+            .optional("partOf", anyText, "The conversation to which this was added as a second medium."),
+            .optional("addedInteractions", .list(anyText), "The ids of those in a second medium, the oldest first."),
+            .required(
+                "interactions", .list(.object([.required("id", anyText)] + interaction)),
+                "Its own; where one conversation is read, the added ones too."),
         ] + interaction)
 
     package static let customerView = adding(

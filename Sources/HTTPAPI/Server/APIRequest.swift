@@ -8,9 +8,9 @@ import SecureTransport
 struct APIRequest: Sendable {
     let method: String
     /// As it was sent, percent-encoding included.
-    let path: String
+    var path: String
     /// The values of the template's names, decoded.
-    let parameters: [String: String]
+    var parameters: [String: String]
     let query: [String: String]
     let principal: Principal
     var body: JSONValue

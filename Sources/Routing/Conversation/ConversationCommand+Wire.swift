@@ -106,6 +106,16 @@ extension ConversationCommand {
             writer.write(UInt8(30))
             writer.write(work)
             writer.write(window.microseconds)
+        case .add(let id, let media, let queue, let over, let agent):
+            writer.write(UInt8(33))
+            writer.write(id)
+            writer.write(media)
+            writer.write(queue)
+            writer.write(over)
+            writer.write(agent)
+        case .refer(let id):
+            writer.write(UInt8(34))
+            writer.write(id)
         case .copy: writer.write(UInt8(31))
         case .restore(let state):
             writer.write(UInt8(32))
@@ -154,6 +164,11 @@ extension ConversationCommand {
         case 27: self = .requestWrapUp(try reader.read(), by: try reader.readOptional())
         case 29: self = .erase(try reader.readOptional())
         case 30: self = .follow(try reader.read(), within: Span(microseconds: try reader.read(Int64.self)))
+        case 33:
+            self = .add(
+                try reader.read(), try reader.read(), try reader.read(), after: try reader.readOptional(),
+                by: try reader.readOptional())
+        case 34: self = .refer(try reader.readOptional())
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
         case let tag: throw .unknownTag("conversation command", Int(tag))
@@ -197,6 +212,10 @@ extension ConversationReply {
         case .copy(let state):
             writer.write(UInt8(20))
             writer.write(bytes: state)
+        case .mediumOpen: writer.write(UInt8(21))
+        case .referred(let id):
+            writer.write(UInt8(22))
+            writer.write(id)
         }
     }
 
@@ -223,6 +242,8 @@ extension ConversationReply {
         case 18: self = .crowded
         case 19: self = .located(try reader.read(), try reader.read())
         case 20: self = .copy(try reader.readBytes())
+        case 21: self = .mediumOpen
+        case 22: self = .referred(try reader.readOptional())
         case let tag: throw .unknownTag("conversation reply", Int(tag))
         }
     }

@@ -55,6 +55,11 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case wrapUp(SegmentID, code: String, notes: String, by: AgentID?)
     /// The segment's agent wants time after the contact, where its queue leaves that to the agent.
     case requestWrapUp(SegmentID, by: AgentID?)
+    /// The owner begins an interaction in a second medium, which is an entity of this name.
+    /// `after`: the one that was added last, which the asker has found to be over.
+    case add(ConversationID, MediaType, QueueID, after: ConversationID?, by: AgentID?)
+    /// Changes nothing: makes the shard keep, with the request's key, which added interaction the request means.
+    case refer(ConversationID?)
     // Questions.
     case view
     /// All that it is, for a backup.
@@ -94,6 +99,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {
     public var treatment: AppliedTreatment?
     /// What its customer writes there later belongs to it, too.
     public var thread: ThreadID?
+    /// The conversation to which it was added as a second medium.
+    public var partOf: ConversationID?
 
     /// Agents whom one interaction excludes.
     public static let excludedLimit = 100
@@ -143,6 +150,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {
         writer.write(identification)
         writer.write(treatment)
         writer.write(thread)
+        writer.write(partOf)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -161,6 +169,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {
         identification = try reader.read()
         treatment = try reader.readOptional()
         thread = try reader.readOptional()
+        partOf = try reader.readOptional()
     }
 }
 
@@ -295,6 +304,10 @@ public enum ConversationReply: EntityMessage, Equatable {
     /// As many take part as may; nothing changed.
     case crowded
     case copy([UInt8])
+    /// It is in that medium itself, or has a second one, or is one; nothing changed.
+    case mediumOpen
+    /// The request means this added interaction; nil: two are open. Nothing changed.
+    case referred(ConversationID?)
 }
 
 /// Why a conversation ended.

@@ -47,6 +47,8 @@ public enum ConversationEvent: WireValue, Equatable {
     case followed(NewConversation)
     /// It is what it was when a backup was taken.
     case restored([UInt8])
+    /// Its owner has begun this interaction in a second medium.
+    case added(ConversationID)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -135,6 +137,9 @@ public enum ConversationEvent: WireValue, Equatable {
         case .restored(let state):
             writer.write(UInt8(27))
             writer.write(bytes: state)
+        case .added(let id):
+            writer.write(UInt8(28))
+            writer.write(id)
         }
     }
 
@@ -173,6 +178,7 @@ public enum ConversationEvent: WireValue, Equatable {
         case 25: self = .reopened(try reader.read())
         case 26: self = .followed(try reader.read())
         case 27: self = .restored(try reader.readBytes())
+        case 28: self = .added(try reader.read())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -9,6 +9,7 @@ extension ConversationState {
         let reply = turn.take(command)
         if !turn.events.isEmpty { turn.tellCustomer(since: self) }
         turn.tellIdentifiers(since: self)
+        turn.tellAdded(since: self)
         return Decision(
             reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
             forgetsAnswers: turn.events.contains(.erased))
@@ -55,6 +56,9 @@ struct ConversationTurn {
         case .handle(let change, let agent): return handle(change, by: agent)
         case .wrapUp(let segment, let code, let notes, let agent): return wrapUp(segment, code, notes, agent)
         case .requestWrapUp(let segment, let agent): return requestWrapUp(segment, by: agent)
+        case .add(let id, let media, let queue, let over, let agent):
+            return add(id, media, in: queue, after: over, by: agent)
+        case .refer(let id): return .referred(id)
         case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.line)
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown
         case .claimKey, .due: break

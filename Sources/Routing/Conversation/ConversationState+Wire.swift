@@ -43,6 +43,7 @@ extension ConversationState {
         writer.writeVariable(UInt64(lastTicket))
         writer.write(began, since: created)
         writer.write(next)
+        writer.write(added)
         writer.write(waitingSince, since: created)
         if let owner { writer.write(owner) }
         if let ended, let endReason {
@@ -71,6 +72,7 @@ extension ConversationState {
         lastTicket = try reader.readVariable32()
         began = try reader.readInstant(since: created)
         next = try reader.readOptional()
+        added = try reader.readList(limit: AddedInteraction.limit)
         waitingSince = try reader.readInstant(since: created)
         if parts.contains(.owner) { owner = try reader.read(Owner.self) }
         if parts.contains(.ended) {

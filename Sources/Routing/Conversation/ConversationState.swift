@@ -55,6 +55,8 @@ public struct ConversationState: Entity, Equatable {
     public internal(set) var ended: Instant?
     public internal(set) var endReason: EndReason?
     public internal(set) var segments: [Segment] = []
+    /// Interactions in a second medium, the oldest first; all but the last are over.
+    public internal(set) var added: [AddedInteraction] = []
     var pending: Pending?
     var wish: EndReason?
     /// What its customer has written since the end was wished for.
@@ -89,6 +91,7 @@ public struct ConversationState: Entity, Equatable {
         case .created(let work):
             self.work = work
             (created, began) = (time, time)
+        case .added(let id): added.append(AddedInteraction(id: id, time: time))
         case .followed(let next): self.next = next
         case .restored(let state): self = restored(from: state) ?? self
         case .reopened(let work):

@@ -20,6 +20,8 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     /// Who takes part beside the owner, or is asked to.
     public var participants: [Participant]
     public var segments: [Segment]
+    /// Interactions in a second medium, the oldest first; all but the last are over.
+    public var added: [AddedInteraction]
 
     /// The owner asks somebody; true once they talk.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
@@ -41,6 +43,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         writer.write(isLeaving)
         writer.write(participants)
         writer.write(segments)
+        writer.write(added)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -57,6 +60,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         isLeaving = try reader.readFlag()
         participants = try reader.readList(limit: ConversationState.participantLimit)
         segments = try reader.readList(limit: 1_000)
+        added = try reader.readList(limit: AddedInteraction.limit)
     }
 
     init(_ state: ConversationState, work: NewConversation) {
@@ -72,6 +76,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         isLeaving = state.isLeaving
         participants = state.participants.filter { !$0.isLeaving }
         segments = state.segments
+        added = state.added
     }
 }
 

@@ -17,6 +17,8 @@ final class Desktop: @unchecked Sendable {
     private var session: UInt64? = 1
     private var lastSession: UInt64 = 1
     private(set) var accepted = 0
+    /// What it has added as a second medium, or is about to, and has not seen to be over.
+    private(set) var added: Set<ConversationID> = []
     private var world: SimulatedWorld { centre.cluster.world }
     private var calls: ClientCalls { centre.calls }
 
@@ -147,10 +149,42 @@ final class Desktop: @unchecked Sendable {
         guard working.insert(work.ticket).inserted else { return }
         if centre.isUnruly, world.chance(100) { consult(work.ticket) }
         if centre.isUnruly, world.chance(80) { bringIn(SegmentID(work.ticket, attempt: work.attempt)) }
+        if centre.isUnruly, work.media == .chat, world.chance(100) { addCall(to: work.ticket) }
         if work.media == .callback || work.media == .voice { dial(work.ticket) }
         // In a calm centre nobody ends a call before it is known whether the customer answers.
         let shortest: Int64 = centre.isUnruly ? 200_000 : 2_000_000
         world.after(world.span(shortest...6_000_000)) { [self] in end(work) }
+    }
+
+    /// Calls the customer of a chat.
+    private func addCall(to ticket: Ticket) {
+        let call = ConversationID("s\(world.random { $0.next() })")
+        let queue = QueueID("q\(world.random { $0.pick(1...Int64(centre.settings.queues)) })")
+        let command = ConversationCommand.add(call, .voice, queue, after: nil, by: id)
+        added.insert(call)
+        calls.call(command, on: ticket.conversation.entity, key: "add \(call)") { [self] reply in
+            world.note("\(id) adds \(call) to \(ticket): \(reply.map { "\($0)" } ?? "refused")")
+            guard reply == .done else {
+                added.remove(call)
+                return
+            }
+            ask(.refer(call), ticket)
+            watch(call)
+        }
+    }
+
+    /// What was acknowledged comes to be, and ends, unless a wiped node had it.
+    private func watch(_ call: ConversationID) {
+        world.after(world.span(400_000...900_000)) { [self] in
+            guard !calls.isClosed else { return }
+            calls.call(ConversationCommand.view, on: call.entity, key: nil) { [self] reply in
+                switch reply {
+                case .view(let view) where view.ended != nil: added.remove(call)
+                case .unknown where centre.cluster.wipes > 0: added.remove(call)
+                default: watch(call)
+                }
+            }
+        }
     }
 
     /// Asks somebody, and does not always wait for the answer.

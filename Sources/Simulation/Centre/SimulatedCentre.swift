@@ -141,5 +141,8 @@ final class SimulatedCentre: @unchecked Sendable {
     /// Shorter than the shortest rest, so that none is missed.
     private static let lookAtRests = Span.seconds(20)
 
-    var isOver: Bool { customers.count == settings.conversations && customers.allSatisfy(\.isOver) }
+    var isOver: Bool {
+        customers.count == settings.conversations && customers.allSatisfy(\.isOver)
+            && desktops.allSatisfy(\.added.isEmpty)
+    }
 }

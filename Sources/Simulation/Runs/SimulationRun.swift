@@ -159,7 +159,7 @@ public struct SimulationRun {
         if settings.isFaultFree || centre.isOver { work() } else { nemesis.withQuorumAlone(work) }
         guard state.violation == nil else { return }
         guard centre.isOver else {
-            let open = centre.customers.filter { !$0.isOver }.map(\.id).sorted()
+            let open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
             state.violation =
                 toldWrongly ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)"
             cluster.noteLeaderless()

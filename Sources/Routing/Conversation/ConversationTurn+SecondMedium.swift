@@ -1,0 +1,39 @@
+internal import Primitives
+
+/// The owner adds a second medium: outbound work of its own, linked to this conversation (decision 0031).
+extension ConversationTurn {
+    /// The link and the message that creates it are one entry of the log, so that neither is without the other.
+    mutating func add(
+        _ id: ConversationID, _ media: MediaType, in queue: QueueID, after over: ConversationID?, by agent: AgentID?
+    ) -> ConversationReply {
+        guard let work = state.work else { return .unknown }
+        if state.added.contains(where: { $0.id == id }) { return .done }
+        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard let owner = state.owner else { return .notConnected }
+        if let agent, agent != owner.agent { return .notOwner }
+        guard !state.isLeaving else { return .leaving }
+        guard !state.isDialing else { return .dialing }
+        guard media != work.media, work.partOf == nil, state.added.last?.id == over else { return .mediumOpen }
+        guard state.added.count < AddedInteraction.limit else { return .crowded }
+        var second = NewConversation(
+            queue: queue, division: work.division, media: media,
+            routing: RoutingRequest(priority: work.routing.priority), customer: work.customer,
+            attributes: work.attributes, excluded: work.excluded.filter { $0 != owner.agent }, outboundBy: owner.agent)
+        (second.identification, second.routing.customer) = (work.identification, work.identification.customer)
+        second.partOf = state.id
+        log(.added(id))
+        outgoing.append(.logged(ConversationCommand.create(second), to: id.key))
+        notice(
+            "conversation.interactionAdded",
+            [.init("interaction", .text(id.key)), .init("agent", .text(owner.agent.key))])
+        return .done
+    }
+
+    /// Whose it turns out to be, theirs is what was added: that has its attributes, and is to be forgotten with it.
+    mutating func tellAdded(since before: ConversationState) {
+        guard !before.added.isEmpty, before.work?.identification.customer == nil,
+            let customer = state.work?.identification.customer
+        else { return }
+        for one in state.added { outgoing.append(.logged(ConversationCommand.identify(customer), to: one.id.key)) }
+    }
+}
