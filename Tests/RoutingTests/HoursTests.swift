@@ -46,7 +46,42 @@ import Testing
         }
     }
 
+    private func times(_ rule: Substring, from start: Substring, _ years: Range<Int>) throws -> [CivilTime] {
+        var times: [CivilTime] = []
+        try Recurrence(text: String(rule)).forEach(
+            from: civil(start), notBefore: civil("\(years.lowerBound)-01-01T00:00"),
+            until: civil("\(years.upperBound)-01-01T00:00")
+        ) { time in
+            times.append(time)
+            return true
+        }
+        return times
+    }
+
+    @Test func `numbered weeks recur as in dateutil`() throws {
+        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Hours/dateutil-weeks.txt")
+        let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
+        #expect(lines.count == 300)
+        for line in lines {
+            let fields = line.split(separator: "|")
+            try #require(fields.count == 4)
+            let seconds = try times(fields[1], from: fields[0], 2_026..<2_040).map(\.seconds)
+            let digest = seconds.enumerated().reduce(0) { ($0 + Int64($1.offset + 1) * $1.element) % 1_000_000_007 }
+            #expect("\(seconds.count)|\(digest)" == "\(fields[2])|\(fields[3])", "\(line)")
+        }
+    }
+
+    /// dateutil differs here (decision 0019). Of these years, 2020 and 2026 have 53 weeks.
+    @Test func `a week keeps its number across the turn of the year`() throws {
+        let last = try times("FREQ=YEARLY;BYWEEKNO=53;BYDAY=SA", from: "2019-01-01T09:00", 2_019..<2_028)
+        #expect(try last == [civil("2021-01-02T09:00"), civil("2027-01-02T09:00")])
+        let first = try times("FREQ=YEARLY;BYWEEKNO=-53;BYDAY=MO", from: "2019-01-01T09:00", 2_019..<2_028)
+        #expect(try first == [civil("2019-12-30T09:00"), civil("2025-12-29T09:00")])
+    }
+
     @Test(arguments: [
+        ("FREQ=MONTHLY;BYWEEKNO=1", "YEARLY"), ("FREQ=YEARLY;BYWEEKNO=54", "54"), ("FREQ=YEARLY;BYWEEKNO=0", "'0'"),
+        ("FREQ=YEARLY;BYWEEKNO=1;BYDAY=1MO", "BYDAY"),
         ("INTERVAL=2", "FREQ"), ("FREQ=HOURLY", "FREQ"), ("FREQ=DAILY;FREQ=DAILY", "twice"), ("FREQ=DAILY;X=1", "X"),
         ("FREQ=DAILY;BYHOUR=3", "BYHOUR"), ("FREQ=DAILY;COUNT=0", "COUNT"),
         ("FREQ=DAILY;COUNT=1;UNTIL=20260101", "COUNT"),

@@ -31,7 +31,11 @@ extension Recurrence {
         }
         if frequency == .weekly, !monthDays.isEmpty { throw Mistake(text: "BYMONTHDAY does not go with WEEKLY") }
         if frequency != .yearly, !yearDays.isEmpty { throw Mistake(text: "BYYEARDAY goes with YEARLY only") }
-        if !places.isEmpty, monthDays.isEmpty, yearDays.isEmpty, weekdays.isEmpty, months.isEmpty {
+        if frequency != .yearly, !weeks.isEmpty { throw Mistake(text: "BYWEEKNO goes with YEARLY only") }
+        if !weeks.isEmpty, weekdays.contains(where: { $0.place != nil }) {
+            throw Mistake(text: "BYDAY counts no weekdays beside BYWEEKNO")
+        }
+        if !places.isEmpty, weeks.isEmpty, monthDays.isEmpty, yearDays.isEmpty, weekdays.isEmpty, months.isEmpty {
             throw Mistake(text: "BYSETPOS needs another BY part")
         }
     }
@@ -44,6 +48,7 @@ extension Recurrence {
         case "BYMONTH": months = Set(try Self.numbers(name, value, 1...12, isSigned: false))
         case "BYMONTHDAY": monthDays = Set(try Self.numbers(name, value, 1...31))
         case "BYYEARDAY": yearDays = Set(try Self.numbers(name, value, 1...366))
+        case "BYWEEKNO": weeks = Set(try Self.numbers(name, value, 1...53))
         case "BYSETPOS": places = Set(try Self.numbers(name, value, 1...366))
         case "BYDAY":
             for item in value.split(separator: ",", omittingEmptySubsequences: false) {

@@ -2,7 +2,7 @@ public import Primitives
 
 /// On which days something recurs (RFC 5545, section 3.3.10), by a wall clock in no zone. The time of day is that of the start.
 ///
-/// Parts that choose a time of day (`BYHOUR` and so on) and `BYWEEKNO` are not supported.
+/// Parts that choose a time of day (`BYHOUR` and so on) are not supported.
 public struct Recurrence: Sendable, Hashable {
     enum Frequency: String, Sendable, CaseIterable {
         case daily = "DAILY"
@@ -35,6 +35,7 @@ public struct Recurrence: Sendable, Hashable {
     /// From 1; from the end when negative.
     var monthDays: Set<Int64> = []
     var yearDays: Set<Int64> = []
+    var weeks: Set<Int64> = []
     var weekdays: Set<Weekday> = []
     /// Which of the days of a period count, from 1; from the end when negative.
     var places: Set<Int64> = []
@@ -84,7 +85,7 @@ public struct Recurrence: Sendable, Hashable {
 
     /// With what the start says where the rule names no day.
     private func completed(from start: CivilTime) -> Recurrence {
-        guard monthDays.isEmpty, yearDays.isEmpty, weekdays.isEmpty else { return self }
+        guard monthDays.isEmpty, yearDays.isEmpty, weeks.isEmpty, weekdays.isEmpty else { return self }
         var rule = self
         switch frequency {
         case .daily: break
@@ -136,6 +137,15 @@ public struct Recurrence: Sendable, Hashable {
         return days.indices.filter(chosen.contains).map { days[$0] }
     }
 
+    /// A week has its number in the year of its fourth day, also for those of its days that lie in another year.
+    private func isInWeeks(_ time: CivilTime) -> Bool {
+        let fourth = weekBegin(time) + 3
+        let january = CivilTime(day: fourth).date.year * 12
+        let before = (fourth - CivilTime.month(january).lowerBound) / 7
+        let behind = (CivilTime.month(january + 12).lowerBound - 1 - fourth) / 7
+        return weeks.contains(before + 1) || weeks.contains(-behind - 1)
+    }
+
     private func holds(on time: CivilTime) -> Bool {
         let date = time.date
         if !months.isEmpty, !months.contains(date.month) { return false }
@@ -150,6 +160,7 @@ public struct Recurrence: Sendable, Hashable {
         {
             return false
         }
+        if !weeks.isEmpty, !isInWeeks(time) { return false }
         guard !weekdays.isEmpty else { return true }
         // Places count in the month, but for a year of all months.
         let span = frequency == .yearly && months.isEmpty ? year : month

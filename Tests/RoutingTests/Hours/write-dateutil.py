@@ -3,6 +3,8 @@
 
 A line: zone | start by its wall clock | rule | how many recurrences there are in the 20 days around each clock change | the sum of their
 number times their second since 1970, modulo 1000000007. Wall times that clocks leap over are moved as dateutil's resolve_imaginary does.
+
+And dateutil-weeks.txt, of 300 rules with BYWEEKNO. A line: start | rule | count and sum as above, in UTC, from 2026 until 2040 begins.
 """
 import datetime as dt
 import pathlib
@@ -61,6 +63,35 @@ def rule():
     return ";".join(parts)
 
 
+def week_rule():
+    weeks = random.sample([1, 2, 51, 52, 53, -1, -2, -52, -53, random.randint(3, 50), -random.randint(3, 51)], random.randint(1, 3))
+    parts = ["FREQ=YEARLY", "BYWEEKNO=" + ",".join(map(str, weeks))]
+    # Not where dateutil misnumbers the part of a week that lies in another year (decision 0019).
+    wrong = {1 if week > 0 else 12 for week in weeks if abs(week) >= 52}
+    if wrong:
+        parts.append("BYMONTH=" + ",".join(str(month) for month in range(1, 13) if month not in wrong))
+    for chance, part in [
+        (0.3, f"INTERVAL={random.randint(2, 4)}"), (0.2, f"COUNT={random.randint(10, 90)}"),
+        (0.6, "BYDAY=" + weekdays(False)), (0.1, "BYMONTHDAY=" + numbers([1, 2, 8, 15, 29, -1], 4)),
+        (0.2, "BYSETPOS=" + numbers([1, 2, -1, -2], 2)), (0.6, "WKST=" + random.choice(DAYS)),
+    ]:
+        if random.random() < chance:
+            parts.append(part)
+    return ";".join(parts)
+
+
+def write_weeks():
+    random.seed(8601)
+    lines = []
+    for _ in range(300):
+        start = dt.datetime(random.randint(2023, 2027), random.randint(1, 12), random.randint(1, 28), 9)
+        text = week_rule()
+        times = rrule.rrulestr(text, dtstart=start).between(dt.datetime(2026, 1, 1), dt.datetime(2040, 1, 1))
+        digest = sum((index + 1) * int(time.replace(tzinfo=tz.UTC).timestamp()) for index, time in enumerate(times)) % MODULUS
+        lines.append(f"{start:%Y-%m-%dT%H:%M}|{text}|{len(times)}|{digest}")
+    pathlib.Path(__file__).with_name("dateutil-weeks.txt").write_text("\n".join(lines) + "\n")
+
+
 def main():
     random.seed(5545)
     lines = []
@@ -87,3 +118,4 @@ def main():
 
 
 main()
+write_weeks()
