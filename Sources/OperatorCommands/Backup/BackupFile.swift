@@ -76,32 +76,63 @@ package enum BackupFile {
         guard let handle = FileHandle(forReadingAtPath: path) else {
             throw CommandFailure(.failed, "\(path) cannot be read; nothing was done.")
         }
-        var cluster: String?
-        var (rest, count, sum, isWhole): (Data, Int, UInt64, Bool) = (Data(), 0, 0, false)
+        var reader = Reader(path, kind)
         while let part = try handle.read(upToCount: 1 << 20), !part.isEmpty {
-            rest += part
-            while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
-                let line = Array(rest[rest.startIndex..<end])
-                rest = rest[(end + 1)...]
-                guard cluster != nil else {
-                    cluster = try self.cluster(in: line, path, kind)
-                    continue
-                }
-                guard !isWhole, let value = try? JSONValue(json: line) else { throw broken(path, behind: count) }
-                if value["kind"]?.text == Self.end {
-                    isWhole = value["records"]?.number == Double(count) && value["sum"]?.text == "\(sum)"
-                    guard isWhole else { throw broken(path, behind: count) }
-                } else {
-                    try await each(value)
-                    sum = StableHash.combine(sum, StableHash.of(line))
-                    count += 1
-                }
-            }
-            // Otherwise what was read would stay in memory.
-            rest = Data(rest)
+            for record in try reader.take(Array(part)) { try await each(record) }
         }
-        guard isWhole, rest.isEmpty, let cluster else { throw broken(path, behind: count) }
-        return cluster
+        return try reader.finish()
+    }
+
+    /// Takes the bytes of a file, cut anywhere; throws a ``CommandFailure`` where it is no such file, or not all of one.
+    package struct Reader {
+        /// Bytes of one line, far more than any record has.
+        private static let lineLimit = 64 << 20
+
+        private let path: String
+        private let kind: Kind
+        private var cluster: String?
+        private var line: [UInt8] = []
+        private var count = 0
+        private var sum: UInt64 = 0
+        private var isWhole = false
+
+        /// - Parameter path: what errors call the file.
+        package init(_ path: String, _ kind: Kind) { (self.path, self.kind) = (path, kind) }
+
+        /// The records that end within these bytes.
+        package mutating func take(_ bytes: [UInt8]) throws -> [JSONValue] {
+            var records: [JSONValue] = []
+            let parts = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            for (index, part) in parts.enumerated() {
+                if index > 0, let record = try endLine() { records.append(record) }
+                guard line.count + part.count <= Self.lineLimit else { throw broken(path, behind: count) }
+                line += part
+            }
+            return records
+        }
+
+        /// Of which cluster the records were.
+        package func finish() throws -> String {
+            guard isWhole, line.isEmpty, let cluster else { throw broken(path, behind: count) }
+            return cluster
+        }
+
+        private mutating func endLine() throws -> JSONValue? {
+            defer { line = [] }
+            guard cluster != nil else {
+                cluster = try BackupFile.cluster(in: line, path, kind)
+                return nil
+            }
+            guard !isWhole, let value = try? JSONValue(json: line) else { throw broken(path, behind: count) }
+            if value["kind"]?.text == BackupFile.end {
+                isWhole = value["records"]?.number == Double(count) && value["sum"]?.text == "\(sum)"
+                guard isWhole else { throw broken(path, behind: count) }
+                return nil
+            }
+            sum = StableHash.combine(sum, StableHash.of(line))
+            count += 1
+            return value
+        }
     }
 
     private static func broken(_ path: String, behind count: Int) -> CommandFailure {

@@ -17,7 +17,8 @@ package struct FuzzTarget: Sendable {
         .init(name: "frames", run: Frames.read), .init(name: "records", run: Records.read),
         .init(name: "entities", run: Entities.play), .init(name: "log", run: LogFiles.read),
         .init(name: "json", run: Documents.json), .init(name: "yaml", run: Documents.yaml),
-        .init(name: "texts", run: Texts.read),
+        .init(name: "texts", run: Texts.read), .init(name: "recurrences", run: Recurrences.read),
+        .init(name: "backups", run: Backups.read),
     ]
 
     package static func named(_ name: String) -> FuzzTarget? { all.first { $0.name == name } }
