@@ -181,4 +181,36 @@ import Testing
             #expect(try await outside.send("POST", "/api/v1/conversations/\(id)/end").status == 404)
         }
     }
+
+    @Test func `once codes are defined, queues gain no others`() async throws {
+        try await TestServer.run { server in
+            let admin = try server.client("admin")
+            let path = "/api/v1/wrap-up-codes/sold"
+            func queue(_ codes: JSONValue) async throws -> Int {
+                Int(try await admin.send("PUT", "/api/v1/queues/q", json: ["name": "Q", "wrapUpCodes": codes]).status)
+            }
+            #expect(try await queue(["old"]) == 201)
+            #expect(try await admin.send("PUT", path, json: ["name": "Sold"]).status == 201)
+            #expect(try await admin.send("GET", path).body == ["id": "sold", "name": "Sold"])
+            #expect(try await queue(["old", "slod"]) == 422)
+            #expect(try await queue(["old", "sold"]) == 200)
+            #expect(try await admin.send("DELETE", path).status == 409)
+            #expect(try await queue(["old"]) == 200)
+            #expect(try await admin.send("DELETE", path).status == 204)
+        }
+    }
+
+    @Test func `an agent joins and leaves groups by its own document`() async throws {
+        try await TestServer.run { server in
+            let admin = try server.client("admin")
+            let path = "/api/v1/agents/zoe"
+            for id in ["a", "b"] { _ = try await admin.send("PUT", "/api/v1/groups/\(id)", json: ["name": "G"]) }
+            #expect(try await admin.send("PUT", path, json: ["name": "Z", "groups": ["a", "c"]]).status == 422)
+            #expect(try await admin.send("PUT", path, json: ["name": "Z", "groups": ["a"]]).status == 201)
+            #expect(try await admin.send("PUT", path, json: ["name": "Zoe"]).body["groups"] == ["a"])
+            #expect(try await admin.send("PUT", path, json: ["name": "Zoe", "groups": ["b"]]).body["groups"] == ["b"])
+            #expect(try await admin.send("GET", "/api/v1/groups/a").body["members"] == [])
+            #expect(try await admin.send("GET", "/api/v1/groups/b").body["members"] == ["zoe"])
+        }
+    }
 }

@@ -144,7 +144,7 @@ extension MalformedRequestTests {
         Case(
             name: "groups", method: "PUT", path: agent,
             body: text("{\"name\":\"A\",\"groups\":[\"g\"],\"reconnectSeconds\":5}"), status: 422,
-            pointers: ["/groups"], detail: "not yet supported"),
+            pointers: ["/groups/0"]),
         Case(
             name: "member in no ring, with half an order", method: "PUT", path: "/api/v1/queues/service/members/ana",
             body: text("{\"ring\":0,\"queueOrder\":0.5}"), status: 422, pointers: ["/ring", "/queueOrder"]),

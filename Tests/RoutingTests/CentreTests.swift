@@ -63,4 +63,21 @@ import Testing
         let members = refusal(centre.decide(command, soft: &soft, in: &context).reply)
         #expect(members.first?.detail.contains("larger than 704 KiB") == true, "\(members)")
     }
+
+    @Test func `followers and snapshots have the codes, and the groups that an agent named`() throws {
+        var centre = Bench<CentreState>(CentreState.key)
+        _ = put(&centre, .wrapUpCode("sold", WrapUpCode(name: "Sold")))
+        _ = put(&centre, .group("g", GroupDocument(name: "G", agents: [])))
+        _ = put(&centre, .agentInGroups(ann, AgentSettings(), ["g"]))
+        var follower = CentreState(key: CentreState.key)
+        if case .changes(let changes, _, _) = centre.give(.changes(since: 0)).reply {
+            for change in changes { follower.apply(change, at: .zero) }
+        }
+        #expect(follower.groups(of: ann) == ["g"] && follower.wrapUpCodes["sold"]?.document.name == "Sold")
+        var writer = ByteWriter()
+        centre.state.encodeState(into: &writer)
+        var reader = ByteReader(writer.bytes)
+        let read = try CentreState(key: CentreState.key, decodingState: &reader)
+        #expect(read == centre.state)
+    }
 }

@@ -311,6 +311,8 @@ enum Samples {
         .schedule("office", schedule), .schedule("office", nil), .serviceLine("help", line), .serviceLine("help", nil),
         .treatment("gold", treatment), .treatment("gold", nil), .eventType("order.placed", orders),
         .eventType("order.placed", nil), .eventType("visit", EventType(purpose: "Advice")),
+        .wrapUpCode("sold", WrapUpCode(name: "Sold")), .wrapUpCode("sold", nil),
+        .agentInGroups(ann, agentSettings, ["g"]),
     ]
     static let schedule = ScheduleDocument(
         name: "Office", hours: OpeningHours(zone: "Europe/Zurich", openings: [opening, once]))

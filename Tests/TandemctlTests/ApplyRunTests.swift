@@ -121,4 +121,21 @@ import OperatorCommands
         api.answer("GET", path + "?limit=500&cursor=x%3D1", 200, #"{"items":[{"agent":"b"}]}"#)
         #expect(try await apply("members: [{queue: q, agents: [b, a]}]").unchanged == 1)
     }
+
+    @Test func `groups and codes come before those who name them, and a renamed group keeps its members`() async throws
+    {
+        try api.store("/api/v1/groups/g", #"{"name":"Old","members":["ben"]}"#)
+        let text = """
+            queues: [{id: q, name: Q, wrapUpCodes: [sold]}]
+            wrapUpCodes: [{id: sold, name: Sold}]
+            agents: [{id: anna, name: Anna, groups: [g]}]
+            groups: [{id: g, name: New}]
+            """
+        _ = try await apply(text)
+        #expect(
+            api.puts == ["/api/v1/groups/g", "/api/v1/agents/anna", "/api/v1/wrap-up-codes/sold", "/api/v1/queues/q"])
+        #expect(api.stored("/api/v1/groups/g")?["members"] == .array([.string("ben")]))
+        let both = text.replacing("New", with: "New, members: []")
+        #expect(throws: CentreFile.Failure.self) { try CentreFile(yaml: both) }
+    }
 }

@@ -23,6 +23,8 @@ struct ConfigurationKind: Sendable {
     /// Throws a 422 problem for what the schema cannot see.
     let change: @Sendable (String, JSONValue, APIServices) throws(Problem) -> CentreChange.What
     let removal: @Sendable (String) -> CentreChange.What
+    /// Throws a 422 problem for what no client may write, although a backup may bring it.
+    var checkChange: @Sendable (CentreChange.What, CentreState) throws -> Void = { _, _ in }
     /// Throws when the document must stay.
     var checkRemoval: @Sendable (String, CentreState, APIServices) async throws -> Void = { _, _, _ in }
     /// Adds what the entity itself knows.
@@ -102,6 +104,7 @@ struct ConfigurationKind: Sendable {
         var centre = try await services.centre()
         let what = try change(id, request.body, services)
         let expected = try request.expectedVersion(current: find(centre, id)?.version)
+        try checkChange(what, centre)
         let reply = try await services.ask(.put(what, expected: expected))
         guard case .stored(let version, let created) = reply else { throw Problem(reply, missing: missing(id)) }
         centre.apply(CentreChange(version: version, what: what), at: services.now)

@@ -3,7 +3,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Skills, queues, agents and their groups.
+/// Skills, queues, wrap-up codes, agents and their groups.
 enum ConfigurationRoutes {
     static let skills = ConfigurationKind(
         plural: "skills", singular: "skill", schema: .skill, view: .skillView,
@@ -27,6 +27,7 @@ enum ConfigurationRoutes {
         },
         change: { id, body, _ throws(Problem) in .queue(QueueID(id), try QueueBody.settings(body)) },
         removal: { .queue(QueueID($0), nil) },
+        checkChange: checkCodes,
         checkRemoval: checkQueueRemoval,
         removalQuery: [
             .init(
@@ -48,7 +49,10 @@ enum ConfigurationRoutes {
                         groups: centre.groups(of: AgentID(id))))
             }
         },
-        change: { id, body, _ throws(Problem) in .agent(AgentID(id), AgentBody.settings(body)) },
+        change: { id, body, _ throws(Problem) in
+            guard let groups = body["groups"]?.list else { return .agent(AgentID(id), AgentBody.settings(body)) }
+            return .agentInGroups(AgentID(id), AgentBody.settings(body), groups.compactMap(\.text))
+        },
         removal: { .agent(AgentID($0), nil) },
         enrich: { view, id, services in AgentBody.adding(try await services.live(AgentID(id)), to: view) },
         readers: [.agent])
@@ -63,6 +67,27 @@ enum ConfigurationRoutes {
         },
         change: { id, body, _ throws(Problem) in .group(id, GroupBody.document(body)) },
         removal: { .group($0, nil) })
+
+    static let wrapUpCodes = ConfigurationKind(
+        plural: "wrap-up-codes", singular: "wrap-up code", schema: .wrapUpCode, view: .wrapUpCodeView,
+        ids: { $0.wrapUpCodes.keys.sorted() },
+        find: { centre, id in
+            centre.wrapUpCodes[id].map {
+                .init(version: $0.version, division: "", view: ["id": .text(id), "name": .text($0.document.name)])
+            }
+        },
+        change: { id, body, _ throws(Problem) in .wrapUpCode(id, WrapUpCode(name: body["name"]?.text ?? "")) },
+        removal: { .wrapUpCode($0, nil) })
+
+    /// Once a centre defines codes, a queue gains no others; it keeps those that it has.
+    private static func checkCodes(_ what: CentreChange.What, _ centre: CentreState) throws {
+        guard case .queue(let id, let settings?) = what, !centre.wrapUpCodes.isEmpty else { return }
+        let kept = centre.queues[id]?.document.wrapUpCodes ?? []
+        let problems = settings.wrapUpCodes.enumerated()
+            .filter { centre.wrapUpCodes[$0.element] == nil && !kept.contains($0.element) }
+            .map { FieldProblem("/wrapUpCodes/\($0.offset)", "there is no wrap-up code \"\($0.element)\"") }
+        guard problems.isEmpty else { throw Problem.invalid(problems) }
+    }
 
     /// Reads of members' slots under way at once.
     private static let readsAtOnce = 16

@@ -26,6 +26,10 @@ extension Schema {
         .optional("kind", .choice(["skill", "language"]), standard: "skill"),
     ])
 
+    static let wrapUpCode = Schema.object([
+        .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
+    ])
+
     static let group = Schema.object([
         .optional("id", .identifier, "May repeat the id of the path."),
         .required("name", name),
@@ -145,6 +149,8 @@ extension Schema {
             "reconnectSeconds", .integer(0...86_400), standard: 120,
             "How long connected work waits for the agent when its connection is lost."),
         .optional("managedBy", .identifier, "The integration that acts for it: it needs no open event stream."),
-        .later("groups", neutral: []),
+        .optional(
+            "groups", .list(.identifier, 0...CentreState.agentGroupLimit, unique: ""),
+            "It joins these and leaves all others. Absent: it stays in those that it is in."),
     ])
 }

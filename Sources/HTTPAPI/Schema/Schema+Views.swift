@@ -31,6 +31,7 @@ extension Schema {
 
     package static let skillView = viewed(skill)
     package static let groupView = viewed(group)
+    package static let wrapUpCodeView = viewed(wrapUpCode)
     private static let warnings = Field.optional(
         "warnings",
         .list(

@@ -4,7 +4,7 @@ package enum APIRoutes {
         let parts: [[Route]] = [
             ConfigurationRoutes.skills.routes, ConfigurationRoutes.queues.routes, MemberRoutes.routes,
             QueueRoutes.routes, StatisticsRoutes.routes, ContinuityRoutes.routes,
-            ConfigurationRoutes.agents.routes,
+            ConfigurationRoutes.agents.routes, ConfigurationRoutes.wrapUpCodes.routes,
             ConfigurationRoutes.groups.routes, ServiceLineRoutes.schedules.routes,
             ServiceLineRoutes.lines.routes + [ServiceLineRoutes.evaluation], TreatmentRoutes.treatments.routes,
             EventTypeRoutes.types.routes,

@@ -2,7 +2,7 @@ package import APIClient
 
 /// Makes a cluster's configuration what a file says, and touches only what differs.
 ///
-/// Kind by kind in the order of `CentreFile.Kind`; within a kind all entries are tried, so that all errors are seen at once; after a
+/// Kind by kind in the order of `CentreFile.kinds`; within a kind all entries are tried, so that all errors are seen at once; after a
 /// kind with refusals the later kinds are left out. A PUT may be repeated safely, so whatever may have got lost is sent again.
 package struct ApplyRun: Sendable {
     /// Attempts for one request while the cluster says “not now” (429, 503) or “may have happened” (504).
@@ -29,7 +29,7 @@ package struct ApplyRun: Sendable {
     /// before has been done then. Run again to go on.
     package func run(_ file: CentreFile, each: (ApplyResult) -> Void) async throws -> ApplySummary {
         var summary = ApplySummary()
-        for kind in CentreFile.Kind.allCases {
+        for kind in file.kinds {
             let entries = file.entries.filter { $0.kind == kind }
             if summary.refused > 0 {
                 summary.skipped += entries.count
@@ -54,6 +54,7 @@ package struct ApplyRun: Sendable {
         let path = Self.path(of: entry)
         let present = try await send("GET", path + (entry.kind == .members ? "?limit=500" : ""))
         var outcome = ApplyResult.Outcome.created
+        var body = entry.body
         switch present.status {
         case 404:
             // In a dry run the queue of a member list may be one that the same file creates.
@@ -63,13 +64,18 @@ package struct ApplyRun: Sendable {
             let differences = FieldDifference.between(wanted: entry.body, actual: actual)
             if differences.isEmpty { return .unchanged }
             outcome = .changed(differences)
+            // A group whose agents name it is not emptied by a new name.
+            if entry.kind == .groups, case .object(var fields) = body, fields["members"] == nil {
+                fields["members"] = actual["members"]
+                body = .object(fields)
+            }
         default:
             return .refused(Self.reasons(present))
         }
         if isDryRun { return outcome }
         var headers: [(String, String)] = []
         if entry.kind != .members, let tag = present.header("ETag") { headers.append(("If-Match", tag)) }
-        let answer = try await send("PUT", path, body: try entry.body.json(), headers: headers)
+        let answer = try await send("PUT", path, body: try body.json(), headers: headers)
         guard (200..<300).contains(answer.status) else { return .refused(Self.reasons(answer)) }
         warnings = ((try? Self.json(answer))?["warnings"]?.items ?? []).map { found in
             "\(found["pointer"]?.text ?? ""): \(found["detail"]?.text ?? "")"
@@ -123,6 +129,7 @@ package struct ApplyRun: Sendable {
         switch entry.kind {
         case .skills, .agents, .groups, .queues, .schedules, .treatments: "/api/v1/\(entry.kind)/\(escaped(entry.id))"
         case .serviceLines: "/api/v1/service-lines/\(escaped(entry.id))"
+        case .wrapUpCodes: "/api/v1/wrap-up-codes/\(escaped(entry.id))"
         case .eventTypes: "/api/v1/event-types/\(escaped(entry.id))"
         case .members: "/api/v1/queues/\(escaped(entry.id))/members"
         }

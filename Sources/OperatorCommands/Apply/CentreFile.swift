@@ -7,7 +7,7 @@ import Yams
 package struct CentreFile: Sendable {
     /// The lists of the file, in the order in which they depend on each other.
     package enum Kind: String, Sendable, CaseIterable {
-        case skills, agents, groups, schedules, queues, members, serviceLines, treatments, eventTypes
+        case skills, agents, groups, schedules, wrapUpCodes, queues, members, serviceLines, treatments, eventTypes
 
         static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
     }
@@ -31,8 +31,14 @@ package struct CentreFile: Sendable {
     /// Longest text that is read, in bytes.
     package static let maximumBytes = 16 * 1024 * 1024
 
-    /// In the order of application.
+    /// Kind by kind.
     package let entries: [Entry]
+
+    /// The order of application: groups come first where agents name them.
+    var kinds: [Kind] {
+        Self.first(.agents, with: "groups", in: entries) == nil
+            ? Kind.allCases : [.groups] + Kind.allCases.filter { $0 != .groups }
+    }
 
     /// Reads a YAML text; throws all problems at once.
     package init(yaml text: String) throws(Failure) {
@@ -74,8 +80,19 @@ package struct CentreFile: Sendable {
                 }
             }
         }
+        // Each would need the other first, and undo what it says.
+        if let agent = Self.first(.agents, with: "groups", in: entries),
+            let group = Self.first(.groups, with: "members", in: entries)
+        {
+            problems.append(
+                "line \(agent.line ?? 0): \(agent.place) has groups and \(group.place) has members; use one of the two")
+        }
         guard problems.isEmpty else { throw Failure(problems: problems) }
         self.entries = entries
+    }
+
+    private static func first(_ kind: Kind, with field: String, in entries: [Entry]) -> Entry? {
+        entries.first { $0.kind == kind && ($0.body[field] ?? .null) != .null }
     }
 
     private static func at(_ node: Node) -> String { "line \(node.mark?.line ?? 0)" }

@@ -14,6 +14,9 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case serviceLine(String, ServiceLine?)
         case treatment(String, Treatment?)
         case eventType(String, EventType?)
+        case wrapUpCode(String, WrapUpCode?)
+        /// An agent that is in these groups from now on, and in no others. The groups keep that; followers hear it from them.
+        case agentInGroups(AgentID, AgentSettings, [String])
     }
 
     public let version: UInt64
@@ -41,7 +44,7 @@ extension CentreChange.What {
         switch self {
         case .skill(let id, _): "skill/\(id)"
         case .queue(let id, _): "queue/\(id)"
-        case .agent(let id, _): "agent/\(id)"
+        case .agent(let id, _), .agentInGroups(let id, _, _): "agent/\(id)"
         case .members(let id, _): "members/\(id)"
         case .group(let id, _): "group/\(id)"
         case .utilization: "utilization"
@@ -49,6 +52,7 @@ extension CentreChange.What {
         case .serviceLine(let id, _): "serviceLine/\(id)"
         case .treatment(let id, _): "treatment/\(id)"
         case .eventType(let id, _): "eventType/\(id)"
+        case .wrapUpCode(let id, _): "wrapUpCode/\(id)"
         }
     }
 
@@ -62,7 +66,8 @@ extension CentreChange.What {
         case .serviceLine(_, let document): document == nil
         case .treatment(_, let document): document == nil
         case .eventType(_, let document): document == nil
-        case .members, .utilization: false
+        case .wrapUpCode(_, let document): document == nil
+        case .members, .utilization, .agentInGroups: false
         }
     }
 }
@@ -109,6 +114,15 @@ extension CentreChange.What: WireValue {
             writer.write(UInt8(10))
             writer.write(id)
             writer.write(document)
+        case .wrapUpCode(let id, let document):
+            writer.write(UInt8(11))
+            writer.write(id)
+            writer.write(document)
+        case .agentInGroups(let id, let document, let groups):
+            writer.write(UInt8(12))
+            writer.write(id)
+            writer.write(document)
+            writer.write(groups)
         }
     }
 
@@ -124,6 +138,10 @@ extension CentreChange.What: WireValue {
         case 8: self = .serviceLine(try reader.readString(), try reader.readOptional())
         case 9: self = .treatment(try reader.readString(), try reader.readOptional())
         case 10: self = .eventType(try reader.readString(), try reader.readOptional())
+        case 11: self = .wrapUpCode(try reader.readString(), try reader.readOptional())
+        case 12:
+            self = .agentInGroups(
+                try reader.read(), try reader.read(), try reader.readList(limit: CentreState.agentGroupLimit))
         case let tag: throw .unknownTag("centre change", Int(tag))
         }
     }

@@ -50,7 +50,7 @@ extension CentreState {
         switch what {
         case .skill(let id, _): skills[id]?.version
         case .queue(let id, _): queues[id]?.version
-        case .agent(let id, _): agents[id]?.version
+        case .agent(let id, _), .agentInGroups(let id, _, _): agents[id]?.version
         case .members(let id, _): members[id]?.version
         case .group(let id, _): groups[id]?.version
         case .utilization: utilization.version
@@ -58,6 +58,7 @@ extension CentreState {
         case .serviceLine(let id, _): serviceLines[id]?.version
         case .treatment(let id, _): treatments[id]?.version
         case .eventType(let id, _): eventTypes[id]?.version
+        case .wrapUpCode(let id, _): wrapUpCodes[id]?.version
         }
     }
 
@@ -73,6 +74,9 @@ extension CentreState {
         case .serviceLine(let id, let line): serviceLines[id]?.document == line
         case .treatment(let id, let treatment): treatments[id]?.document == treatment
         case .eventType(let id, let type): eventTypes[id]?.document == type
+        case .wrapUpCode(let id, let code): wrapUpCodes[id]?.document == code
+        case .agentInGroups(let id, let document, let names):
+            agents[id]?.document == document && groups(of: id) == names.sorted()
         }
     }
 
@@ -89,7 +93,12 @@ extension CentreState {
         case .agent(_, let document?):
             return document.skills.enumerated().filter { skills[$0.element.skill] == nil }
                 .map { .init("/skills/\($0.offset)/skill", "there is no skill \"\($0.element.skill)\"") }
-        case .utilization, .eventType: return []
+        case .agentInGroups(let id, let document, let names):
+            return brokenReferences(of: .agent(id, document)) + closed(to: id, among: names)
+        case .wrapUpCode(let id, nil):
+            return queues.filter { $0.value.document.wrapUpCodes.contains(id) }.map(\.key).sorted()
+                .prefix(20).map { .init("", "queue \($0) names it") }
+        case .utilization, .eventType, .wrapUpCode: return []
         case .schedule(let id, let document): return document == nil ? lines(openBy: id) + queues(callingBy: id) : []
         case .serviceLine(let id, let line): return line.map { missing(in: $0, id) } ?? []
         case .treatment(_, let treatment): return treatment.map(missing) ?? []
@@ -104,6 +113,17 @@ extension CentreState {
             guard queues[queue] != nil else { return [.init("", "there is no queue \"\(queue)\"")] }
             return list.enumerated().filter { agents[$0.element.agent] == nil }
                 .map { .init("/\($0.offset)/agent", "there is no agent \"\($0.element.agent)\"") }
+        }
+    }
+
+    /// Groups that an agent cannot join.
+    private func closed(to agent: AgentID, among names: [String]) -> [CentreReply.Reference] {
+        names.enumerated().compactMap { index, name -> CentreReply.Reference? in
+            guard let members = groups[name]?.document.agents else {
+                return .init("/groups/\(index)", "there is no group \"\(name)\"")
+            }
+            if members.count < QueueSettings.memberLimit || members.contains(agent) { return nil }
+            return .init("/groups/\(index)", "is full: it has \(members.count) members")
         }
     }
 
@@ -164,7 +184,9 @@ extension CentreState {
             case .queue(let id, _), .members(let id, _): [id]
             case .group(let name, _):
                 queues.filter { $0.value.document.routing.method.groups.contains(name) }.map(\.key)
-            case .skill, .agent, .utilization, .schedule, .serviceLine, .treatment, .eventType: []
+            case .agentInGroups(_, _, let names):
+                queues.filter { !Set(names).isDisjoint(with: $0.value.document.routing.method.groups) }.map(\.key)
+            case .skill, .agent, .utilization, .schedule, .serviceLine, .treatment, .eventType, .wrapUpCode: []
             }
         guard !touched.isEmpty else { return [] }
         var after = self

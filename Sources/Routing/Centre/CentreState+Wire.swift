@@ -18,6 +18,7 @@ extension CentreState {
         Self.write(serviceLines, into: &writer) { $1.write($0) }
         Self.write(treatments, into: &writer) { $1.write($0) }
         Self.write(eventTypes, into: &writer) { $1.write($0) }
+        Self.write(wrapUpCodes, into: &writer) { $1.write($0) }
         writer.writeVariable(utilization.version)
         writer.write(utilization.document)
         writer.writeCount(membershipVersions.count)
@@ -60,6 +61,7 @@ extension CentreState {
         serviceLines = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(ServiceLine.self) }
         treatments = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(Treatment.self) }
         eventTypes = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(EventType.self) }
+        wrapUpCodes = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(WrapUpCode.self) }
         utilization = Versioned(version: try reader.readVariable(), document: try reader.read())
         for _ in 0..<(try reader.readCount(each: 2)) {
             let agent = try reader.read(AgentID.self)

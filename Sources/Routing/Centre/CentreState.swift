@@ -20,6 +20,8 @@ public struct CentreState: Entity, Equatable {
     public static let answerLimit = 1 << 20
     /// Bytes of what one queue is told, below what one step of a log takes.
     static let settingsLimit = 704 << 10
+    /// Groups that the document of an agent names.
+    public static let agentGroupLimit = 500
 
     /// A document with the version that wrote it.
     public struct Versioned<Document: Sendable & Equatable>: Sendable, Equatable {
@@ -40,6 +42,7 @@ public struct CentreState: Entity, Equatable {
     public internal(set) var treatments: [String: Versioned<Treatment>] = [:]
     /// By the type that events name.
     public internal(set) var eventTypes: [String: Versioned<EventType>] = [:]
+    public internal(set) var wrapUpCodes: [String: Versioned<WrapUpCode>] = [:]
     /// What holds for every agent whose own rules do not say otherwise.
     public internal(set) var utilization = Versioned(version: 0, document: UtilizationRules())
     /// The version of the last membership change that touched an agent.
@@ -77,6 +80,14 @@ public struct CentreState: Entity, Equatable {
         case .serviceLine(let id, let line): serviceLines[id] = line.map { Versioned(version: version, document: $0) }
         case .treatment(let id, let one): treatments[id] = one.map { Versioned(version: version, document: $0) }
         case .eventType(let id, let type): eventTypes[id] = type.map { Versioned(version: version, document: $0) }
+        case .wrapUpCode(let id, let code): wrapUpCodes[id] = code.map { Versioned(version: version, document: $0) }
+        case .agentInGroups(let id, let document, let names):
+            agents[id] = Versioned(version: version, document: document)
+            for name in Set(names).symmetricDifference(groups(of: id)).sorted() {
+                guard var group = groups[name]?.document else { continue }
+                group.agents = names.contains(name) ? group.agents + [id] : group.agents.filter { $0 != id }
+                apply(CentreChange(version: version, what: .group(name, group)), at: time)
+            }
         }
     }
 
@@ -149,6 +160,7 @@ public struct CentreState: Entity, Equatable {
         }
         all += treatments.map { CentreChange(version: $0.value.version, what: .treatment($0.key, $0.value.document)) }
         all += eventTypes.map { CentreChange(version: $0.value.version, what: .eventType($0.key, $0.value.document)) }
+        all += wrapUpCodes.map { CentreChange(version: $0.value.version, what: .wrapUpCode($0.key, $0.value.document)) }
         all.append(CentreChange(version: utilization.version, what: .utilization(utilization.document)))
         return all.filter { $0.version > since }.sorted { ($0.version, $0.what.name) < ($1.version, $1.what.name) }
     }

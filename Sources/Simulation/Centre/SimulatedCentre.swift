@@ -50,6 +50,7 @@ final class SimulatedCentre: @unchecked Sendable {
         var documents: [CentreChange.What] = [
             .skill("billing", SkillDocument(name: "Billing", isLanguage: false)),
             .skill("french", SkillDocument(name: "French", isLanguage: true)),
+            .wrapUpCode("done", WrapUpCode(name: "Done")),
         ]
         let agents = (1...settings.agents).map { AgentID("a\($0)") }
         for agent in agents {
@@ -69,6 +70,10 @@ final class SimulatedCentre: @unchecked Sendable {
             for (place, group) in SimulatedRules.groups.enumerated() {
                 let some = agents.enumerated().filter { $0.offset % 2 == place }.map(\.element)
                 documents.append(.group(group, GroupDocument(name: group, agents: some)))
+            }
+            // The first agent joins the other groups by its own document.
+            for case .agent(let agent, let document?) in documents where agent == agents.first {
+                documents.append(.agentInGroups(agent, document, SimulatedRules.groups))
             }
         }
         for number in 1...settings.queues {
