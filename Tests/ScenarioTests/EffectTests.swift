@@ -15,6 +15,8 @@ import Testing
 
     private static let asked = ProcessInfo.processInfo.environment["SCENARIOS"].flatMap { UInt64($0) }
     private static let scenarios = asked ?? 150
+    /// 3 % from 10,000 scenarios on; among fewer, chance has too much say for more than one to be asked.
+    private static let least = scenarios >= 10_000 ? scenarios * 3 / 100 : 1
     #if DEBUG
         // Each scenario is played once for each rule.
         private static let isFast = false
@@ -40,7 +42,9 @@ import Testing
         }
         let found = Self.rules.map { (count: counts[$0.name] ?? 0, name: $0.name) }.sorted { $0.count < $1.count }
         print("Of \(Self.scenarios) random scenarios \(found.map { "\($0.name) \($0.count)" }.joined(separator: ", "))")
-        for (count, name) in found { #expect(count > 0, "\(name) changes nothing in \(Self.scenarios) scenarios") }
+        for (count, name) in found {
+            #expect(count >= Self.least, "\(name) changes only \(count) of \(Self.scenarios) scenarios")
+        }
     }
 
     /// The rules without which the scenario would have gone another way.
