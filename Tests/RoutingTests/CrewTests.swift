@@ -21,6 +21,7 @@ struct CrewTests {
         var random = SeededRandom(seed: 3)
         var crew = Crew()
         var agents: [AgentID: [HeldSkill]] = [:]
+        var shares: [AgentID: Int] = [:]
         for _ in 0..<3_000 {
             let agent = AgentID("agent-\(random.pick(1...150))")
             if random.chance(400) {
@@ -28,12 +29,14 @@ struct CrewTests {
                 agents[agent] = nil
             } else {
                 let skills = Self.held(&random)
-                crew.enter(agent, skills)
+                let share = random.chance(300) ? 1_000 : Int(random.pick(50...1_000))
+                crew.enter(agent, skills, share: share)
+                shares[agent] = share
                 agents[agent] = skills
             }
             let asked = Self.asked(&random)
-            let expected = agents.values.count { $0.satisfies(asked) }
-            #expect(crew.count(with: asked) == expected, "\(asked)")
+            let expected = agents.filter { $0.value.satisfies(asked) }.keys.compactMap { shares[$0] }.reduce(0, +)
+            #expect(crew.shares(with: asked) == expected, "\(asked)")
         }
         #expect(crew.agents == agents)
     }

@@ -184,7 +184,7 @@ enum Samples {
         .connected(ticket), .closed(ticket, .transferred),
         .flowedOut(ticket), .ruleAsked(ticket, holds: true), .handled(handled), .coded(handled, insteadOf: "lost"),
         .changed(ticket, routing, callsBack: true), .postponed(ticket, until: time),
-        .numberClaimed("+49", Samples.ticket.conversation), .told(ticket, agents: 3),
+        .numberClaimed("+49", Samples.ticket.conversation), .told(ticket, shares: 2_500),
     ]
     static let queueReplies: [QueueReply] = [
         .done, .accepted(ticket), .gone, .waiting(total: 3, [ticketView]), .ticket(nil), .ticket(ticketView),

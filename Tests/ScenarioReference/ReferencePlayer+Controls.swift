@@ -90,7 +90,7 @@ extension ReferencePlayer {
         leave(agent, work)
         guard let item = it.item, !it.isAfterContact else { return }
         // Its part is over like any other.
-        if it.isInbound { ledger.handled(it.queue ?? items[item].queue, it.media, now - it.begun, at: now) }
+        if it.isInbound { ledger.handled(it.queue ?? items[item].queue, it.media, now - it.begun, by: agent, at: now) }
         if it.role == .owner { goOn(item) } else { resumeOwner(of: item) }
     }
 

@@ -345,7 +345,7 @@ extension ReferencePlayer {
             agents[agent].lastEnd = now
             if it.isInbound { agents[agent].lastInboundEnd = now }
             if let item = it.item, it.isInbound, it.isAfterContact {
-                ledger.handled(it.queue ?? items[item].queue, it.media, now - it.begun, at: now)
+                ledger.handled(it.queue ?? items[item].queue, it.media, now - it.begun, by: agent, at: now)
             }
         }
         resume(agent, after: it.number)

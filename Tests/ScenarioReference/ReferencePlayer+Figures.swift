@@ -12,17 +12,35 @@ extension ReferencePlayer {
             other != item && items[other].phase == .waiting && items[other].queue == items[item].queue
                 && isBefore(other, item)
         }
-        return wait(rules(of: item), items[item].media, position: before + 1, agents: able.count)
+        return wait(rules(of: item), items[item].media, position: before + 1, agents: able.map(\.agent))
     }
 
-    private func wait(_ queue: Scenario.Queue, _ media: MediaType, position: Int, agents: Int) -> Double? {
+    private func wait(_ queue: Scenario.Queue, _ media: MediaType, position: Int, agents: [Int]) -> Double? {
         let recent = ledger.samples.filter {
             $0.queue == queue.id && $0.media == media && $0.at + .seconds(1_800) >= now
         }
         let assumed = queue.assumedHandle[media]?.seconds
         let mean = recent.isEmpty ? nil : recent.reduce(0) { $0 + $1.length.seconds } / Double(recent.count)
         guard let handle = recent.count >= 5 ? mean : assumed ?? mean else { return nil }
-        return Double(position) * handle / Double(agents)
+        return Double(position) * handle / (agents.reduce(0) { $0 + share(of: $1, for: queue.id) } / 1_000)
+    }
+
+    /// Section 9: the thousandths of an agent's time that go to a queue, as decision 0022 reads it.
+    private func share(of agent: Int, for queue: QueueID) -> Double {
+        let id = agents[agent].plan.id
+        let served = queues.values.filter { queue in
+            queue.members.contains { $0.agent == id }
+                || queue.routing.method.groups.contains { scenario.groups[$0, default: []].contains(id) }
+        }.map(\.id)
+        let halfHour = Int64(1_800_000_000)
+        let from = (agents[agent].lastEnd.microseconds / halfHour - 1) * halfHour
+        let recent = ledger.samples.filter {
+            $0.agent == agent && served.contains($0.queue) && $0.at.microseconds >= from
+        }
+        let total = recent.reduce(Span.zero) { $0 + $1.length }
+        guard served.contains(queue), total >= .seconds(300) else { return 1_000 }
+        let here = recent.filter { $0.queue == queue }.reduce(Span.zero) { $0 + $1.length }
+        return max(50, (Double(here.microseconds) * 1_000 / Double(total.microseconds)).rounded())
     }
 
     /// Section 4: whether a conditional rule holds now. An unknown metric is false.
@@ -36,7 +54,7 @@ extension ReferencePlayer {
         case .ewt:
             let present = queue.members.compactMap { place(of: $0.agent) }
                 .filter { agents[$0].isOnQueue && !agents[$0].isNotResponding }
-            found = present.isEmpty ? nil : wait(queue, media, position: line + 1, agents: present.count)
+            found = present.isEmpty ? nil : wait(queue, media, position: line + 1, agents: present)
         }
         guard let found else { return false }
         switch rule.comparison {
@@ -53,6 +71,7 @@ extension ReferencePlayer {
             var queue: QueueID
             var media: MediaType
             var length: Span
+            var agent: Int
             var at: Instant
         }
 
@@ -113,8 +132,8 @@ extension ReferencePlayer {
             if target(queue, media) != nil { marks.append(Mark(kind: .shortAbandon, queue: queue.id, at: now)) }
         }
 
-        mutating func handled(_ queue: QueueID, _ media: MediaType, _ length: Span, at now: Instant) {
-            samples.append(Sample(queue: queue, media: media, length: length, at: now))
+        mutating func handled(_ queue: QueueID, _ media: MediaType, _ length: Span, by agent: Int, at now: Instant) {
+            samples.append(Sample(queue: queue, media: media, length: length, agent: agent, at: now))
         }
 
         /// Nothing changes between two instants.

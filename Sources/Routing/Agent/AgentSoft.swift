@@ -36,6 +36,8 @@ public struct AgentSoft: Sendable, Equatable {
     private static let listening = Span.seconds(10)
     /// The sequence of the last word about this agent; each one is newer than the one before.
     var lastWord = Instant.zero
+    /// What follows from the figures, kept so that a word costs no sum; nil until this leader has decided something.
+    var shares: TimeShares?
 
     /// A queue does not know this work any more, which was connected at `joined`.
     /// - Returns: since when it has said so; of an earlier attempt it does not count.

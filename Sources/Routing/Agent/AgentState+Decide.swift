@@ -76,6 +76,15 @@ struct AgentTurn {
         return state.snapshot(at: soft.lastWord, soft.reservation)
     }
 
+    /// The same with what concerns this queue alone.
+    mutating func word(to queue: QueueID) -> AgentSnapshot {
+        var snapshot = word()
+        snapshot.timeShare = shares[queue]
+        return snapshot
+    }
+
+    var shares: TimeShares { soft.shares ?? TimeShares(state) }
+
     /// Of what queues offer: less while the agent is kept for one medium.
     var capacity: Capacity { Capacity(state.slots, state.utilization, keptFor: soft.reservation.kept) }
 
@@ -163,7 +172,7 @@ struct AgentTurn {
     }
 
     private mutating func refuse(_ work: OfferedWork) {
-        tell(work.queue, .refused(work.ticket, attempt: work.attempt, word()))
+        tell(work.queue, .refused(work.ticket, attempt: work.attempt, word(to: work.queue)))
     }
 
     private mutating func granted(_ work: OfferedWork, _ reservation: UInt64) {

@@ -41,7 +41,7 @@ extension AgentTurn {
 
     mutating func award(_ bid: Bid) {
         // As it was before this award: the queue may offer something else on the same slot.
-        let word = word()
+        let word = word(to: bid.queue)
         let reservation = state.lastReservation + 1
         log(.awarded(bid, reservation: reservation))
         soft.patience[reservation] = context.now + AgentState.awardPatience
@@ -90,9 +90,10 @@ extension AgentTurn {
     mutating func announceIfChanged(since before: AgentState, reservation: MediumReservation) {
         let queuesChanged = state.settings.queues != before.settings.queues
         let skillsChanged = state.settings.skills != before.settings.skills
+        let sharesChanged = renewShares()
         let (room, last) = (state.room(keptFor: soft.reservation.kept), before.room(keptFor: reservation.kept))
         guard
-            room != last || state.roomAlone != before.roomAlone || queuesChanged || skillsChanged
+            room != last || state.roomAlone != before.roomAlone || queuesChanged || skillsChanged || sharesChanged
                 || state.idleSince != before.idleSince || state.isAvailable != before.isAvailable
                 || soft.reservation.settled?.ticket != reservation.settled?.ticket
         else { return askForMore(room) }
@@ -102,6 +103,21 @@ extension AgentTurn {
         soft.announceAt = context.nextAnnouncement
     }
 
+    /// Divides the agent's time anew where work has ended or its queues may be others.
+    /// - Returns: whether the queues were told something else before.
+    private mutating func renewShares() -> Bool {
+        let mayDiffer = events.contains { event in
+            switch event {
+            case .freed, .wrapUpEnded, .configured: true
+            default: false
+            }
+        }
+        guard mayDiffer || soft.shares == nil else { return false }
+        let before = soft.shares
+        soft.shares = TimeShares(state)
+        return before != nil && before != soft.shares
+    }
+
     /// A queue takes whom it gives something for busy until it hears otherwise, also who has as much room as before.
     private mutating func askForMore(_ room: Room) {
         guard !room.isZero else { return }
@@ -109,8 +125,12 @@ extension AgentTurn {
     }
 
     mutating func announce(to queues: [QueueID]) {
-        let snapshot = word()
+        var snapshot = word()
+        let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
-        for queue in queues { outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards), to: queue.key)) }
+        for queue in queues {
+            snapshot.timeShare = shares[queue]
+            outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards), to: queue.key))
+        }
     }
 }

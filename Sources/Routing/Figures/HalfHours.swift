@@ -38,6 +38,15 @@ public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValu
         last.flatMap { $0.start == HalfHour.start(of: now) ? $0.figures : nil }
     }
 
+    /// The half-hour of `time` and the one before, as far as something has happened in them.
+    func two(upTo time: Instant) -> [Figures] {
+        let start = HalfHour.start(of: time)
+        func isMeant(_ one: One) -> Bool { one.start == start || one.start + HalfHour.length == start }
+        var found = past.filter(isMeant).map(\.figures)
+        if let last, isMeant(last) { found.append(last.figures) }
+        return found
+    }
+
     mutating func change(at time: Instant, _ change: (inout Figures) -> Void) {
         let start = HalfHour.start(of: time)
         if last.map({ $0.start < start }) ?? true {

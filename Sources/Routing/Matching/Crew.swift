@@ -8,6 +8,10 @@ package struct Crew: Sendable, Equatable {
 
         var count: Int { words.reduce(0) { $0 + $1.nonzeroBitCount } }
 
+        fileprivate func count(among other: Seats) -> Int {
+            zip(words, other.words).reduce(0) { $0 + ($1.0 & $1.1).nonzeroBitCount }
+        }
+
         func contains(_ seat: Int) -> Bool {
             seat / 64 < words.count && words[seat / 64] & (1 << UInt64(seat % 64)) != 0
         }
@@ -23,6 +27,10 @@ package struct Crew: Sendable, Equatable {
     private var seats: [AgentID: Int] = [:]
     private var vacant: [Int] = []
     private var holders: [String: [UInt8: Seats]] = [:]
+    /// By seat, the thousandths of its time that go to other queues; it ends with the last seat that ever had some.
+    private var elsewhere: [Int] = []
+    /// The same by binary digit, the lowest first, so that a sum takes 64 seats at a time.
+    private var digits: [Seats] = []
 
     package init() {}
 
@@ -40,16 +48,27 @@ package struct Crew: Sendable, Equatable {
         return seat
     }
 
+    /// The same for one who gives this queue `share` thousandths of its time.
+    package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill], share: Int) {
+        setElsewhere(enter(agent, skills), to: max(0, TimeShares.whole - share))
+    }
+
     package mutating func leave(_ agent: AgentID) {
         guard let skills = agents.removeValue(forKey: agent), let seat = seats.removeValue(forKey: agent) else {
             return
         }
         for held in skills { mark(seat, held, false) }
+        setElsewhere(seat, to: 0)
         vacant.append(seat)
     }
 
-    /// How many satisfy all requests.
-    package func count(with skills: [SkillRequest]) -> Int { skills.isEmpty ? agents.count : seats(with: skills).count }
+    /// The sum of the shares of those who satisfy all requests, in thousandths of an agent.
+    package func shares(with skills: [SkillRequest]) -> Int {
+        let found = skills.isEmpty ? nil : seats(with: skills)
+        var sum = (found?.count ?? agents.count) * TimeShares.whole
+        for (digit, seats) in digits.enumerated() { sum -= (found?.count(among: seats) ?? seats.count) << digit }
+        return sum
+    }
 
     /// Those who satisfy all requests, of which there is one at least.
     func seats(with skills: [SkillRequest]) -> Seats {
@@ -64,6 +83,14 @@ package struct Crew: Sendable, Equatable {
             }
         }
         return found
+    }
+
+    private mutating func setElsewhere(_ seat: Int, to part: Int) {
+        guard part != (seat < elsewhere.count ? elsewhere[seat] : 0) else { return }
+        while elsewhere.count <= seat { elsewhere.append(0) }
+        elsewhere[seat] = part
+        while part >> digits.count != 0 { digits.append(Seats()) }
+        for digit in digits.indices { digits[digit].set(seat, (part >> digit) & 1 == 1) }
     }
 
     private mutating func mark(_ seat: Int, _ held: HeldSkill, _ isTaken: Bool) {

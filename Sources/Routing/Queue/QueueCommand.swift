@@ -166,6 +166,8 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
     /// How many of each medium are in hand, and how many may be.
     public var load: PerMedia
     public var maximum: PerMedia
+    /// Thousandths of the agent's time that go to the queue which is told this (routing-semantics 9).
+    public var timeShare = TimeShares.whole
 
     public init(
         agent: AgentID, sequence: Instant, isAvailable: Bool = true, room: Room, skills: [HeldSkill],
@@ -197,6 +199,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
         writer.write(idleFromInbound)
         writer.write(load)
         writer.write(maximum)
+        writer.writeVariable(UInt64(clamping: timeShare))
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -212,6 +215,8 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
         idleFromInbound = try reader.readInstant()
         load = try reader.read()
         maximum = try reader.read()
+        timeShare = Int(try reader.readVariable32())
+        guard timeShare <= TimeShares.whole else { throw .unknownTag("share of time", timeShare) }
     }
 
     /// When the idle clock of a queue began (routing-semantics 3).

@@ -9,8 +9,8 @@ public enum QueueEvent: WireValue, Equatable {
     case held(
         Ticket, AgentID, attempt: UInt32, nonce: UInt64, answerBy: Instant, receipt: Shared<Receipt>,
         approach: Approach = .offered)
-    /// It has to wait, as the first answer about its wait says, which counts on so many agents.
-    case told(Ticket, agents: UInt32)
+    /// It has to wait, as the first answer about its wait says, which counts on so many thousandths of agents.
+    case told(Ticket, shares: UInt32)
     /// `held → alerting(agent, k)`.
     case alerting(Ticket, until: Instant)
     /// `held | alerting → waiting`; the rank does not change.
@@ -114,10 +114,10 @@ public enum QueueEvent: WireValue, Equatable {
             writer.write(UInt8(16))
             writer.write(work)
             writer.write(before)
-        case .told(let ticket, let agents):
+        case .told(let ticket, let shares):
             writer.write(UInt8(17))
             writer.write(ticket)
-            writer.writeVariable(UInt64(agents))
+            writer.writeVariable(UInt64(shares))
         }
     }
 
@@ -148,7 +148,7 @@ public enum QueueEvent: WireValue, Equatable {
         case 14: self = .postponed(try reader.read(), until: try reader.readInstant())
         case 15: self = .numberClaimed(try reader.readString(), try reader.read())
         case 16: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
-        case 17: self = .told(try reader.read(), agents: try reader.readVariable32())
+        case 17: self = .told(try reader.read(), shares: try reader.readVariable32())
         case let tag: throw .unknownTag("queue event", Int(tag))
         }
     }

@@ -131,9 +131,9 @@ public struct QueueState: Entity, Equatable {
             let (settings, roster) = (settings, roster)
             change(ticket) { $0.ask(rules, holds: holds, settings, roster) }
         case .handled, .coded: break
-        case .told(let ticket, let agents):
+        case .told(let ticket, let shares):
             guard let queued = tickets[ticket], let position = position(of: ticket) else { return }
-            let wait = expectedWait(queued.media, position: position, agents: Int(agents), at: time)
+            let wait = expectedWait(queued.media, position: position, shares: Int(shares), at: time)
             change(ticket) { $0.told = wait }
         case .timePassed(let ticket):
             let (settings, roster) = (settings, roster)

@@ -127,7 +127,7 @@ extension QueueTurn {
     }
 
     mutating func metrics() -> QueueMetrics {
-        let (now, agents) = (context.now, present())
+        let (now, shares) = (context.now, present())
         let waiting = UInt64(state.waitingCount)
         let counts = (state.figures.halfHours.current(at: now)?.media ?? [:]).filter {
             state.settings.answerTime(of: $0.key) != nil
@@ -135,7 +135,7 @@ extension QueueTurn {
         var waits: [MediaType: Double] = [:]
         for media in MediaType.allCases {
             waits[media] =
-                state.expectedWait(media, position: Int(waiting) + 1, agents: agents, at: now)?.seconds
+                state.expectedWait(media, position: Int(waiting) + 1, shares: shares, at: now)?.seconds
         }
         return QueueMetrics(
             waiting: waiting, serviceLevel: counts.reduce(ContactCounts(), +).serviceLevel, expectedWait: waits)

@@ -6,8 +6,8 @@ extension QueueTurn {
     mutating func expectedWait(of ticket: Ticket) -> ExpectedWait? {
         guard let queued = state.tickets[ticket], queued.state != .scheduled else { return nil }
         guard let position = state.position(of: ticket) else { return ExpectedWait.none }
-        let agents = able(queued)
-        return state.expectedWait(queued.media, position: position, agents: agents, at: context.now)
+        let shares = able(queued)
+        return state.expectedWait(queued.media, position: position, shares: shares, at: context.now)
     }
 
     /// Of one that would come now, with these skills; none where somebody is free for it.
@@ -15,7 +15,7 @@ extension QueueTurn {
         let requirement = Requirement(media: media, label: nil, skills: skills.sorted(), openings: nil)
         if view.free.values.contains(where: { requirement.isFulfilled(by: $0) }) { return ExpectedWait.none }
         return state.expectedWait(
-            media, position: state.waitingCount + 1, agents: present(with: requirement.skills), at: context.now)
+            media, position: state.waitingCount + 1, shares: present(with: requirement.skills), at: context.now)
     }
 
     /// What a customer who has to wait would be told now is kept, to be held against the wait. Where the agents for it would have to be
@@ -24,24 +24,26 @@ extension QueueTurn {
         guard let queued = state.tickets[ticket], queued.isInLine, let skills = queued.askedOfAll, !queued.excludesAny,
             queued.requirement.openings?.groups.isEmpty == true, view.retryAt == nil || !isAwaited(queued)
         else { return }
-        let agents = present(with: skills)
-        if agents > 0 { log(.told(ticket, agents: UInt32(clamping: agents))) }
+        let shares = present(with: skills)
+        if shares > 0 { log(.told(ticket, shares: UInt32(clamping: shares))) }
     }
 
-    /// Members who are on queue and respond, busy or not, and have these skills.
+    /// The shares of time of members who are on queue and respond, busy or not, and have these skills.
     func present(with skills: [SkillRequest] = []) -> Int {
-        view.countMembers(with: skills)
+        view.members.shares(with: skills)
     }
 
-    /// Those on queue who may be given it, sooner or later.
+    /// The shares of time of those on queue who may be given it, sooner or later.
     private mutating func able(_ queued: QueuedTicket) -> Int {
         let skills = queued.requirement.skills
         let isForMembers = queued.askedOfAll != nil && queued.requirement.openings?.groups.isEmpty ?? false
         if isForMembers, !queued.excludesAny { return present(with: skills) }
-        let (state, crew) = (state, view.crew)
-        return crew.count { agent, held in
-            !queued.excludes(agent) && queued.admits(agent, state.roster) && held.satisfies(skills)
+        var shares = 0
+        for (agent, held) in view.crew
+        where !queued.excludes(agent) && queued.admits(agent, state.roster) && held.satisfies(skills) {
+            shares += view.share(of: agent)
         }
+        return shares
     }
 }
 
@@ -49,16 +51,17 @@ extension QueueState {
     /// The mean of the last half-hour counts from five samples on; before, what is assumed.
     private static let samples = 5
 
-    func expectedWait(_ media: MediaType, position: Int, agents: Int, at now: Instant) -> ExpectedWait? {
-        guard agents > 0 else { return nil }
+    /// - Parameter shares: the active agents, in thousandths.
+    func expectedWait(_ media: MediaType, position: Int, shares: Int, at now: Instant) -> ExpectedWait? {
+        guard shares > 0 else { return nil }
         let recent = figures.handling[media]?.average(at: now)
         let assumed = settings.assumedHandle[media]?.seconds
         let isKnown = recent.map { $0.count >= Self.samples } ?? false
         guard let handle = isKnown ? recent?.seconds : assumed ?? recent?.seconds else { return nil }
         // Without enough samples handling is taken for as varied as calls are in theory.
         let wait = ExpectedWait(
-            position: position, mean: handle / Double(agents),
-            variation: agents > 1 || !isKnown ? 1 : recent?.variation ?? 1)
+            position: position, mean: handle / (Double(shares) / Double(TimeShares.whole)),
+            variation: shares != TimeShares.whole || !isKnown ? 1 : recent?.variation ?? 1)
         return figures.told[media]?.corrected(wait) ?? wait
     }
 }

@@ -13,6 +13,8 @@ public struct QueueView: Sendable, Equatable {
     /// Those who are there, for what can be said of waits; and the members among them.
     private(set) var crew: [AgentID: [HeldSkill]] = [:]
     private(set) var members = Crew()
+    /// The shares of time of those who are there, where they are not whole.
+    private var shares: [AgentID: Int] = [:]
     /// Tickets whose time has come, and which are pushed once all are known that it concerns.
     var overdue: [Ticket] = []
     /// Tickets that would be too many, unless somebody takes them of whom nothing was heard yet.
@@ -50,7 +52,10 @@ public struct QueueView: Sendable, Equatable {
         if snapshot.isAvailable {
             away.remove(snapshot.agent)
             crew[snapshot.agent] = snapshot.skills
-            if isMember { members.enter(snapshot.agent, snapshot.skills) }
+            if snapshot.timeShare != share(of: snapshot.agent) {
+                shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
+            }
+            if isMember { members.enter(snapshot.agent, snapshot.skills, share: snapshot.timeShare) }
         } else {
             away.insert(snapshot.agent)
             goes(snapshot.agent)
@@ -110,17 +115,20 @@ public struct QueueView: Sendable, Equatable {
 
     private mutating func goes(_ agent: AgentID) {
         crew[agent] = nil
+        shares[agent] = nil
         members.leave(agent)
     }
 
     /// The queue has other members than before.
     mutating func follow(_ roster: Roster) {
         members = Crew()
-        for (agent, skills) in crew where roster.members[agent] != nil { members.enter(agent, skills) }
+        for (agent, skills) in crew where roster.members[agent] != nil {
+            members.enter(agent, skills, share: share(of: agent))
+        }
     }
 
-    /// Members who are there and have these skills.
-    func countMembers(with skills: [SkillRequest]) -> Int { members.count(with: skills) }
+    /// Thousandths of this agent's time that go to this queue.
+    func share(of agent: AgentID) -> Int { shares[agent] ?? TimeShares.whole }
 
     func hasHeard(_ agent: AgentID) -> Bool { heard[agent] != nil }
 

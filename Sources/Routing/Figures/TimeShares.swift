@@ -1,0 +1,33 @@
+internal import Primitives
+
+/// How an agent's handling time is divided among its queues, in thousandths (routing-semantics 9).
+///
+/// It is taken from the half-hour in which the agent last finished work and the one before. So time alone changes
+/// nothing, and no timer is needed to tell the queues. Whole numbers add up to the same in any order.
+struct TimeShares: Sendable, Equatable {
+    static let whole = 1_000
+    /// Who has lately done nothing for a queue will still take its work: a quiet queue tells no endless wait.
+    static let least = 50
+    /// Less handling than this is no history.
+    private static let history = Span.seconds(300)
+
+    private var shares: [QueueID: Int] = [:]
+
+    init(_ agent: AgentState) {
+        let queues = agent.settings.queues
+        guard queues.count > 1 else { return }
+        var times: [String: Int64] = [:]
+        for part in agent.figures.halfHours.two(upTo: agent.lastEnd) {
+            for (key, counts) in part.queues.counts { times[key.name, default: 0] += counts.times.total.microseconds }
+        }
+        let total = queues.reduce(0) { $0 + times[$1.key, default: 0] }
+        guard total >= Self.history.microseconds else { return }
+        for queue in queues {
+            let share = Double(times[queue.key, default: 0]) * Double(Self.whole) / Double(total)
+            shares[queue] = min(Self.whole, max(Self.least, Int(share.rounded())))
+        }
+    }
+
+    /// Whole without history, and for a queue that only aims at the agent.
+    subscript(queue: QueueID) -> Int { shares[queue] ?? Self.whole }
+}
