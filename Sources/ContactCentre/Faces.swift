@@ -100,6 +100,7 @@ extension TandemSystem {
     public func audit(of customer: CustomerID) throws -> Audit {
         try Audit.resolve(id: AuditState.id(of: customer), using: self)
     }
+    public var supervision: Audit { get throws { try Audit.resolve(id: AuditState.supervision, using: self) } }
     public var erasures: Erasures { get throws { try Erasures.resolve(id: ErasureState.id, using: self) } }
     public var centre: Centre {
         get throws { try Centre.resolve(id: EntityID(.centre, CentreState.key), using: self) }

@@ -96,6 +96,11 @@ extension Samples {
 
     static let auditCommands: [AuditCommand] = [
         .note(AuditEntry("customer.read", by: "ann", on: NodeID("n1"), at: time)), .due,
+        .intervene(
+            Intervention(
+                AuditEntry("conversation.assign", by: "ann", on: NodeID("n1"), at: time),
+                with: ConversationID("c1").entity, division: "north", reason: "urgent",
+                before: .init(state: "waiting", queue: "sales"), asked: .init(state: nil, agent: "zoe"))),
     ]
     static let auditStates: [NamedState<AuditState>] = [NamedState("of an audit", key: "p-zoe", [])]
 

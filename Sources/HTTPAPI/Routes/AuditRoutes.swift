@@ -3,22 +3,35 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Who has seen or changed what is kept of a customer.
+/// Who has seen or changed what is kept of a customer, and what supervisors have done.
 enum AuditRoutes {
+    /// Interventions looked at for one page; the cursor goes on from there.
+    private static let scanLimit = 5_000
+
     static let route = Route(
         method: "GET", template: "\(Route.base)/audit",
-        summary: "Read who has asked for what is kept of a customer, or changed it",
+        summary: "Read what supervisors have done, or who has asked for what is kept of a customer",
         roles: CustomerRoutes.officers,
         query: Route.QueryParameter.page + [
-            .init(name: "customer", schema: .identifier, note: "Also one who was forgotten.", isRequired: true),
+            .init(name: "customer", schema: .identifier, note: "Accesses to this one's data, also after an erasure."),
+            .init(name: "conversation", schema: .identifier, note: "Interventions in this one, or this work item."),
+            .init(name: "agent", schema: .identifier, note: "Interventions that concern this agent."),
+            .init(name: "who", schema: .text(1...255), note: "Interventions by this subject of a token."),
             .init(name: "from", schema: .time, note: "At this time or later."),
             .init(name: "to", schema: .time, note: "Before this time."),
         ],
-        answers: [.init(status: 200, note: "A page, the newest first.", schema: .page(.auditEntry))], handler: read)
+        answers: [
+            .init(
+                status: 200, note: "A page, the newest first; it may be short, and even empty, before the last one.",
+                schema: .page(.auditEntry))
+        ], handler: read)
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
-        let text = request.query["customer"] ?? ""
+        guard let text = request.query["customer"] else { return try await interventions(request, services) }
+        if let other = ["conversation", "agent", "who"].first(where: { request.query[$0] != nil }) {
+            throw Problem.malformedQuery(other, "does not go with 'customer'")
+        }
         guard NameForm.customer.fits(text) else { throw CustomerRoutes.missing(text) }
         let customer = CustomerID(text)
         let (limit, from) = (Paging(request).limit, try request.time("from"))
@@ -32,6 +45,57 @@ enum AuditRoutes {
             next = item.cursor
         }
         return .page(items, next, asOf: began)
+    }
+
+    private static func interventions(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let began = services.now
+        let (limit, from) = (Paging(request).limit, try request.time("from"))
+        var entries = ArchiveList(
+            [AuditState.supervision], after: try request.archiveCursor(), count: 200, services.node)
+        var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
+        for _ in 0..<scanLimit where items.count < limit {
+            guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
+            let deed = try Intervention(decoding: item.content)
+            if let from, deed.entry.time < from { return .page(items, nil, asOf: began) }
+            if isMeant(deed, by: request) { items.append(view(deed)) }
+            next = item.cursor
+        }
+        return .page(items, next, asOf: began)
+    }
+
+    private static func isMeant(_ deed: Intervention, by request: APIRequest) -> Bool {
+        if let who = request.query["who"], deed.entry.who != who { return false }
+        if let id = request.query["conversation"], deed.subject != ConversationID(id).entity { return false }
+        if let agent = request.query["agent"], deed.subject != AgentID(agent).entity,
+            ![deed.before.agent, deed.asked.agent, deed.after?.agent].contains(agent)
+        {
+            return false
+        }
+        return request.principal.sees(division: deed.division)
+    }
+
+    private static func view(_ deed: Intervention) -> JSONValue {
+        let outcome =
+            switch deed.status {
+            case 0: "asked"
+            case 200..<300: "done"
+            case 400..<500, 503: "refused"
+            default: "unknown"
+            }
+        let (entry, subject, isAgent) = (deed.entry, JSONValue.text(deed.subject.key), deed.subject.kind == .agent)
+        return .fields([
+            "time": .time(entry.time), "who": .text(entry.who), "what": .text(entry.what), "node": .text(entry.node),
+            "conversation": isAgent ? .none : subject, "agent": isAgent ? subject : .none,
+            "reason": deed.reason.map(JSONValue.text), "outcome": .text(outcome), "asked": standing(deed.asked),
+            "before": standing(deed.before), "after": deed.after.map(standing),
+        ])
+    }
+
+    private static func standing(_ standing: Intervention.Standing) -> JSONValue {
+        .fields([
+            "state": standing.state.map(JSONValue.text), "queue": standing.queue.map(JSONValue.text),
+            "agent": standing.agent.map(JSONValue.text),
+        ])
     }
 
     /// Of all who were merged.

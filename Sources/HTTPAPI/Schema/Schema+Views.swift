@@ -222,8 +222,16 @@ extension Schema {
     package static let auditEntry = Schema.object([
         .required("time", .time), .required("who", anyText, "The subject of the token."),
         .required("what", anyText, "As customer.read."),
-        .required("customer", anyText, "Of those who were merged, the one whose data it was."),
+        .optional("customer", anyText, "Of those who were merged, the one whose data it was."),
         .required("node", anyText, "The node that was asked."),
+        .optional("conversation", anyText), .optional("agent", anyText), .optional("reason", anyText),
+        .optional("outcome", .choice(["asked", "done", "refused", "unknown"]), "An intervention is noted twice."),
+        .optional("asked", audited), .optional("before", audited), .optional("after", audited),
+    ])
+
+    private static let audited = Schema.object([
+        .optional("state", anyText, "Of an agent: onQueue, or else its presence."), .optional("queue", anyText),
+        .optional("agent", anyText),
     ])
 
     /// One line of a batch's answer.

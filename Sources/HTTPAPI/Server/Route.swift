@@ -42,7 +42,7 @@ struct Route: Sendable {
     /// Takes `If-Match` and `If-None-Match`, gives `ETag`.
     var isConditional = false
     let answers: [Answer]
-    let handler: Handler
+    var handler: Handler
 
     var isPublic: Bool { roles.isEmpty }
     /// Every POST takes an `Idempotency-Key`.

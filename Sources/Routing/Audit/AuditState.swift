@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What was done with what is kept of a customer: all of it is put aside, and nothing is in the state.
+/// What was done with what is kept of a customer, or by supervisors: all is put aside, and nothing is in the state.
 ///
 /// The customer does not keep it itself: it is still known when that one is forgotten.
 public struct AuditState: Entity, Equatable {
@@ -18,6 +18,8 @@ public struct AuditState: Entity, Equatable {
     public init(key: String) {}
 
     public static func id(of customer: CustomerID) -> EntityID { EntityID(.audit, customer.key) }
+    /// Keeps what all supervisors do; no customer has this name.
+    public static var supervision: EntityID { EntityID(.audit, "supervision") }
 
     public func nextDue(soft: Soft) -> Instant? { nil }
     public var isGone: Bool { true }
@@ -27,6 +29,7 @@ public struct AuditState: Entity, Equatable {
     ) -> Decision<AuditState> {
         switch command {
         case .note(let entry): Decision(AuditReply(), archived: [Archived(at: entry.time, entry.encoded)])
+        case .intervene(let deed): Decision(AuditReply(), archived: [Archived(at: deed.entry.time, deed.encoded)])
         case .due: Decision(AuditReply())
         }
     }
@@ -44,6 +47,8 @@ public struct AuditState: Entity, Equatable {
 public enum AuditCommand: EntityCommand, Equatable {
     case note(AuditEntry)
     case due
+    /// For ``AuditState/supervision``, which takes no other notes.
+    case intervene(Intervention)
 
     public typealias Reply = AuditReply
     public static var kind: EntityKind { .audit }
@@ -55,6 +60,9 @@ public enum AuditCommand: EntityCommand, Equatable {
             writer.write(UInt8(1))
             writer.write(entry)
         case .due: writer.write(UInt8(2))
+        case .intervene(let deed):
+            writer.write(UInt8(3))
+            writer.write(deed)
         }
     }
 
@@ -62,6 +70,7 @@ public enum AuditCommand: EntityCommand, Equatable {
         switch try reader.read(UInt8.self) {
         case 1: self = .note(try reader.read())
         case 2: self = .due
+        case 3: self = .intervene(try reader.read())
         case let tag: throw .unknownTag("audit command", Int(tag))
         }
     }

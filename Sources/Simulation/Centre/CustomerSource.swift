@@ -142,6 +142,10 @@ final class CustomerSource: @unchecked Sendable {
         calls.call(AuditCommand.note(entry), on: AuditState.id(of: customer), key: name) { [self] reply in
             if reply != nil { notes[customer, default: []].insert(name) }
         }
+        let deed = Intervention(
+            entry, with: AgentID("a0").entity, division: "", reason: name, before: .init(state: "onQueue"),
+            asked: .init(state: "away"))
+        calls.call(AuditCommand.intervene(deed), on: AuditState.supervision, key: key()) { _ in }
     }
 
     private func key() -> String {
