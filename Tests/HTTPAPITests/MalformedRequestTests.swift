@@ -230,9 +230,7 @@ import Testing
         Case(
             name: "body where none is taken", method: "POST", path: "\(post)/x/abandon", body: text("{\"why\":1}"),
             status: 422, pointers: ["/why"]),
-        Case(
-            name: "filter of a later version", method: "GET", path: "\(post)?from=2026-01-31T12:00:00Z", status: 422,
-            type: "not-yet-supported"),
+        Case(name: "filter that is no time", method: "GET", path: "\(post)?from=soon", status: 400),
         Case(name: "offer that is none", method: "POST", path: "/api/v1/offers/abc/accept", role: "agent", status: 404),
         Case(
             name: "segment that is none", method: "POST", path: "/api/v1/segments/abc/wrap-up",

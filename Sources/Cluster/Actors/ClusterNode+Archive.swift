@@ -99,6 +99,23 @@ extension ClusterNode {
         throw failure
     }
 
+    /// As ``archived(_:of:before:)``, with all that was committed before the call: no other replica stands in.
+    public func archivedByLeader(
+        _ limit: Int, of entity: EntityID, before place: ArchivePlace
+    ) async throws -> [ArchivedEntry] {
+        let page = ArchivePage(entity, before: place, count: limit)
+        guard let leader = leader(of: settings.map.shard(of: entity)),
+            let answer = try? await ask(.archivedByLeader(page), of: leader), let entries = Self.entries(answer)
+        else { throw CallError.notExecuted(.notConnected) }
+        return entries
+    }
+
+    func readAsLeader(_ page: ArchivePage, _ give: @escaping @Sendable ([UInt8]) -> Void) {
+        confirm(settings.map.shard(of: page.entity)) { [self] progress in
+            if progress == nil { give(Self.answer(nil)) } else { read(page, give) }
+        }
+    }
+
     /// Answers with a page, or with nothing where this replica cannot tell.
     func read(_ page: ArchivePage, _ give: @escaping @Sendable ([UInt8]) -> Void) {
         let source = settings.map.shard(of: page.entity)

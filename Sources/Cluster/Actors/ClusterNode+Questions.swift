@@ -82,6 +82,13 @@ extension ClusterNode {
         case .purge(let order): world.log.purge(order) { give(Self.flag($0)) }
         case .settled(let number): settling.look(at: shardsInOrder, number) { give(Self.flag($0)) }
         case .archived(let page): read(page, give)
+        case .archivedByLeader(let page): readAsLeader(page, give)
+        case .progress(let shard):
+            confirm(shard) { progress in
+                var writer = ByteWriter()
+                writer.write(progress)
+                give(writer.bytes)
+            }
         case .archiveFile(let shard, let part, let offset): read(shard, part, offset, give)
         case .map(let epoch):
             let map = map

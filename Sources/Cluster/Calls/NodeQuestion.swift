@@ -20,6 +20,10 @@ enum NodeQuestion: WireValue, Equatable {
     case purge(PurgeOrder)
     /// Whether all that was on the way between shards when this number was first asked about has arrived: a flag.
     case settled(UInt64)
+    /// How far the streams of a shard are: an optional ``StreamProgress``, nil unless the node is confirmed to lead it.
+    case progress(ShardID)
+    /// As `archived`, and nil unless the node is confirmed to lead the shard.
+    case archivedByLeader(ArchivePage)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -46,6 +50,12 @@ enum NodeQuestion: WireValue, Equatable {
         case .settled(let number):
             writer.write(UInt8(14))
             writer.writeVariable(number)
+        case .progress(let shard):
+            writer.write(UInt8(15))
+            writer.write(shard.number)
+        case .archivedByLeader(let page):
+            writer.write(UInt8(16))
+            writer.write(page)
         }
     }
 
@@ -62,6 +72,8 @@ enum NodeQuestion: WireValue, Equatable {
                 offset: try reader.readVariable())
         case 13: self = .purge(try reader.read())
         case 14: self = .settled(try reader.readVariable())
+        case 15: self = .progress(ShardID(try reader.read(UInt32.self)))
+        case 16: self = .archivedByLeader(try reader.read())
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

@@ -166,7 +166,7 @@ extension ShardStreams: WireValue {
         marks = try Self.readTable(from: &reader)
     }
 
-    private static func write(_ table: [ShardID: UInt64], into writer: inout ByteWriter) {
+    static func write(_ table: [ShardID: UInt64], into writer: inout ByteWriter) {
         writer.writeCount(table.count)
         for (shard, number) in table.sorted(by: { $0.key < $1.key }) {
             writer.write(shard.number)
@@ -174,7 +174,7 @@ extension ShardStreams: WireValue {
         }
     }
 
-    private static func readTable(from reader: inout ByteReader) throws(WireError) -> [ShardID: UInt64] {
+    static func readTable(from reader: inout ByteReader) throws(WireError) -> [ShardID: UInt64] {
         var table: [ShardID: UInt64] = [:]
         for _ in 0..<(try reader.readCount(each: 5, limit: 1_024)) {
             table[ShardID(try reader.read(UInt32.self))] = try reader.readVariable()

@@ -102,6 +102,10 @@ enum OpenAPIDocument {
         if route.answers.contains(where: { $0.contentType == Route.eventStream }) {
             all.append(header("Last-Event-ID", "The id of the last event seen.", Schema.text(1...65_536).openAPI))
         }
+        if route.takesPosition {
+            let note = "As a write returned it: the answer includes that write, or is 503."
+            all.append(header(WritePositions.header, note, WritePositions.schema.openAPI))
+        }
         all.append(["$ref": "#/components/parameters/Trace"])
         return all
     }
@@ -130,8 +134,7 @@ enum OpenAPIDocument {
                 "\(answer.status)",
                 .fields([
                     "description": .text(answer.note),
-                    "headers": route.isConditional && answer.status < 204
-                        ? ["ETag": ["schema": ["type": "string"]]] : nil,
+                    "headers": headers(of: answer, route),
                     "content": content(answer),
                 ]))
         }
@@ -139,6 +142,13 @@ enum OpenAPIDocument {
             .init("\(problem.status)", ["$ref": .text("#/components/responses/\(problem.name)")])
         }
         return .object(all)
+    }
+
+    private static func headers(of answer: Route.Answer, _ route: Route) -> JSONValue? {
+        var names = route.isConditional && answer.status < 204 ? ["ETag"] : []
+        if route.givesPosition { names.append(WritePositions.header) }
+        if names.isEmpty { return nil }
+        return .object(names.map { .init($0, ["schema": ["type": "string"]]) })
     }
 
     private static func content(_ answer: Route.Answer) -> JSONValue? {

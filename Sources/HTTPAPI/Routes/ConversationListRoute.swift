@@ -1,4 +1,5 @@
 internal import JSONDocuments
+import Primitives
 import Routing
 
 /// The list of conversations, filtered.
@@ -19,7 +20,7 @@ enum ConversationListRoute {
             .init(name: "agent", schema: .identifier, note: "With a part of this agent."),
             .init(name: "externalId", schema: .text(1...255), note: "With this name at its source."),
             .init(name: "customer", schema: .identifier, note: "Of this customer."),
-            .init(name: "from", schema: .time, note: "Not yet supported."),
+            .init(name: "from", schema: .time, note: "Created at this time or later."),
         ],
         answers: [
             .init(
@@ -28,12 +29,14 @@ enum ConversationListRoute {
         ], handler: list)
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        if request.query["from"] != nil { throw Problem.notYetSupported("The filter 'from'") }
+        let from = try request.time("from") ?? .zero
         guard let customer = request.query["customer"].map({ CustomerID($0) }) else {
-            return try await page(request, services) { _ in true }
+            return try await page(request, services) { $0.created >= from }
         }
         let members = try await CustomerGroup(of: customer, services)?.members.map(\.id) ?? []
-        return try await page(request, services) { $0.work.identification.customer.map(members.contains) ?? false }
+        return try await page(request, services) {
+            $0.created >= from && $0.work.identification.customer.map(members.contains) ?? false
+        }
     }
 
     /// A page of those that are meant, as far as the principal may see them.

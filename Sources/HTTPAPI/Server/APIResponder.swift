@@ -124,9 +124,12 @@ struct APIResponder: HTTPResponder {
             connection: .init(
                 requestBody: request.body, close: { channel.close(promise: nil) },
                 onClose: { done in channel.closeFuture.whenComplete { _ in done() } }))
-        guard trace.isSampled else { return try await route.handler(asked, services) }
+        let position = headers.value(WritePositions.header)
+        guard trace.isSampled else {
+            return try await services.positions.answer(asked, by: route, after: position, services)
+        }
         return try await CallContext.$current.withValue(CallContext(trace: trace.ofCalls)) {
-            try await route.handler(asked, services)
+            try await services.positions.answer(asked, by: route, after: position, services)
         }
     }
 

@@ -18,6 +18,7 @@ struct APIServices: Sendable {
     let zones: @Sendable (String) -> ZoneOffsets?
     let receptions = ReceptionCache()
     let accesses = AccessLog()
+    let positions = WritePositions()
     let started: Instant
     let feeds: EventFeeds
     let logger: Logger

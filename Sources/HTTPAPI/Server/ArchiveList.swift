@@ -51,7 +51,12 @@ struct ArchiveList {
     mutating func next() async throws -> Item? {
         for index in sources.indices where sources[index].entries.isEmpty && !sources[index].isOver {
             let source = sources[index]
-            let page = try await node.archived(count, of: source.entity, before: source.before)
+            let page =
+                if WritePositions.isAsked {
+                    try await node.archivedByLeader(count, of: source.entity, before: source.before)
+                } else {
+                    try await node.archived(count, of: source.entity, before: source.before)
+                }
             sources[index].entries = page.reversed()
             sources[index].isOver = page.isEmpty
             sources[index].before = page.last?.place ?? source.before

@@ -1,0 +1,71 @@
+import Cluster
+import ContactCentre
+internal import JSONDocuments
+import Routing
+import Synchronization
+
+/// `Tandem-Position`: a list that is asked for with the position of a write includes that write.
+///
+/// A position is a random name, made once its write is committed. A node that is shown one catches up with all that was
+/// committed by then, so writes pay nothing and no clock is trusted.
+final class WritePositions: Sendable {
+    static let header = "Tandem-Position"
+    static let schema = Schema.identifier
+    /// Whether the request of this task came with a position.
+    @TaskLocal static var isAsked = false
+
+    /// A transfer goes to the queue, back to the conversation, on to the next queue or the customer; one is spare.
+    private static let hops = 4
+    private static let patience = Duration.seconds(3)
+    private static let pause = Duration.milliseconds(10)
+    private static let limit = 10_000
+
+    /// Further pages and refreshed screens need not wait again.
+    private let reached = Mutex<Set<String>>([])
+
+    /// Runs a route: a write gives a position, and a list honours the one that was sent.
+    func answer(
+        _ request: APIRequest, by route: Route, after position: String?, _ services: APIServices
+    ) async throws -> APIAnswer {
+        if route.givesPosition {
+            return try await route.handler(request, services).with(Self.header, NameForm(prefix: "w-").name(of: nil))
+        }
+        guard let position, route.takesPosition else { return try await route.handler(request, services) }
+        guard Self.schema.problems(of: .text(position)).isEmpty else {
+            throw Problem.malformed("The \(Self.header) is none that a write has returned")
+        }
+        if !reached.withLock({ $0.contains(position) }) {
+            do { try await catchUp(services) } catch is CallError {
+                throw Problem.notExecuted("The write of this \(Self.header) may not have reached the list yet")
+            }
+            reached.withLock { reached in
+                if reached.count >= Self.limit { reached = [] }
+                reached.insert(position)
+            }
+        }
+        return try await Self.$isAsked.withValue(true) { try await route.handler(request, services) }
+    }
+
+    private func catchUp(_ services: APIServices) async throws {
+        let end = ContinuousClock.now + Self.patience
+        func wait() async throws {
+            guard ContinuousClock.now < end else { throw CallError.notExecuted(.expired) }
+            try await Task.sleep(for: Self.pause)
+        }
+        try await services.node.awaitDelivery(hops: Self.hops, pause: wait)
+        let version = try await services.centre().version
+        while services.follower.current.version < version { try await wait() }
+    }
+}
+
+extension Route {
+    var givesPosition: Bool { method != "GET" }
+
+    /// Lists and statistics, which are what has an `asOf`. Those of the cluster have to answer while shards do not.
+    var takesPosition: Bool {
+        guard method == "GET", !template.hasPrefix("\(Self.base)/cluster"),
+            case .object(let fields)? = answers.first?.schema
+        else { return false }
+        return fields.contains { $0.name == "asOf" }
+    }
+}
