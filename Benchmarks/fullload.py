@@ -1,6 +1,6 @@
 """Full load on a cluster from clients in a closed loop, and the elections that its nodes tell of meanwhile.
 
-The clients of each node share a process. Each has a connection and an agent of its own, and sets that agent's presence to the
+The clients of each node share a process. Each has a connection and an agent of its own, and sets that agent's flag of a direct call to the
 other of two values as soon as the last command was answered: every command is logged.
 """
 import asyncio, collections, functools, multiprocessing, os, re, select, sys, time
@@ -15,9 +15,9 @@ FORK = multiprocessing.get_context("fork")
 class Client:
     def __init__(self, agent, token):
         self.commands, self.turn, self.socket, self.data = [], 0, None, b""
-        for on_queue in ("true", "false"):
-            body = f'{{"presence": "available", "onQueue": {on_queue}}}'
-            self.commands.append((f"PUT /api/v1/agents/{agent}/presence HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer {token}\r\n"
+        for is_active in ("true", "false"):
+            body = f'{{"active": {is_active}}}'
+            self.commands.append((f"PUT /api/v1/agents/{agent}/direct-call HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer {token}\r\n"
                                   f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}").encode())
 
     def begin(self, connect):

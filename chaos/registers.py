@@ -1,4 +1,4 @@
-"""An agent for each shard, whose presence is written to see which side of a cut takes writes."""
+"""An agent for each shard, whose flag of a direct call is written to see which side of a cut takes writes."""
 import concurrent.futures
 import time
 
@@ -51,8 +51,8 @@ class Registers:
             return list(pool.map(work, items))
 
     def write(self, node, shard, timeout=REFUSAL_LIMIT):
-        return self.cluster.one_call(node, "PUT", f"/agents/{self.names[shard]}/presence",
-                                     {"presence": "busy", "onQueue": False}, timeout=timeout)
+        return self.cluster.one_call(node, "PUT", f"/agents/{self.names[shard]}/direct-call",
+                                     {"active": True}, timeout=timeout)
 
     def refusals(self, shards, node):
         """Broken promises, and how many were refused as they must be: this node's side has no majority of these."""
