@@ -258,6 +258,7 @@ enum Samples {
         .wrapUpTimedOut(ticket, attempt: 3, code: "lost"), .create(conversation), .claimKey, .identify(zoe),
         .erase(zoe),
         .add(ConversationID("c3"), .voice, sales, after: ConversationID("c2"), by: ann), .refer(ConversationID("c2")),
+        .giveReason(Attribute("r-1", "stuck")),
         .end(by: ann),
         .end(by: nil), .finish(.completed, by: ann), .abandon,
         .change(change), .change(ConversationChange()), .transfer(Transfer(to: .queue(sales), by: ann, keepsAge: true)),
@@ -273,6 +274,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
+        .reasonGiven(Attribute("r-1", "stuck")),
         .created(conversation), .ticketIssued(2, sales),
         .connected(ticket, connection, attempts: []),
         .withdrawalAsked(.move, Destination(sales, keepsAge: false, leaver: ben)), .withdrawalAsked(.end, nil),

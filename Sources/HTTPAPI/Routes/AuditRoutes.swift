@@ -57,7 +57,7 @@ enum AuditRoutes {
             guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
             let deed = try Intervention(decoding: item.content)
             if let from, deed.entry.time < from { return .page(items, nil, asOf: began) }
-            if isMeant(deed, by: request) { items.append(view(deed)) }
+            if isMeant(deed, by: request) { items.append(view(deed, reason: try await reason(of: deed, services))) }
             next = item.cursor
         }
         return .page(items, next, asOf: began)
@@ -74,7 +74,14 @@ enum AuditRoutes {
         return request.principal.sees(division: deed.division)
     }
 
-    private static func view(_ deed: Intervention) -> JSONValue {
+    /// Nil also where it was forgotten with the customer.
+    private static func reason(of deed: Intervention, _ services: APIServices) async throws -> String? {
+        guard let name = deed.reason, deed.subject.kind == .conversation else { return deed.reason }
+        let conversation = try await ConversationRoutes.view(ConversationID(deed.subject.key), services)
+        return conversation?.reasons.first { $0.name == name }?.value
+    }
+
+    private static func view(_ deed: Intervention, reason: String?) -> JSONValue {
         let outcome =
             switch deed.status {
             case 0: "asked"
@@ -86,7 +93,7 @@ enum AuditRoutes {
         return .fields([
             "time": .time(entry.time), "who": .text(entry.who), "what": .text(entry.what), "node": .text(entry.node),
             "conversation": isAgent ? .none : subject, "agent": isAgent ? subject : .none,
-            "reason": deed.reason.map(JSONValue.text), "outcome": .text(outcome), "asked": standing(deed.asked),
+            "reason": reason.map(JSONValue.text), "outcome": .text(outcome), "asked": standing(deed.asked),
             "before": standing(deed.before), "after": deed.after.map(standing),
         ])
     }

@@ -35,7 +35,7 @@ enum Supervision {
 
     private static let reason = Schema.Field.optional(
         "reason", .text(1...reasonLimit),
-        "Why a supervisor or admin does it, for the audit. It outlives an erasure: write nothing of a customer.")
+        "Why a supervisor or admin does it, for the audit.")
 
     /// The route as it is, unless it is one of an intervention.
     static func audited(_ route: Route) -> Route {
@@ -87,15 +87,28 @@ enum Supervision {
         let asked = Intervention.Standing(
             state: body["onQueue"]?.flag == true ? "onQueue" : body["presence"]?.text, queue: body["queue"]?.text,
             agent: body["agent"]?.text)
+        var reason = body["reason"]?.text
+        if let words = reason, subject.kind == .conversation {
+            reason = try await keep(words, in: ConversationID(subject.key), services)
+        }
         let wish = Intervention(
             AuditEntry(name(deed, request), by: request.principal.subject, on: services.node.id, at: services.now),
-            with: subject, division: division, reason: body["reason"]?.text, before: before, asked: asked)
+            with: subject, division: division, reason: reason, before: before, asked: asked)
         do {
             _ = try await services.system.supervision.perform(.intervene(wish))
         } catch is CallError {
             throw Problem.notExecuted("The audit cannot take note of it now")
         }
         return wish
+    }
+
+    /// - Returns: the name under which the conversation keeps the reason.
+    private static func keep(_ reason: String, in id: ConversationID, _ services: APIServices) async throws -> String {
+        let name = NameForm(prefix: "r-").name(of: nil)
+        guard try await services.system.conversation(id).perform(.giveReason(Attribute(name, reason))) == .done else {
+            throw Problem.invalid("/reason", "must be left out: a conversation keeps \(ConversationState.reasonLimit)")
+        }
+        return name
     }
 
     /// Never fails: the client has to hear what became of its request.

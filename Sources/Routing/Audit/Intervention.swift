@@ -29,6 +29,7 @@ public struct Intervention: Sendable, Equatable, WireValue {
     public let subject: EntityID
     /// Of the subject: it decides who may read this.
     public let division: String
+    /// The words for an agent. For a conversation the name under which that keeps them, and forgets them with its customer.
     public let reason: String?
     public let before: Standing
     /// What the request names.

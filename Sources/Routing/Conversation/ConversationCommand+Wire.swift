@@ -113,6 +113,9 @@ extension ConversationCommand {
             writer.write(queue)
             writer.write(over)
             writer.write(agent)
+        case .giveReason(let reason):
+            writer.write(UInt8(35))
+            writer.write(reason)
         case .refer(let id):
             writer.write(UInt8(34))
             writer.write(id)
@@ -169,6 +172,7 @@ extension ConversationCommand {
                 try reader.read(), try reader.read(), try reader.read(), after: try reader.readOptional(),
                 by: try reader.readOptional())
         case 34: self = .refer(try reader.readOptional())
+        case 35: self = .giveReason(try reader.read())
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
         case let tag: throw .unknownTag("conversation command", Int(tag))

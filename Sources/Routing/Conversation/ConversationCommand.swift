@@ -60,6 +60,8 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case add(ConversationID, MediaType, QueueID, after: ConversationID?, by: AgentID?)
     /// Changes nothing: makes the shard keep, with the request's key, which added interaction the request means.
     case refer(ConversationID?)
+    /// Why a supervisor intervenes, under the name by which the audit knows it.
+    case giveReason(Attribute)
     // Questions.
     case view
     /// All that it is, for a backup.

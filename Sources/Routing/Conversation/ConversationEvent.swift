@@ -49,6 +49,7 @@ public enum ConversationEvent: WireValue, Equatable {
     case restored([UInt8])
     /// Its owner has begun this interaction in a second medium.
     case added(ConversationID)
+    case reasonGiven(Attribute)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -137,6 +138,9 @@ public enum ConversationEvent: WireValue, Equatable {
         case .restored(let state):
             writer.write(UInt8(27))
             writer.write(bytes: state)
+        case .reasonGiven(let reason):
+            writer.write(UInt8(29))
+            writer.write(reason)
         case .added(let id):
             writer.write(UInt8(28))
             writer.write(id)
@@ -179,6 +183,7 @@ public enum ConversationEvent: WireValue, Equatable {
         case 26: self = .followed(try reader.read())
         case 27: self = .restored(try reader.readBytes())
         case 28: self = .added(try reader.read())
+        case 29: self = .reasonGiven(try reader.read())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -58,6 +58,11 @@ struct ConversationTurn {
         case .requestWrapUp(let segment, let agent): return requestWrapUp(segment, by: agent)
         case .add(let id, let media, let queue, let over, let agent):
             return add(id, media, in: queue, after: over, by: agent)
+        case .giveReason(let reason):
+            guard state.work != nil else { return .unknown }
+            if state.isForgotten || state.reasons.contains(reason) { return .done }
+            guard state.reasons.count < ConversationState.reasonLimit else { return .crowded }
+            log(.reasonGiven(reason))
         case .refer(let id): return .referred(id)
         case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.line)
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown

@@ -44,6 +44,7 @@ extension ConversationState {
         writer.write(began, since: created)
         writer.write(next)
         writer.write(added)
+        writer.write(reasons)
         writer.write(waitingSince, since: created)
         if let owner { writer.write(owner) }
         if let ended, let endReason {
@@ -73,6 +74,7 @@ extension ConversationState {
         began = try reader.readInstant(since: created)
         next = try reader.readOptional()
         added = try reader.readList(limit: AddedInteraction.limit)
+        reasons = try reader.readList(limit: ConversationState.reasonLimit)
         waitingSince = try reader.readInstant(since: created)
         if parts.contains(.owner) { owner = try reader.read(Owner.self) }
         if parts.contains(.ended) {

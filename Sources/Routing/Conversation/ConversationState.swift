@@ -57,6 +57,9 @@ public struct ConversationState: Entity, Equatable {
     public internal(set) var segments: [Segment] = []
     /// Interactions in a second medium, the oldest first; all but the last are over.
     public internal(set) var added: [AddedInteraction] = []
+    /// Why supervisors have intervened. The audit has only their names, since they may speak of the customer.
+    var reasons: [Attribute] = []
+    public static let reasonLimit = 100
     var pending: Pending?
     var wish: EndReason?
     /// What its customer has written since the end was wished for.
@@ -91,6 +94,7 @@ public struct ConversationState: Entity, Equatable {
         case .created(let work):
             self.work = work
             (created, began) = (time, time)
+        case .reasonGiven(let reason): reasons.append(reason)
         case .added(let id): added.append(AddedInteraction(id: id, time: time))
         case .followed(let next): self.next = next
         case .restored(let state): self = restored(from: state) ?? self
@@ -208,6 +212,7 @@ public struct ConversationState: Entity, Equatable {
 
     private mutating func erase() {
         work?.erase()
+        reasons = []
         for index in segments.indices { segments[index].notes = nil }
     }
 

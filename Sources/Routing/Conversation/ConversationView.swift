@@ -22,6 +22,8 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     public var segments: [Segment]
     /// Interactions in a second medium, the oldest first; all but the last are over.
     public var added: [AddedInteraction]
+    /// Why supervisors have intervened, by the names that the audit has.
+    public var reasons: [Attribute]
 
     /// The owner asks somebody; true once they talk.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
@@ -44,6 +46,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         writer.write(participants)
         writer.write(segments)
         writer.write(added)
+        writer.write(reasons)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -61,6 +64,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         participants = try reader.readList(limit: ConversationState.participantLimit)
         segments = try reader.readList(limit: 1_000)
         added = try reader.readList(limit: AddedInteraction.limit)
+        reasons = try reader.readList(limit: ConversationState.reasonLimit)
     }
 
     init(_ state: ConversationState, work: NewConversation) {
@@ -77,6 +81,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         participants = state.participants.filter { !$0.isLeaving }
         segments = state.segments
         added = state.added
+        reasons = state.reasons
     }
 }
 

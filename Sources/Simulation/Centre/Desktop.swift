@@ -169,6 +169,7 @@ final class Desktop: @unchecked Sendable {
                 return
             }
             ask(.refer(call), ticket)
+            ask(.giveReason(Attribute(call.key, "a call is faster")), ticket)
             watch(call)
         }
     }

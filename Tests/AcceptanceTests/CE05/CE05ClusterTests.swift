@@ -118,7 +118,8 @@ import Testing
             let made = try await centre.get(
                 "integration", "POST", path, body.with(["queue": "later", "attributes": ["text": .text(Self.secret)]]))
             #expect(made["identification"] == "anonymous", "\(made)")
-            try await centre.get("admin", "POST", "/conversations/\(try #require(made["id"]?.text))/end")
+            try await centre.get(
+                "admin", "POST", "/conversations/\(try #require(made["id"]?.text))/end", ["reason": .text(Self.secret)])
         }
     }
 
