@@ -83,7 +83,9 @@ enum ConversationRoutes {
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         var found = try await body(request.parameter("id"), request, services)
         for one in found.view.added {
-            if let view = try await view(one.id, services) { found.added.append(try await body(of: view, services)) }
+            guard let view = try await view(one.id, services) else { continue }
+            let added = try await body(of: view, services)
+            if mayRead(added, request.principal) { found.added.append(added) }
         }
         return APIAnswer(200, found.body)
     }
