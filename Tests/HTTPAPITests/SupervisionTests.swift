@@ -35,6 +35,21 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(5)))
+    func `the end of an added interaction is noted for that one`() async throws {
+        try await TestServer.run { server in
+            let centre = try await SampleCentre.ofTwo(server)
+            let chat = try await centre.create()
+            #expect(try await centre.accept("ana") == chat)
+            let path = SampleCentre.address(chat)
+            let added = try await server.agent("ana").send("POST", "\(path)/interactions", json: ["mediaType": "voice"])
+            let call = try added.text("id")
+            #expect(try await centre.admin.send("POST", "\(path)/end?interaction=\(call)", json: [:]).status == 200)
+            #expect(try await audit("conversation=\(call)", centre.admin).first?["after"]?["state"]?.text == "ended")
+            #expect(try await audit("conversation=\(chat)", centre.admin).isEmpty)
+        }
+    }
+
+    @Test(.timeLimit(.minutes(5)))
     func `forcing an agent off queue is noted, and going by oneself is not`() async throws {
         try await TestServer.run { server in
             let centre = try await SampleCentre.ofTwo(server)

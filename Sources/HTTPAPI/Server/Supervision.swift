@@ -18,6 +18,8 @@ enum Supervision {
         "POST /conversations/{id}/assign": "conversation.assign",
         "POST /conversations/{id}/transfer": "conversation.transfer",
         "POST /conversations/{id}/end": "conversation.end",
+        "POST /conversations/{id}/abandon": "conversation.abandon",
+        "POST /conversations/{id}/interactions": "conversation.addInteraction",
         "POST /conversations/{id}/participants": join,
         "DELETE /conversations/{id}/participants/{segment}": "conversation.leave",
         "PATCH /workitems/{id}": "workitem.change",
@@ -49,7 +51,8 @@ enum Supervision {
         }
         audited.handler = { request, services in
             guard try intervenes(deed, request) else { return try await route.handler(request, services) }
-            let wish = try await noteWish(deed, request, services)
+            let key = try await subject(of: request, by: route, services)
+            let wish = try await noteWish(deed, about: key, request, services)
             do {
                 let answer = try await route.handler(request, services)
                 await noteOutcome(answer.status, of: wish, request, services)
@@ -79,10 +82,23 @@ enum Supervision {
         return "conversation.\(role == "conference" && isOwn ? "barge" : role)"
     }
 
+    /// The key of what the path names, or of the added interaction that the request means instead.
+    private static func subject(
+        of request: APIRequest, by route: Route, _ services: APIServices
+    ) async throws -> String {
+        let (key, parameter) = (request.parameter("id"), ConversationRoutes.interaction.name)
+        guard route.query.contains(where: { $0.name == parameter }), let id = ConversationName.id(key),
+            let first = try await ConversationRoutes.view(id, services)
+        else { return key }
+        let added = first.added.map(\.id.key)
+        if let named = request.query[parameter] { return added.contains(named) ? named : key }
+        return first.ended == nil ? key : added.last ?? key
+    }
+
     private static func noteWish(
-        _ deed: String, _ request: APIRequest, _ services: APIServices
+        _ deed: String, about key: String, _ request: APIRequest, _ services: APIServices
     ) async throws -> Intervention {
-        let (subject, division, before) = try await look(isAgent: deed == presence, request, services)
+        let (subject, division, before) = try await look(at: key, isAgent: deed == presence, request, services)
         let body = request.body
         let asked = Intervention.Standing(
             state: body["onQueue"]?.flag == true ? "onQueue" : body["presence"]?.text, queue: body["queue"]?.text,
@@ -104,6 +120,9 @@ enum Supervision {
 
     /// - Returns: the name under which the conversation keeps the reason.
     private static func keep(_ reason: String, in id: ConversationID, _ services: APIServices) async throws -> String {
+        // A repeated request takes no more room.
+        let known = try await ConversationRoutes.view(id, services)?.reasons.first { $0.value == reason }
+        if let known { return known.name }
         let name = NameForm(prefix: "r-").name(of: nil)
         guard try await services.system.conversation(id).perform(.giveReason(Attribute(name, reason))) == .done else {
             throw Problem.invalid("/reason", "must be left out: a conversation keeps \(ConversationState.reasonLimit)")
@@ -118,7 +137,10 @@ enum Supervision {
         var deed = wish
         deed.status = UInt16(clamping: status)
         // A shard that has just failed to answer is not waited for again.
-        if status < 500 { deed.after = try? await look(isAgent: wish.subject.kind == .agent, request, services).now }
+        if status < 500 {
+            deed.after = try? await look(at: wish.subject.key, isAgent: wish.subject.kind == .agent, request, services)
+                .now
+        }
         deed.entry = AuditEntry(
             wish.entry.what, by: wish.entry.who, on: services.node.id, at: max(services.now, wish.entry.time))
         do {
@@ -132,9 +154,8 @@ enum Supervision {
 
     /// - Throws: a 404 problem for what the principal may not see.
     private static func look(
-        isAgent: Bool, _ request: APIRequest, _ services: APIServices
+        at key: String, isAgent: Bool, _ request: APIRequest, _ services: APIServices
     ) async throws -> (subject: EntityID, division: String, now: Intervention.Standing) {
-        let key = request.parameter("id")
         if isAgent {
             let settings = try await services.agent(key, for: request.principal)
             let state = try await services.live(AgentID(key)).map { $0.onQueue ? "onQueue" : $0.presence.description }
