@@ -80,7 +80,7 @@ extension CustomerRoutes {
             journey.append(JourneyBody.view(next.event))
             types.insert(next.event.type)
         }
-        var told: [JSONValue] = []
+        var (told, reasons): ([JSONValue], [JSONValue]) = ([], [])
         let members = group.members.map(\.id)
         let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
         for conversation in conversations.union(mentioning).sorted() {
@@ -89,6 +89,7 @@ extension CustomerRoutes {
                 view.work.identification.customer.map(members.contains) ?? mentioning.contains(conversation)
             else { continue }
             told.append(ConversationBody(view, services).body)
+            reasons += view.reasons.map { ["conversation": .text(conversation.key), "reason": .text($0.value)] }
         }
         var (accesses, seen) = (
             try await AuditRoutes.list(of: group.primary.id, after: .start, count: 200, services), [JSONValue]()
@@ -108,7 +109,7 @@ extension CustomerRoutes {
             [
                 "customer": CustomerBody.view(group.whole, at: services.now), "journey": .list(journey),
                 "isWhole": .flag(isWhole), "conversations": .list(told), "eventTypes": .list(purposes),
-                "accesses": .list(seen), "asOf": .time(services.now),
+                "reasons": .list(reasons), "accesses": .list(seen), "asOf": .time(services.now),
             ])
     }
 }

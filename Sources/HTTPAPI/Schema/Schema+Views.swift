@@ -214,6 +214,9 @@ extension Schema {
         .required("customer", customerView), .required("journey", .list(journeyEventView), "The newest first."),
         .required("isWhole", .flag, "False where the journey is longer: GET …/journey tells the rest."),
         .required("conversations", .list(conversation)),
+        .required(
+            "reasons", .list(.object([.required("conversation", anyText), .required("reason", anyText)])),
+            "Why supervisors have intervened in them."),
         .required("eventTypes", .list(eventTypeView), "Why events of these types are kept, and for how long."),
         .required("accesses", .list(auditEntry), "Who has asked for any of this, the newest first: the last thousand."),
         .required("asOf", .time),

@@ -30,6 +30,7 @@ import Testing
         }
         #expect(report["isWhole"] == .flag(true))
         #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.secret])
+        #expect(report["reasons"]?.list.first?["reason"]?.text == Self.secret)
 
         cluster.signal(SIGKILL, "n3")
         _ = try await cluster.end(of: "n3")
