@@ -118,15 +118,16 @@ import Testing
 
     @Test func `merging is spread over later parts, and keeps up with them`() throws {
         let disk = MemoryDisk()
-        let parts = Parts(90)
+        let parts = Parts(96)
         var store = ArchiveStore(disk)
         var largest: [Int] = []
         for (number, part) in parts.parts.enumerated() {
             store.store(part, part: UInt64(number), group: Self.group)
             store.tidy(inReturnFor: part.reduce(0) { $0 + $1.size })
+            #expect(try store.names(group: Self.group).count { $0.level == 0 } <= 11)
             largest.append(try store.names(group: Self.group).first?.parts.count ?? 0)
         }
-        #expect(largest[68] == 8 && largest[89] == 64)
+        #expect(largest[68] == 8 && largest[95] == 64)
         #expect(try store.names(group: Self.group).count <= 16)
         try expect(parts, on: disk)
     }

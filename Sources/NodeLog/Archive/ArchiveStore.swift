@@ -5,12 +5,20 @@
 public struct ArchiveStore {
     private static let incoming = ".incoming"
 
+    private struct Lane {
+        /// Groups that may have files to merge, in the order in which they got them.
+        var groups: [UInt32] = []
+        /// Of the first of them.
+        var merge: ArchiveMerge?
+
+        mutating func add(_ group: UInt32) { if !groups.contains(group) { groups.append(group) } }
+    }
+
     let disk: any Disk
     /// What could not be written: no snapshot may say that the log is not needed until it is.
     private var waiting: [UInt32: [UInt64: [ArchivedEntry]]] = [:]
-    private var merge: ArchiveMerge?
-    /// Groups that may have files to merge, in the order in which they got them.
-    private var untidy: [UInt32] = []
+    /// One for each level that is merged from: small files do not wait for a large one.
+    private var lanes = [Lane](repeating: Lane(), count: Int(ArchiveName.highestLevel))
     /// Groups whose folder is there for certain.
     private var folders: Set<UInt32> = []
     /// By path.
@@ -92,7 +100,7 @@ public struct ArchiveStore {
     /// - Returns: whether nothing waits.
     @discardableResult public mutating func store(_ entries: [ArchivedEntry], part: UInt64, group: UInt32) -> Bool {
         waiting[group, default: [:]][part] = entries
-        if !untidy.contains(group) { untidy.append(group) }
+        lanes[0].add(group)
         return (try? settle(group: group)) != nil
     }
 
@@ -133,40 +141,53 @@ public struct ArchiveStore {
     ///
     /// So merging keeps up with any rate, and takes no processor for minutes when all groups fill a large file at once.
     public mutating func tidy(inReturnFor bytes: Int) {
-        for _ in 0...bytes * Int(ArchiveName.highestLevel) / ArchiveMerge.stepBytes {
-            while let group = untidy.first, !tidy(group: group) { untidy.removeFirst() }
-        }
+        for _ in 0...bytes * lanes.count / ArchiveMerge.stepBytes where !step() { return }
     }
 
-    /// Does a bounded piece of the work of merging a group's files.
+    /// Does a bounded piece of the work of merging, with a look at this group's files.
     /// - Returns: true while there is more to do.
     public mutating func tidy(group: UInt32) -> Bool {
-        do throws(ArchiveError) {
-            let current: ArchiveMerge
-            if let merge {
-                current = merge
-            } else {
-                let names = try names(group: group)
-                let next = names.lazy.compactMap(\.merged).first { $0.sources.allSatisfy(names.contains) }
-                guard let next else {
-                    // What a crash has left behind a merge.
-                    try remove(Self.all(on: disk, group: group).filter { !names.contains($0) }, group: group)
-                    return false
-                }
-                current = try ArchiveMerge(disk, next, in: group)
-                merge = current
+        lanes[0].add(group)
+        return step()
+    }
+
+    /// One step on the lowest level that has work; false where none has.
+    private mutating func step() -> Bool {
+        for level in lanes.indices {
+            while let group = lanes[level].groups.first {
+                if step(group, from: level) { return true }
+                lanes[level].groups.removeFirst()
+                if level + 1 < lanes.count { lanes[level + 1].add(group) }
             }
-            if try current.step() { return true }
-            merge = nil
-            try remove(current.name.sources, group: current.group)
+        }
+        return false
+    }
+
+    private mutating func step(_ group: UInt32, from level: Int) -> Bool {
+        do throws(ArchiveError) {
+            if lanes[level].merge == nil { lanes[level].merge = try nextMerge(of: group, from: level) }
+            guard let merge = lanes[level].merge else { return false }
+            if try merge.step() { return true }
+            lanes[level].merge = nil
+            try remove(merge.name.sources, group: group)
             return true
         } catch {
             // One that cannot be written is tried again with the next part.
-            if case .damaged(let name) = error { try? distrust(name, group: merge?.group ?? group) }
-            merge?.cancel()
-            merge = nil
+            if case .damaged(let name) = error { try? distrust(name, group: group) }
+            lanes[level].merge.take()?.cancel()
             return false
         }
+    }
+
+    private func nextMerge(of group: UInt32, from level: Int) throws(ArchiveError) -> ArchiveMerge? {
+        let names = try names(group: group)
+        let larger = names.filter { $0.level == level }.compactMap(\.merged)
+        if let next = larger.first(where: { $0.sources.allSatisfy(names.contains) }) {
+            return try ArchiveMerge(disk, next, in: group)
+        }
+        // What a crash has left behind a merge.
+        if level == 0 { try remove(Self.all(on: disk, group: group).filter { !names.contains($0) }, group: group) }
+        return nil
     }
 
     private func remove(_ names: [ArchiveName], group: UInt32) throws(ArchiveError) {
@@ -195,11 +216,10 @@ public struct ArchiveStore {
     /// Removes what belongs to a group that does not live here any more.
     public mutating func forget(group: UInt32) throws(ArchiveError) {
         waiting[group] = nil
-        untidy.removeAll { $0 == group }
         letGo { $0.hasPrefix(ArchiveName.folder(of: group)) }
-        if merge?.group == group {
-            merge?.cancel()
-            merge = nil
+        for level in lanes.indices {
+            lanes[level].groups.removeAll { $0 == group }
+            if lanes[level].merge?.group == group { lanes[level].merge.take()?.cancel() }
         }
         try ArchiveError.onDisk { () throws(DiskError) in
             let folder = ArchiveName.folder(of: group)
