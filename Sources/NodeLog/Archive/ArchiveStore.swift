@@ -113,7 +113,7 @@ public struct ArchiveStore {
             if !names.contains(where: { $0.parts.contains(part) }), let name = ArchiveName(level: 0, first: part) {
                 let writer = try ArchiveWriter(disk, name, in: group)
                 do throws(ArchiveError) {
-                    for entry in entries.sorted(by: ArchivedEntry.precedes) { try writer.append(entry) }
+                    for index in ArchivedEntry.order(of: entries) { try writer.append(entries[index]) }
                     try writer.finish()
                 } catch {
                     writer.cancel()

@@ -18,6 +18,12 @@ public struct ArchivedEntry: Sendable, Equatable {
     static func precedes(_ left: ArchivedEntry, _ right: ArchivedEntry) -> Bool {
         left.owner == right.owner ? left.place < right.place : left.owner < right.owner
     }
+
+    /// The indices of entries in that order. To sort the entries themselves takes longer than to compress and write them.
+    static func order(of entries: [ArchivedEntry]) -> [Int] {
+        let owners = Dictionary(grouping: entries.indices) { entries[$0].owner }
+        return owners.keys.sorted().flatMap { owners[$0, default: []].sorted { entries[$0].place < entries[$1].place } }
+    }
 }
 
 /// Where an entry stands among those of its owner: by its time, then in the order in which the group put things aside.
