@@ -145,7 +145,8 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
         // The log must not keep what keeps the log: a node that has crashed is never stopped.
         log.open(shard) { [weak self] event in
             self?.check(event, of: shard)
-            tell(event)
+            // The run is over at its next check; a shard that heard more of a broken log would end the process first.
+            if self?.ledger.violation == nil { tell(event) }
         }
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import Primitives
 import Simulation
 
@@ -30,6 +31,7 @@ struct Planted: ParsableCommand {
                 missed.append(bug.rawValue)
                 print("MISSED \(bug.rawValue) in \(seeds) seeds")
             }
+            fflush(nil)
         }
         print(missed.isEmpty ? "every planted bug is caught" : "missed: \(missed.joined(separator: ", "))")
         if !missed.isEmpty { throw ExitCode(1) }
