@@ -12,12 +12,13 @@ import Testing
         index: 9, term: 3, configuration: GroupConfiguration(voters: [ReplicaID(1), ReplicaID(2), ReplicaID(3)]),
         configurationIndex: 4)
 
-    private func snapshot(_ bytes: Int, index: UInt64 = 9) -> GroupSnapshot {
+    private func snapshot(_ bytes: Int, index: UInt64 = 9, parts: Range<UInt64> = 0..<0) -> GroupSnapshot {
         var random = SeededRandom(seed: 5)
         let mark = SnapshotMark(
             index: index, term: 3, configuration: mark.configuration, configurationIndex: mark.configurationIndex)
         return GroupSnapshot(
-            group: 7, mark: mark, state: (0..<bytes).map { _ in UInt8(truncatingIfNeeded: random.next()) })
+            group: 7, mark: mark, state: (0..<bytes).map { _ in UInt8(truncatingIfNeeded: random.next()) }, parts: parts
+        )
     }
 
     private func stored(_ snapshot: GroupSnapshot) -> StoredMark {
@@ -36,7 +37,7 @@ import Testing
 
     /// Takes pieces from one node to another until the file is whole, or `limit` pieces have gone.
     private func transfer(
-        _ snapshot: GroupSnapshot, from source: SnapshotFiles, to target: inout SnapshotFiles, limit: Int = .max
+        _ snapshot: GroupSnapshot, from source: inout SnapshotFiles, to target: inout SnapshotFiles, limit: Int = .max
     ) throws -> (found: GroupSnapshot?, pieces: Int) {
         var place = SnapshotPlace()
         for count in 1...max(1, min(limit, 1_000)) {
@@ -64,7 +65,7 @@ import Testing
             try onDisk { target in
                 let snapshot = snapshot(bytes)
                 try source.save(snapshot)
-                #expect(try transfer(snapshot, from: source, to: &target).found == snapshot)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
                 #expect(try target.load(group: 7, mark: stored(snapshot)) == snapshot)
             }
         }
@@ -75,13 +76,13 @@ import Testing
             try onDisk { target in
                 let snapshot = snapshot(2_000_000)
                 try source.save(snapshot)
-                let all = try transfer(snapshot, from: source, to: &target).pieces
+                let all = try transfer(snapshot, from: &source, to: &target).pieces
                 #expect(all == 8)
             }
             try onDisk { target in
                 let snapshot = snapshot(2_000_000)
-                #expect(try transfer(snapshot, from: source, to: &target, limit: 5).found == nil)
-                let rest = try transfer(snapshot, from: source, to: &target)
+                #expect(try transfer(snapshot, from: &source, to: &target, limit: 5).found == nil)
+                let rest = try transfer(snapshot, from: &source, to: &target)
                 #expect(rest.found == snapshot)
                 // One that shows where to go on, and the three that are missing.
                 #expect(rest.pieces == 4)
@@ -94,9 +95,9 @@ import Testing
             try onDisk { target in
                 let (old, new) = (snapshot(700_000), snapshot(600_000, index: 20))
                 try source.save(old)
-                #expect(try transfer(old, from: source, to: &target, limit: 1).found == nil)
+                #expect(try transfer(old, from: &source, to: &target, limit: 1).found == nil)
                 try source.save(new)
-                #expect(try transfer(new, from: source, to: &target).found == new)
+                #expect(try transfer(new, from: &source, to: &target).found == new)
             }
         }
     }
@@ -115,7 +116,7 @@ import Testing
                 #expect(throws: SnapshotError.notFound(group: 7, index: 9)) {
                     try target.load(group: 7, mark: stored(snapshot))
                 }
-                #expect(try transfer(snapshot, from: source, to: &target).found == snapshot)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
             }
         }
     }
@@ -123,7 +124,7 @@ import Testing
     @Test func `a follower gets what entities have put aside before it has the state`() throws {
         try onDisk { source in
             try onDisk { target in
-                let snapshot = snapshot(1_000)
+                let snapshot = snapshot(1_000, parts: 0..<9)
                 var random = SeededRandom(seed: 8)
                 for part in 0..<9 as Range<UInt64> {
                     let entries = (0..<50).map { number in
@@ -136,10 +137,49 @@ import Testing
                     while source.archive.tidy(group: 7) {}
                 }
                 try source.save(snapshot)
-                #expect(try transfer(snapshot, from: source, to: &target).found == snapshot)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
                 #expect(try target.archive.names(group: 7) == source.archive.names(group: 7))
                 #expect(try target.archive.missing(group: 7, of: 0..<9) == nil)
                 for name in try target.archive.names(group: 7) { try target.archive.verify(name, group: 7) }
+            }
+        }
+    }
+
+    private func write(_ parts: Range<UInt64>, to files: inout SnapshotFiles) {
+        for part in parts {
+            let entry = ArchivedEntry(owner: "customer/1", place: .init(time: 1, number: part), content: [1])
+            files.archive.store([entry], part: part, group: 7)
+        }
+    }
+
+    @Test(arguments: 0..<3 as Range<UInt64>)
+    func `no follower has the state while a part of it is lost to its leader`(part: UInt64) throws {
+        try onDisk { source in
+            try onDisk { target in
+                let snapshot = snapshot(1_000, parts: 0..<3)
+                write(0..<3, to: &source)
+                try source.save(snapshot)
+                try source.archive.distrust(try #require(ArchiveName(level: 0, first: part)), group: 7)
+                #expect(throws: SnapshotError.archive(.missing(part: part))) {
+                    try transfer(snapshot, from: &source, to: &target)
+                }
+                write(part..<part + 1, to: &source)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
+                #expect(try target.archive.missing(group: 7, of: 0..<3) == nil)
+            }
+        }
+    }
+
+    @Test(arguments: [2, 4] as [UInt64])
+    func `nobody waits for what retention has let go since the snapshot`(first: UInt64) throws {
+        try onDisk { source in
+            try onDisk { target in
+                let snapshot = snapshot(1_000, parts: 0..<3)
+                write(0..<5, to: &source)
+                try source.save(snapshot)
+                #expect(source.missingPart(group: 7, of: first..<5) == nil)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
+                #expect(try target.archive.names(group: 7).map(\.first) == (first == 2 ? [2] : []))
             }
         }
     }

@@ -120,7 +120,9 @@ final class TestLog: ShardLog, @unchecked Sendable {
         tell[shard]?(.snapshotWanted(through: UInt64(durable[shard]?.count ?? 0)))
     }
 
-    func snapshot(_ state: [UInt8], of shard: ShardID, through index: UInt64) { states[shard] = (index, state) }
+    func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
+        states[shard] = (index, state.bytes)
+    }
 
     /// From now on the log begins behind the last state that was asked for.
     func cut(_ shard: ShardID) { bases[shard] = states[shard] }

@@ -78,7 +78,7 @@ import Testing
         #expect(try store.names(group: Self.group).first?.parts == 8..<16)
         #expect(try store.missing(group: Self.group, of: 10..<20) == nil)
         #expect(try store.missing(group: Self.group, of: 7..<20) == 7)
-        #expect(try store.range(group: Self.group) == 8..<20)
+        #expect(try store.names(group: Self.group).last?.parts == 19..<20)
         var reader = ArchiveReader(disk)
         let rest = try reader.newest(50, of: "cust-1", group: Self.group, parts: 10..<20)
         #expect(!rest.isEmpty)
@@ -198,6 +198,6 @@ import Testing
         var store = store(Parts(9), on: disk)
         try store.forget(group: Self.group)
         #expect(disk.files.isEmpty)
-        #expect(try store.range(group: Self.group).upperBound == 0)
+        #expect(try store.names(group: Self.group).isEmpty)
     }
 }

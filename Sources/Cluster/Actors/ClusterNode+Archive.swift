@@ -60,16 +60,28 @@ struct ArchivePiece: WireValue, Equatable {
 final class ArchiveMending: Sendable {
     /// Ticks between two looks: at one shard, since each costs a listing of a folder.
     private static let ticks = 2
-    private let state = Mutex((tick: 0, turn: 0, isBusy: false))
+    private let state = Mutex((tick: 0, turn: 0, isBusy: false, urgent: [UInt32]()))
 
-    /// The turn, where it is time for one; the next one comes after ``end()``.
-    func begin() -> Int? {
+    /// Whose turn it is, where it is time for one; the next one comes after ``end()``.
+    func begin(among shards: [Shard]) -> Shard? {
         state.withLock { state in
             state.tick += 1
-            guard state.tick >= Self.ticks, !state.isBusy else { return nil }
-            state = (tick: 0, turn: state.turn + 1, isBusy: true)
-            return state.turn
+            guard !state.isBusy, !shards.isEmpty else { return nil }
+            // The ticks between two looks are for those that cannot wait for their turn.
+            if state.tick < Self.ticks {
+                guard let group = state.urgent.popLast() else { return nil }
+                let shard = shards.first { $0.id.number == group }
+                state.isBusy = shard != nil
+                return shard
+            }
+            (state.tick, state.turn, state.isBusy) = (0, state.turn + 1, true)
+            return shards[state.turn % shards.count]
         }
+    }
+
+    /// Somebody waits for what these groups lack.
+    func hurry(_ groups: Set<UInt32>) {
+        state.withLock { $0.urgent = groups.subtracting($0.urgent).sorted() + $0.urgent }
     }
 
     func end() { state.withLock { $0.isBusy = false } }
@@ -196,19 +208,22 @@ extension ClusterNode {
 
     /// Looks from time to time whether all parts of an archive are here, and goes on merging.
     func mendArchives() {
-        let shards = shardsInOrder
-        if !shards.isEmpty, let turn = mending.begin() { mend(shards[turn % shards.count]) }
+        if let shard = mending.begin(among: shardsInOrder) { mend(shard) }
     }
 
     private func mend(_ shard: Shard) {
-        shard.enter { [weak self] shard in
-            let (id, parts) = (shard.id, shard.archiveParts)
-            guard !parts.isEmpty, let shelf = self?.world.shelf else { return self?.mending.end() ?? () }
+        guard let shelf = world.shelf else { return mending.end() }
+        shard.enter { [weak self] entered in
+            let (id, parts) = (entered.id, entered.archiveParts)
             shelf.run { [weak self] files in
                 guard let self else { return }
+                mending.hurry(exchange(&files.lacking, with: []))
                 files.tidy()
+                guard parts.upperBound > 0 else { return mending.end() }
+                if files.settle(group: id.number) { shard.enter { $0.isWritten(parts.upperBound - 1) } }
                 guard let part = files.missingPart(group: id.number, of: parts) else { return mending.end() }
-                fetch(part, of: shard, at: 0, from: map.replicas(of: id).filter { $0 != self.id }[...])
+                let map = map
+                fetch(part, of: shard, at: 0, from: map.nodes.filter { $0 != self.id && map.hosts($0, id) }[...])
             }
         }
     }

@@ -105,11 +105,12 @@ actor Shard {
     /// What an entity has put aside and no file holds yet, and which parts files hold; nil before it is open.
     func archived(_ page: ArchivePage) -> (entries: [ArchivedEntry], parts: Range<UInt64>)? {
         guard let archive = core?.state.archive else { return nil }
-        let parts = unwritten.filter { archive.parts.contains($0.number) }
+        // Those that reach to the end: a snapshot may have come since, and it brings its files.
+        let parts = zip(unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
         let entries = parts.flatMap { $0.entries(of: page.entity, before: page.before) }
         return (
             entries + archive.entries(of: page.entity, before: page.before),
-            archive.parts.lowerBound..<(parts.first?.number ?? archive.parts.upperBound)
+            archive.parts.lowerBound..<(parts.last?.number ?? archive.parts.upperBound)
         )
     }
 

@@ -68,6 +68,15 @@ public struct ShardLogListener: Sendable {
     }
 }
 
+/// All that the committed records of a shard amount to.
+public struct CommittedState: Sendable, Equatable {
+    public let bytes: [UInt8]
+    /// The parts of the archive that belong to it; files hold them.
+    public let parts: Range<UInt64>
+
+    public init(bytes: [UInt8], parts: Range<UInt64>) { (self.bytes, self.parts) = (bytes, parts) }
+}
+
 /// Orders the records of shards and keeps them: one copy in memory, or the replicated log.
 public protocol ShardLog: AnyObject, Sendable {
     /// Opens a shard. First come its committed records; it leads when told so.
@@ -85,7 +94,7 @@ public protocol ShardLog: AnyObject, Sendable {
     func confirm(_ round: UInt64, of shard: ShardID, term: UInt64) -> Bool
 
     /// The answer to ``ShardLogEvent/snapshotWanted(through:)``.
-    func snapshot(_ state: [UInt8], of shard: ShardID, through index: UInt64)
+    func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64)
 
     /// This replica's state differs from its leader's, or is the same again.
     func compared(_ shard: ShardID, differs: Bool)
@@ -128,7 +137,7 @@ extension ShardLog {
     public func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener) {}
     public func follow(_ map: ShardMap) {}
     public func stop() {}
-    public func snapshot(_ state: [UInt8], of shard: ShardID, through index: UInt64) {}
+    public func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {}
     public func compared(_ shard: ShardID, differs: Bool) {}
     public func denied(_ shard: ShardID, by node: NodeID, leader: NodeID?) {}
     public func received(_ frame: Frame, from peer: NodeID) {}

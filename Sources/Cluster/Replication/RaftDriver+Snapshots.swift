@@ -49,7 +49,7 @@ extension RaftDriver {
     }
 
     /// The state of a shard as of an index that it was asked for.
-    func take(_ state: [UInt8], of shard: ShardID, through index: UInt64) {
+    func take(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
         guard let group = groups[Int(shard.number)], case .asked(index) = group.snapshots.phase else { return }
         group.snapshots.phase = .held(index, state)
         store(group)
@@ -65,7 +65,7 @@ extension RaftDriver {
         guard let mark = group.raft.mark(at: index) else { return }
         group.snapshots.phase = .saving
         group.snapshots.isRenewed = false
-        let snapshot = GroupSnapshot(group: group.shard.number, mark: mark, state: state)
+        let snapshot = GroupSnapshot(group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts)
         let give = give
         shelf.run { files in
             let isStored: Bool

@@ -114,7 +114,7 @@ public final class ReplicatedLog: ShardLog {
         case open(ShardID, @Sendable (ShardLogEvent) -> Void)
         case propose(ShardID, term: UInt64, Proposal)
         case confirm(ShardID, term: UInt64, round: UInt64)
-        case state(ShardID, through: UInt64, [UInt8])
+        case state(ShardID, through: UInt64, CommittedState)
         case stored(ShardID, SnapshotMark, size: Int, Bool)
         case pinning([UInt32])
         case transfer(ShardID, to: NodeID, begun: @Sendable (Bool) -> Void)
@@ -212,7 +212,7 @@ public final class ReplicatedLog: ShardLog {
         return false
     }
 
-    public func snapshot(_ state: [UInt8], of shard: ShardID, through index: UInt64) {
+    public func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
         give(.state(shard, through: index, state))
     }
 

@@ -20,13 +20,18 @@ extension SnapshotFiles {
     }
 
     /// A file whose damage somebody has found; what cannot be renamed is found again.
-    func distrust(_ name: ArchiveName, group: UInt32) { try? archive.distrust(name, group: group) }
+    mutating func distrust(_ name: ArchiveName, group: UInt32) {
+        try? archive.distrust(name, group: group)
+        lacking.insert(group)
+    }
+
+    /// Tries again what waits for a full disk; true when nothing waits any more.
+    mutating func settle(group: UInt32) -> Bool { (try? archive.settle(group: group)) != nil }
 
     /// Lets go of what came before these parts, and says which of them is missing: nil where none is, or the disk does not say.
-    /// What waits for a full disk is tried again.
-    mutating func missingPart(group: UInt32, of parts: Range<UInt64>) -> UInt64? {
+    package mutating func missingPart(group: UInt32, of parts: Range<UInt64>) -> UInt64? {
         try? archive.letGo(before: parts.lowerBound, group: group)
-        try? archive.settle(group: group)
+        retained[group] = parts.lowerBound
         return (try? archive.missing(group: group, of: parts)).flatMap(\.self)
     }
 

@@ -7,11 +7,14 @@ public struct GroupSnapshot: Sendable, Equatable {
     public let group: UInt32
     public let mark: SnapshotMark
     public let state: [UInt8]
+    /// The parts of the archive without which the state is not whole.
+    public let parts: Range<UInt64>
 
-    public init(group: UInt32, mark: SnapshotMark, state: [UInt8]) {
+    public init(group: UInt32, mark: SnapshotMark, state: [UInt8], parts: Range<UInt64>) {
         self.group = group
         self.mark = mark
         self.state = state
+        self.parts = parts
     }
 
     var storedMark: StoredMark { StoredMark(index: mark.index, term: mark.term) }
@@ -19,19 +22,23 @@ public struct GroupSnapshot: Sendable, Equatable {
 
 /// The snapshots of a node's groups as a driver wants them: stored whole, sent and taken in pieces.
 ///
-/// A file holds the mark with its configuration as the header's attachment and the state as its content.
+/// A file holds the mark with its configuration and the range of parts in its header, and the state as its content.
 public struct SnapshotFiles {
     /// What became of a piece that a peer sent.
     package enum Taken: Sendable, Equatable {
         /// The next one has to begin here.
         case next(SnapshotPlace)
-        /// The file is whole and in its place, and so is all that the sender has of the archive.
+        /// The file is whole and in its place, and so are all parts of the archive that belong to it.
         case complete(GroupSnapshot)
     }
 
     private let store: SnapshotStore
     /// What entities have put aside; it is part of what a snapshot stands for.
     package var archive: ArchiveStore
+    /// The first part of a group that retention has not let go, as last heard.
+    var retained: [UInt32: UInt64] = [:]
+    /// Groups of which a part was needed and could not be read.
+    var lacking: Set<UInt32> = []
     /// One transfer a group; a newer one replaces it.
     private var receivers: [UInt32: (mark: StoredMark, receiver: SnapshotReceiver)] = [:]
 
@@ -45,8 +52,10 @@ public struct SnapshotFiles {
         do { try archive.settle(group: snapshot.group) } catch { throw .archive(error) }
         var header = ByteWriter()
         header.write(snapshot.mark)
+        var parts = ByteWriter()
+        snapshot.parts.encode(into: &parts)
         let writer = try store.write(
-            group: snapshot.group, mark: snapshot.storedMark, configuration: header.bytes, callerHeader: [])
+            group: snapshot.group, mark: snapshot.storedMark, configuration: header.bytes, callerHeader: parts.bytes)
         try writer.append(snapshot.state)
         try writer.finish()
     }
@@ -65,12 +74,21 @@ public struct SnapshotFiles {
         }
         var state: [UInt8] = []
         while let block = try reader.next() { state += block }
-        return GroupSnapshot(group: group, mark: full, state: state)
+        return GroupSnapshot(group: group, mark: full, state: state, parts: try Self.parts(of: reader))
+    }
+
+    private static func parts(of reader: SnapshotReader) throws(SnapshotError) -> Range<UInt64> {
+        var header = ByteReader(reader.callerHeader)
+        do { return try Range(from: &header) } catch {
+            throw .damaged("group \(reader.group) at index \(reader.mark.index): \(error)")
+        }
     }
 
     /// Lets go of what a group had here.
     package mutating func forget(group: UInt32) {
         receivers.removeValue(forKey: group)?.receiver.discard()
+        retained[group] = nil
+        lacking.remove(group)
         // What stays holds committed state and takes room, no more.
         do { try store.forget(group: group) } catch {}
         do { try archive.forget(group: group) } catch {}
@@ -94,20 +112,25 @@ public struct SnapshotFiles {
     private static let mapName = "placement"
 
     /// A piece of a file as it is.
-    package func piece(
+    package mutating func piece(
         of group: UInt32, mark: StoredMark, at place: SnapshotPlace
     ) throws(SnapshotError) -> SnapshotPiece {
         let offset = place.offset
-        let parts: Range<UInt64>
+        let reader = try store.read(group: group, mark: mark)
+        defer { reader.close() }
+        // The state says what belongs to it, not the folder: a new replica must not take over what this one has lost.
+        let parts = try Self.parts(of: reader).clamped(to: (retained[group] ?? 0)..<UInt64.max)
         do throws(ArchiveError) {
-            parts = try archive.range(group: group)
             if let part = place.part {
                 let piece = try archive.piece(holding: part, group: group, at: offset)
                 return SnapshotPiece(
                     shard: ShardID(group), mark: mark, file: piece.name, parts: parts, total: piece.total,
                     offset: offset, bytes: piece.bytes)
             }
-        } catch { throw .archive(error) }
+        } catch {
+            lacking.insert(group)
+            throw .archive(error)
+        }
         let total = try store.size(group: group, mark: mark)
         guard offset < total else { throw .misplaced(expected: total) }
         return SnapshotPiece(
@@ -157,7 +180,7 @@ public struct SnapshotFiles {
         return try completed(piece)
     }
 
-    /// A file has come: the next one is wanted, until this node has all that its peer has.
+    /// A file has come: the next one is wanted, until this node has all that belongs to the state.
     private func completed(_ piece: SnapshotPiece) throws(SnapshotError) -> Taken {
         let group = piece.shard.number
         do throws(ArchiveError) {

@@ -29,7 +29,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
     package let mark: StoredMark
     /// The file of the archive; nil for that of the state.
     package let file: ArchiveName?
-    /// Parts of the archive that the sender has.
+    /// Parts of the archive that belong to the state, whether the sender has them or not.
     package let parts: Range<UInt64>
     /// Bytes of the whole file.
     package let total: UInt64

@@ -11,7 +11,7 @@ struct SnapshotProgress {
         /// The shard was asked for its state up to this index.
         case asked(UInt64)
         /// The state waits until the log beside it is on stable storage so far.
-        case held(UInt64, [UInt8])
+        case held(UInt64, CommittedState)
         case saving
     }
 

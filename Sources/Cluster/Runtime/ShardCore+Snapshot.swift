@@ -4,6 +4,8 @@ internal import Primitives
 struct SnapshotInSlices {
     /// The state is that after this index.
     let index: UInt64
+    /// Of the archive, then.
+    let parts: Range<UInt64>
     var writer: ByteWriter
     /// Entities to come, ascending.
     var left: ArraySlice<EntityID>
@@ -27,7 +29,7 @@ extension ShardCore {
         state.encode(into: &writer)
         let known = cells.compactMap { $0.value.isCommitted ? $0.key : nil }.sorted()
         writer.writeCount(known.count)
-        return SnapshotInSlices(index: index, writer: writer, left: known[...])
+        return SnapshotInSlices(index: index, parts: state.archive.parts, writer: writer, left: known[...])
     }
 
     /// Writes the next slice; behind the last one the log gets it all.
@@ -36,7 +38,9 @@ extension ShardCore {
         // What is being written has one owner, or each slice would copy it.
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
-        if slices.left.isEmpty { return log.snapshot(slices.writer.bytes, slices.index) }
+        if slices.left.isEmpty {
+            return log.snapshot(CommittedState(bytes: slices.writer.bytes, parts: slices.parts), slices.index)
+        }
         self.slices = slices
         effects.append(.goOn)
     }

@@ -56,7 +56,7 @@ final class ShardCore {
         /// True when this replica is known to lead at once.
         let confirm: (_ round: UInt64, _ term: UInt64) -> Bool
         /// Takes the committed state that was asked for.
-        let snapshot: (_ state: [UInt8], _ index: UInt64) -> Void
+        let snapshot: (CommittedState, _ index: UInt64) -> Void
     }
 
     /// Something decided that waits for a commit.

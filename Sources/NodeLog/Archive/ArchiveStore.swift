@@ -88,12 +88,6 @@ public struct ArchiveStore {
         return nil
     }
 
-    /// From the first part that is here to the last one.
-    public func range(group: UInt32) throws(ArchiveError) -> Range<UInt64> {
-        let names = try names(group: group)
-        return (names.first?.first ?? 0)..<(names.last?.parts.upperBound ?? 0)
-    }
-
     // MARK: parts of this node
 
     /// Writes a part, unless it is here. What cannot be written waits in memory for ``settle(group:)``.
@@ -223,7 +217,10 @@ public struct ArchiveStore {
         }
         try ArchiveError.onDisk { () throws(DiskError) in
             let folder = ArchiveName.folder(of: group)
-            for name in try disk.list(folder) { try disk.remove("\(folder)/\(name)") }
+            let names = try disk.list(folder)
+            for name in names { try disk.remove("\(folder)/\(name)") }
+            // Nobody would remove what came back after a loss of power.
+            if !names.isEmpty { try disk.syncDirectory(folder) }
         }
     }
 

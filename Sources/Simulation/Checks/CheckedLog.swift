@@ -179,7 +179,7 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
         return false
     }
 
-    func snapshot(_ state: [UInt8], of shard: ShardID, through index: UInt64) {
+    func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
         log.snapshot(state, of: shard, through: index)
     }
 
