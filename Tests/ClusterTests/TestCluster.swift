@@ -34,11 +34,16 @@ final class TestCluster: @unchecked Sendable {
     private(set) var traced: [Told] = []
     private var machines: [NodeID: Machine] = [:]
     private let adapt: (inout ClusterNode.Settings) -> Void
+    /// For a cluster of one node.
+    private let shelf: (any SnapshotShelf)?
     private var cut: Set<NodeID> = []
 
-    init(nodes: Int, shardCount: UInt32 = 8, adapting adapt: @escaping (inout ClusterNode.Settings) -> Void = { _ in })
-    {
+    init(
+        nodes: Int, shardCount: UInt32 = 8, shelf: (any SnapshotShelf)? = nil,
+        adapting adapt: @escaping (inout ClusterNode.Settings) -> Void = { _ in }
+    ) {
         self.adapt = adapt
+        self.shelf = shelf
         let ids = (1...nodes).map { NodeID("n\($0)") }
         map = ShardMap(shardCount: shardCount, nodes: ids)
         for id in ids { machines[id] = Machine(log: TestLog(map: map)) }
@@ -72,7 +77,8 @@ final class TestCluster: @unchecked Sendable {
         adapt(&settings)
         let node = ClusterNode(
             settings,
-            world: NodeWorld(clock: TestClock(world: world), loops: [loop], log: machine.log, seed: machine.lives))
+            world: NodeWorld(
+                clock: TestClock(world: world), loops: [loop], log: machine.log, shelf: shelf, seed: machine.lives))
         machine.running = (node, loop)
         node.start(transport: TestTransport(cluster: self, from: id))
         for peer in map.nodes where peer != id { connect(id, peer) }

@@ -16,8 +16,6 @@ actor Shard {
     /// A clock that is set anew makes no timer later than this.
     private static let longestSleep = Span.seconds(10)
     private var isPerforming = false
-    /// Parts of the archive that have ended and that no file holds yet, the oldest first.
-    private var unwritten: [ArchivePart] = []
 
     init(_ id: ShardID, executor: ShardExecutor, node: ClusterNode, clock: any NodeClock) {
         self.id = id
@@ -104,9 +102,10 @@ actor Shard {
 
     /// What an entity has put aside and no file holds yet, and which parts files hold; nil before it is open.
     func archived(_ page: ArchivePage) -> (entries: [ArchivedEntry], parts: Range<UInt64>)? {
-        guard let archive = core?.state.archive else { return nil }
+        guard let core else { return nil }
+        let archive = core.state.archive
         // Those that reach to the end: a snapshot may have come since, and it brings its files.
-        let parts = zip(unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
+        let parts = zip(core.unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
         let entries = parts.flatMap { $0.entries(of: page.entity, before: page.before) }
         return (
             entries + archive.entries(of: page.entity, before: page.before),
@@ -115,10 +114,10 @@ actor Shard {
     }
 
     /// A part has ended, and is being written.
-    func leaves(_ part: ArchivePart) { unwritten.append(part) }
+    func leaves(_ part: ArchivePart) { core?.unwritten.append(part) }
 
     /// Files hold this part, and those before it.
-    func isWritten(_ part: UInt64) { unwritten.removeAll { $0.number <= part } }
+    func isWritten(_ part: UInt64) { core?.unwritten.removeAll { $0.number <= part } }
 
     /// Parts of the archive that files hold, or should.
     var archiveParts: Range<UInt64> { core?.state.archive.parts ?? 0..<0 }

@@ -100,6 +100,8 @@ final class ShardCore {
     /// Messages of a shard that are taken in before it hears of it; else it does with the next tick.
     static let unmarkedLimit = 1_024
 
+    /// Parts that may wait for their files before requests that put more aside are refused as overloaded.
+    static let unwrittenLimit = 16
     /// Orphans kept; of the oldest beyond it the outcome stays unknown.
     static let orphanLimit = 20_000
 
@@ -107,6 +109,8 @@ final class ShardCore {
     let log: Log
     var random: SeededRandom
     var state = ShardState()
+    /// Parts of the archive that have ended and that no file holds yet, the oldest first.
+    var unwritten: [ArchivePart] = []
     var cells: [EntityID: Resident] = [:]
     /// Entities that may go to rest: used since the last look, and used before.
     var warm: Set<EntityID> = []
@@ -206,6 +210,10 @@ final class ShardCore {
         guard size <= settings.requestBytes else {
             settle(entity, cell)
             return refuse(slot, .tooLarge(bytes: UInt64(size)))
+        }
+        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit else {
+            settle(entity, cell)
+            return refuse(slot, .notExecuted(.overloaded))
         }
         finish(entity, cell, decision, record, reply: reply)
     }
