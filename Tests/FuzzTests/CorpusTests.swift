@@ -18,6 +18,11 @@ import Testing
         private static let count: UInt64 = 10_000
     #endif
 
+    /// `FUZZ_SECONDS` for all readers together: each goes on beyond its count until its share is over.
+    private static let share =
+        Duration.seconds(ProcessInfo.processInfo.environment["FUZZ_SECONDS"].flatMap(Int.init) ?? 0)
+        / FuzzTarget.all.count
+
     private static func inputs(of target: FuzzTarget) throws -> [(name: String, bytes: [UInt8])] {
         let folder = corpus.appending(path: target.name)
         return try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted().map {
@@ -38,7 +43,9 @@ import Testing
     func `what is a little different is, too`(name: String) throws {
         let target = try #require(FuzzTarget.named(name))
         let inputs = try Self.inputs(of: target).map(\.bytes)
-        for seed in Self.first..<Self.first + Self.count {
+        let end = ContinuousClock.now + Self.share
+        for seed in Self.first... {
+            guard seed < Self.first + Self.count || ContinuousClock.now < end else { break }
             var random = SeededRandom(seed: seed)
             let bytes = Self.mutated(&random, inputs)
             #expect(throws: Never.self, "\(name), seed \(seed)") { try target.run(bytes) }
