@@ -8,7 +8,8 @@ struct Agenda: Sendable {
         case end(String, AgentID)
         /// The code after the contact is given.
         case wrapUp(SegmentID, AgentID)
-        case answer(OfferedWork, AgentID)
+        /// Behind a reference, or every deed would be as large as an offer.
+        indirect case answer(OfferedWork, AgentID)
         /// The customer cannot be joined with the agent who has just accepted.
         case connectFailed(String, AgentID)
         /// The call to a customer has come to this.

@@ -3,24 +3,6 @@ internal import Routing
 
 /// What customers and desktops do, and what is written down of it.
 extension Replay {
-    /// What has to be known of an interaction beside its entities.
-    struct Course: Sendable {
-        let place: Int
-        let plan: Scenario.Interaction?
-        /// What is left to be handled while the clock does not run.
-        var handle: Span?
-        /// When its handling will be over.
-        var end: Agenda.Moment?
-        /// When its customer will give up.
-        var abandon: Agenda.Moment?
-        /// The customer is not joined with the agent who has just accepted.
-        var fails = false
-        /// When the call to the customer will have an outcome.
-        var dial: Agenda.Moment?
-        /// Work that was in hand at the beginning: nothing is told of it.
-        var isBefore: Bool { plan == nil }
-    }
-
     /// The one code of a replay's queues.
     private static let code = "done"
     private static let division = "replay"
@@ -48,7 +30,7 @@ extension Replay {
         }
         now = time(.zero)
         for (place, plan) in scenario.interactions.enumerated() {
-            courses[plan.id] = Course(place: place, plan: plan, handle: plan.handle)
+            courses[plan.id] = Course(place: place, handle: plan.handle)
             agenda.add(.arrival(place), at: time(plan.at))
         }
         for (place, control) in scenario.controls.enumerated() { agenda.add(.control(place), at: time(control.at)) }
@@ -70,7 +52,7 @@ extension Replay {
         for (place, busy) in agent.busyUntil.enumerated() {
             let id = "before \(agent.id.key) \(place)"
             let queue = queueBefore(agent.id, place)
-            courses[id] = Course(place: order - scenario.agents.count, plan: nil, handle: time(busy.at) - now)
+            courses[id] = Course(place: order - scenario.agents.count, handle: time(busy.at) - now)
             _ = give(id, .create(NewConversation(queue: queue, media: busy.media)))
             settle()
             _ = give(queue, .assign(Ticket(ConversationID(id), 1), to: agent.id, .forced))
@@ -239,6 +221,14 @@ extension Replay {
 
     // MARK: what is written down
 
+    /// Whether anything is written down of this event.
+    static func observes(_ event: QueueEvent) -> Bool {
+        switch event {
+        case .connected, .returned: true
+        default: false
+        }
+    }
+
     /// - Parameter state: as it was before.
     mutating func observe(_ event: QueueEvent, of state: QueueState) {
         if case .connected(let ticket) = event, let queued = state.tickets[ticket], let agent = queued.attempt?.agent,
@@ -277,10 +267,10 @@ extension Replay {
         if case .freed(let ticket, let attempt, _, .some) = event, let course = courses[ticket.conversation.key] {
             let segment = SegmentID(ticket, attempt: attempt)
             agenda.add(
-                .wrapUp(segment, state.id), at: now + (course.plan?.afterContact ?? .zero), place: course.place)
+                .wrapUp(segment, state.id), at: now + (plan(of: course)?.afterContact ?? .zero), place: course.place)
         }
         for slot in state.slots where slot.isConnected {
-            if let talk = conversation(slot.ticket.conversation.key) { followClock(talk, state) }
+            if let talk = conversations[slot.ticket.conversation.key] { followClock(talk.state, state) }
         }
         tell(state)
     }
@@ -321,7 +311,7 @@ extension Replay {
     mutating func observe(_ event: ConversationEvent, of state: ConversationState) {
         let id = state.id.key
         guard let course = courses[id] else { return }
-        if let owner = state.owner, let agent = agent(owner.agent) { followClock(state, agent) }
+        if let owner = state.owner, let agent = agents[owner.agent] { followClock(state, agent.state) }
         if !state.isDialing { agenda.cancel(course.dial) }
         switch event {
         case .connected(let ticket, let connection, _):
@@ -351,7 +341,7 @@ extension Replay {
     /// The attempts that the file does not tell of connect at once.
     private mutating func dial(_ state: ConversationState, _ agent: AgentID) {
         guard let course = courses[state.id.key] else { return }
-        let attempt = course.plan?.dial.dropFirst(state.work?.callback?.attempts.count ?? 0).first
+        let attempt = plan(of: course)?.dial.dropFirst(state.work?.callback?.attempts.count ?? 0).first
         courses[state.id.key]?.dial = agenda.add(
             .dialled(state.id.key, agent, attempt?.outcome ?? .connected), at: now + (attempt?.after ?? .zero),
             place: course.place)

@@ -6,7 +6,7 @@ internal import Routing
 /// Each entity decides and applies as it does on a shard; only the shards, the network and the disk are away. Customers and
 /// desktops do what the file says. One event is carried out at a time, and what follows from it is settled before the next
 /// (routing-semantics 1).
-public struct Replay: Sendable {
+public struct Replay {
     /// Where the replay's time begins: at a half-hour, and what lies before the scenario's 0 is still a time.
     static let origin = Instant(microseconds: 1_000_000_800_000_000)
     static let shardCount: UInt32 = 64
@@ -23,8 +23,8 @@ public struct Replay: Sendable {
     var told: [AgentID: ScenarioResult.Status] = [:]
     var isTelling = false
     private var queues: [QueueID: Cell<QueueState>] = [:]
-    private var agents: [AgentID: Cell<AgentState>] = [:]
-    private var conversations: [String: Cell<ConversationState>] = [:]
+    private(set) var agents: [AgentID: Cell<AgentState>] = [:]
+    private(set) var conversations: [String: Cell<ConversationState>] = [:]
     private var words = Words()
     private let nodes: Int
     private var timers = TimerTable<EntityID>()
@@ -59,7 +59,7 @@ public struct Replay: Sendable {
 
     /// Carries out the next event and settles what follows; false when nothing is left to happen.
     private mutating func step() -> Bool {
-        guard let next = [agenda.next?.at, timers.earliest].compactMap(\.self).min() else { return false }
+        let next = min(agenda.next?.at ?? .distantFuture, timers.earliest ?? .distantFuture)
         guard next < .distantFuture else { return false }
         now = max(now, next)
         // The agent's own clock ends work; that of a queue comes after everything else of an instant.
@@ -133,6 +133,7 @@ public struct Replay: Sendable {
 
         /// Of what each queue says first, what is no offer, or that of the highest rank.
         private mutating func nextOffer() -> Word? {
+            guard offers.count > 1 else { return offers.popLast()?.word }
             var speakers: Set<EntityID> = []
             let heads = offers.indices.filter { speakers.insert(offers[$0].speaker).inserted }
             let next = heads.min { left, right in
@@ -148,12 +149,22 @@ public struct Replay: Sendable {
         nodes == 1 ? 0 : Int(entity.shard(of: Self.shardCount).number) % nodes
     }
 
-    struct Cell<E: Entity>: Sendable {
+    /// A class, so that an entity is neither moved nor copied for each command. No replay is ever copied.
+    final class Cell<E: Entity> {
         var state: E
         var soft = E.freshSoft()
+        /// As it stands among the timers.
+        var due: Instant?
         let entity: EntityID
 
         init(_ key: String) { (state, entity) = (E(key: key), EntityID(E.kind, key)) }
+    }
+
+    private static func cell<ID, E>(_ id: ID, named key: String, in cells: inout [ID: Cell<E>]) -> Cell<E> {
+        if let cell = cells[id] { return cell }
+        let cell = Cell<E>(key)
+        cells[id] = cell
+        return cell
     }
 
     func agent(_ id: AgentID) -> AgentState? { agents[id]?.state }
@@ -169,42 +180,44 @@ public struct Replay: Sendable {
     }
 
     mutating func give(_ id: QueueID, _ command: QueueCommand) -> QueueReply {
-        var cell = queues.removeValue(forKey: id) ?? Cell(id.key)
-        let decision = decide(command, &cell, on: node(of: cell.entity))
-        for (index, event) in decision.events.enumerated() {
-            observe(event, of: cell.state)
-            apply(event, index, of: decision, to: &cell.state)
+        let cell = Self.cell(id, named: id.key, in: &queues)
+        let decision = decide(command, cell, on: node(of: cell.entity))
+        // The states between the events are made a second time only where one is looked at.
+        if decision.events.count > 1, !decision.events.contains(where: Self.observes), let after = decision.after {
+            cell.state = after
+        } else {
+            for (index, event) in decision.events.enumerated() {
+                if Self.observes(event) { observe(event, of: cell.state) }
+                apply(event, index, of: decision, to: &cell.state)
+            }
         }
-        arm(id.entity, cell.state.nextDue(soft: cell.soft))
-        queues[id] = cell
+        arm(cell)
         return decision.reply
     }
 
     @discardableResult mutating func give(_ id: AgentID, _ command: AgentCommand) -> AgentReply {
-        var cell = agents.removeValue(forKey: id) ?? Cell(id.key)
-        let decision = decide(command, &cell, on: node(of: cell.entity))
+        let cell = Self.cell(id, named: id.key, in: &agents)
+        let decision = decide(command, cell, on: node(of: cell.entity))
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
         }
-        arm(id.entity, cell.state.nextDue(soft: cell.soft))
-        agents[id] = cell
+        arm(cell)
         return decision.reply
     }
 
     mutating func give(_ id: String, _ command: ConversationCommand) -> ConversationReply {
-        var cell = conversations.removeValue(forKey: id) ?? Cell(id)
-        let decision = decide(command, &cell, on: node(of: cell.entity))
+        let cell = Self.cell(id, named: id, in: &conversations)
+        let decision = decide(command, cell, on: node(of: cell.entity))
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
         }
-        conversations[id] = cell
         return decision.reply
     }
 
     private mutating func decide<E: Entity>(
-        _ command: E.Command, _ cell: inout Cell<E>, on node: Int
+        _ command: E.Command, _ cell: Cell<E>, on node: Int
     ) -> Decision<E> {
         var context = DecisionContext(
             now: now, random: random, shardCount: Self.shardCount, wordsAreInstant: true)
@@ -225,11 +238,14 @@ public struct Replay: Sendable {
         }
     }
 
-    private mutating func arm(_ entity: EntityID, _ due: Instant?) {
+    private mutating func arm<E>(_ cell: Cell<E>) {
+        let due = cell.state.nextDue(soft: cell.soft)
+        guard due != cell.due else { return }
+        cell.due = due
         if let due, due < .distantFuture {
-            timers.set(entity, due: due)
+            timers.set(cell.entity, due: due)
         } else {
-            timers.clear(entity)
+            timers.clear(cell.entity)
         }
     }
 }

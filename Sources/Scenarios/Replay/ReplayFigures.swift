@@ -43,7 +43,7 @@ struct ReplayFigures: Sendable {
             hours[change.agent]?.status = change.status
             hours[change.agent]?.isBusy = change.isBusy
         }
-        changes = []
+        changes.removeAll(keepingCapacity: true)
     }
 
     /// - Parameter end: the time of the last event that the result tells.
