@@ -83,6 +83,7 @@ public struct Scenario: Sendable {
         public var patience: Span?
         /// How long the agent takes for the wrap-up code.
         public var afterContact = Span.zero
+        /// Where the customer can be called.
         public var number: String?
         /// A callback's time.
         public var scheduledAt: Instant?

@@ -18,6 +18,9 @@ extension ScenarioReading {
         queue.serviceLevel = RuleReading.perMedia(value["serviceLevel"]) { $0["seconds"].flatMap(RuleReading.span) }
         queue.members = members(value["members"], "\(pointer)/members")
         queue.overflow = value["overflow"].flatMap { overflow($0, "\(pointer)/overflow") }
+        if queue.overflow?.action == .callback, !queue.callback.isEnabled {
+            note("\(pointer)/overflow/action", "needs callback.enabled")
+        }
         queue.routing = routing(value["routing"], "\(pointer)/routing")
         RuleReading.evaluation(value, into: &queue.routing)
         return queue

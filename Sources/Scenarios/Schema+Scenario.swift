@@ -108,7 +108,7 @@ extension Schema {
             .object([
                 .optional("maxWaiting", .integer(0...1_000_000)), .optional("maxWaitSeconds", seconds),
                 .optional("whenNoAgents", .choice(["keep", "flowOut"])),
-                .required("action", .choice(["queue", "end"], later: ["callback", "message"])),
+                .required("action", .choice(["queue", "callback", "message", "end"])),
                 .optional("queue", .identifier),
             ])),
         .optional(
@@ -146,7 +146,7 @@ extension Schema {
         .optional("lastAgent", .identifier), .optional("routing", .object([.optional("direct", .identifier)])),
         .optional("handleSeconds", seconds), .optional("patienceSeconds", seconds),
         .optional("afterContactSeconds", seconds), .optional("number", .text(1...32)),
-        .optional("scheduledAt", seconds),
+        .optional("scheduledAt", seconds), .later("slaSeconds"), .later("escalations"),
         .optional(
             "dial",
             .list(

@@ -205,7 +205,7 @@ extension ReferencePlayer {
         return true
     }
 
-    private mutating func turnIntoCallback(_ item: Int) -> Bool {
+    mutating func turnIntoCallback(_ item: Int) -> Bool {
         let callback = rules(of: item).callback
         guard items[item].phase == .waiting || items[item].phase == .alerting, items[item].media != .callback,
             callback.isEnabled

@@ -39,6 +39,7 @@ extension ReferencePlayer {
         // Who was kept for it was so for its turn there.
         for agent in agents.indices where agents[agent].reservedFor == item { agents[agent].reservedFor = nil }
         items[item].queue = queue
+        if items[item].media != .callback { items[item].number = nil }
         items[item].countedMedia = items[item].media
         items[item].basePriority = rules(of: item).rank.basePriority[items[item].media] ?? 0
         sequence += 1
@@ -102,8 +103,20 @@ extension ReferencePlayer {
         ledger.counts.flowOuts += 1
         switch overflow.action {
         case .queue(let queue): enter(item, queue)
-        case .callback, .message, .end: end(item, .flowOut)
+        case .callback: callBackInstead(item)
+        case .message, .end: end(item, .flowOut)
         }
+    }
+
+    /// It keeps its place, if it has a number at which the queue calls nobody else.
+    private mutating func callBackInstead(_ item: Int) {
+        guard let number = items[item].plan.number.flatMap(Callback.international) else { return end(item, .flowOut) }
+        let isTaken = items.contains {
+            $0.number == number && $0.queue == items[item].queue && $0.phase != .coming && $0.phase != .ended
+        }
+        guard !isTaken, turnIntoCallback(item) else { return end(item, .flowOut) }
+        (items[item].number, items[item].isOneTooMany) = (number, false)
+        restartStages(item)
     }
 
     mutating func end(_ item: Int, _ reason: ScenarioResult.EndReason) {

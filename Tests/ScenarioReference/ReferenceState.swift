@@ -51,6 +51,8 @@ extension ReferencePlayer {
         var left: Span?
         var hasBeenAnswered = false
         var dialled = 0
+        /// At which its queue calls it, or has called it.
+        var number: String?
         /// Its queue has counted it.
         var isOffered = false
 
@@ -64,6 +66,7 @@ extension ReferencePlayer {
             lastAgent = plan.lastAgent
             direct = plan.direct
             left = plan.handle
+            number = plan.media == .callback ? plan.number : nil
         }
 
         /// When its customer gives up, while that is possible.

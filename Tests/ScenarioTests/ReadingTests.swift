@@ -56,6 +56,10 @@ import Testing
             ["/queues/0/routing/rings"]
         ),
         (
+            #"{"queues": [{"id": "q", "overflow": {"action": "callback"}}], "agents": [], "interactions": []}"#,
+            ["/queues/0/overflow/action"]
+        ),
+        (
             #"""
             {"queues": [{"id": "q", "routing": {"then": "bullseye", "rings": [{"waitSeconds": 1, "addGroups": ["g"]}]},
             "overflow": {"action": "queue"}}], "agents": [], "interactions": []}

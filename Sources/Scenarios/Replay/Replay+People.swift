@@ -123,6 +123,7 @@ extension Replay {
         let work = NewConversation(
             queue: plan.queue, division: Self.division, media: plan.media, label: plan.label,
             routing: RoutingRequest(priority: plan.priority, skills: plan.skills, targets: targets),
+            customer: plan.number.map { [Attribute("phone", $0)] } ?? [],
             excluded: plan.excluded, outboundBy: plan.outboundBy,
             callback: plan.media == .callback
                 ? Callback(number: plan.number ?? plan.id, due: plan.scheduledAt.map(time)) : nil)
