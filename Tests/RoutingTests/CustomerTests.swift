@@ -251,6 +251,28 @@ import Testing
         #expect(bench.state.work?.identification == .known(Samples.zoe))
     }
 
+    @Test func `the line in which a conversation waits hears whose it is`() throws {
+        var bench = Bench.conversation()
+        var routing = try #require(bench.state.work?.routing)
+        routing.customer = Samples.zoe
+        let change = QueueCommand.change(Ticket("c1"), routing)
+        #expect(bench.give(.identify(Samples.zoe)).toQueues == [To("sales", change)])
+    }
+
+    @Test func `a consult that outlasts an anonymous conversation is one wait in the journey`() {
+        var bench = Bench.conversation()
+        bench.connected()
+        bench.give(.consult(Transfer(to: .queue(QueueID("spare")))))
+        bench.give(.end(by: nil))
+        bench.withdrawn(wasConnected: true)
+        let told = bench.give(.identify(Samples.zoe)).toCustomers + bench.withdrawn(2).toCustomers
+        let events = told.flatMap { message -> [JourneyEvent] in
+            if case .tell(let events, _) = message.command { events } else { [] }
+        }
+        let waits = events.filter { $0.attributes == [Attribute("queue", "spare")] }
+        #expect(waits.map(\.type) == ["acdStartEvent", "acdEndEvent"])
+    }
+
     @Test func `what a lost shard has forgotten is told again, or let go`() {
         var customer = Bench<CustomerState>(Samples.zoe.key)
         customer.give(.create(CustomerProfile(), [mail, phone]))

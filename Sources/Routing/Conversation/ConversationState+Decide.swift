@@ -69,7 +69,7 @@ struct ConversationTurn {
         case .claimKey, .due: break
         case .identify(let customer):
             guard let work = state.work else { return .unknown }
-            if work.identification.customer == nil, !state.isForgotten { log(.identified(customer)) }
+            if work.identification.customer == nil, !state.isForgotten { identify(customer) }
             return take(.view)
         case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)

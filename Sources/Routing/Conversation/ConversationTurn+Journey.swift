@@ -4,6 +4,13 @@ internal import Primitives
 ///
 /// Each ticket is one wait: an `acdStartEvent`, and once it is over an `acdEndEvent`, whether anybody came or not.
 extension ConversationTurn {
+    /// The line in which it waits hears whose it is, too: offers name the customer.
+    mutating func identify(_ customer: CustomerID) {
+        log(.identified(customer))
+        guard let work = state.work, state.isOpen, state.owner == nil, !state.isLeaving else { return }
+        tellQueue(.change(state.ticket, work.routing))
+    }
+
     /// Tells the customer what this turn has brought: one message when a wait begins, one whenever somebody has done with it.
     mutating func tellCustomer(since before: ConversationState) {
         guard let work = state.work, let customer = work.identification.customer else { return }
@@ -50,7 +57,8 @@ extension ConversationTurn {
 
     /// What it would have heard, had it been known from the beginning, as far as the segments tell.
     private var missed: [JourneyEvent] {
-        let live = state.isOpen ? [state.ticket] + state.participants.map { Ticket(state.id, $0.ticket) } : []
+        // The tickets of those who took part may be withdrawn only after the end.
+        let live = (state.isOpen ? [state.ticket] : []) + state.participants.map { Ticket(state.id, $0.ticket) }
         let offered = state.segments.filter { !$0.role.isSilent }
         var news: [JourneyEvent] = []
         for ticket in Set(offered.map(\.id.ticket) + live + [state.ticket]).sorted() {

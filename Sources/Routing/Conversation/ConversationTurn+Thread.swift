@@ -13,7 +13,7 @@ extension ConversationTurn {
             // Nobody will read it in the interaction that is on its way out.
             if state.next == nil { log(.followed(next)) }
         } else if before.identification.customer == nil, let customer = next.identification.customer {
-            log(.identified(customer))
+            identify(customer)
         }
         return .located(state.ticket, state.line)
     }
