@@ -9,11 +9,15 @@ final class Customer: @unchecked Sendable {
     let id: ConversationID
     private let centre: SimulatedCentre
     private let work: NewConversation
+    private let person: CustomerID
+    /// Whose it is, as far as the centre has said so.
+    private(set) var customer: CustomerID?
     private(set) var isAcknowledged = false
     private(set) var endReason: EndReason?
     /// Interactions of the conversation: it goes on when its customer writes again.
     private(set) var interactions = 0
     private var isWriting = false
+    private var isIdentifying = false
     /// The conversation was lost with the log of a wiped node, which is allowed while logs have one copy.
     private(set) var isLostByWipe = false
     private var world: SimulatedWorld { centre.cluster.world }
@@ -41,17 +45,19 @@ final class Customer: @unchecked Sendable {
         }
         work.routing.customer = work.identification.customer
         self.work = work
+        person = CustomerSource.person(number)
+        customer = work.identification.customer
     }
-
-    /// Whose it is.
-    var customer: CustomerID? { work.identification.customer }
 
     /// When a callback is to be, if not at once.
     private static func drawTime(_ world: SimulatedWorld) -> Instant? {
         world.chance(600) ? world.now + world.span(10_000...20_000_000) : nil
     }
 
-    var isOver: Bool { isAcknowledged && !isWriting && (endReason != nil || isLostByWipe) }
+    var isOver: Bool { hasEnded && !isIdentifying }
+    private var hasEnded: Bool { isAcknowledged && !isWriting && (endReason != nil || isLostByWipe) }
+    /// One thing at a time, or nobody could say how many interactions its journey must have.
+    private var maySpeak: Bool { centre.isUnruly && !isWriting && !isIdentifying }
 
     func arrive() {
         centre.calls.call(ConversationCommand.create(work), on: id.entity, key: "create \(id)") { [self] reply in
@@ -67,6 +73,12 @@ final class Customer: @unchecked Sendable {
                 world.after(world.span(1_000...8_000_000)) { [self] in callBack() }
             }
             if centre.isUnruly, world.chance(200) { world.after(world.span(1_000...8_000_000)) { [self] in move() } }
+            if centre.settings.knowsCustomers, customer == nil, world.chance(400) {
+                world.after(world.span(1_000...10_000_000)) { [self] in identify() }
+            }
+            if work.thread != nil, world.chance(100) {
+                world.after(world.span(1_000...5_000_000)) { [self] in closeAndWrite() }
+            }
         }
     }
 
@@ -109,10 +121,37 @@ final class Customer: @unchecked Sendable {
         }
     }
 
-    private func mayWriteAgain() {
-        guard !isWriting, work.thread != nil, centre.isUnruly, interactions < 3, world.chance(300) else { return }
+    /// It turns out who it is: while it waits, talks, or afterwards. Only before it has written again, since a journey
+    /// is not told when earlier interactions began and ended.
+    private func identify() {
+        guard maySpeak, interactions == 1 else { return }
+        isIdentifying = true
+        centre.calls.call(ConversationCommand.identify(person), on: id.entity, key: "identify \(id)") { [self] reply in
+            isIdentifying = false
+            // One that was erased stays nobody's.
+            if case .view(let view) = reply { customer = view.work.identification.customer }
+            world.note("\(id) is identified as \(customer?.key ?? "nobody")")
+        }
+    }
+
+    /// Closes it and thinks of one more thing, which makes one more interaction whether the end is under way or over.
+    private func closeAndWrite() {
+        guard maySpeak, interactions == 1, !hasEnded else { return }
         isWriting = true
-        let window = Span.milliseconds(world.random { $0.pick(0...20_000) })
+        centre.calls.call(ConversationCommand.end(by: nil), on: id.entity, key: "close \(id)") { [self] reply in
+            isWriting = false
+            world.note("\(id) closes: \(reply.map { "\($0)" } ?? "refused")")
+            if reply == .done { write(within: .seconds(3_600)) }
+        }
+    }
+
+    private func mayWriteAgain() {
+        guard maySpeak, work.thread != nil, interactions < 3, world.chance(300) else { return }
+        write(within: .milliseconds(world.random { $0.pick(0...20_000) }))
+    }
+
+    private func write(within window: Span) {
+        isWriting = true
         let command = ConversationCommand.follow(work, within: window)
         centre.calls.call(command, on: id.entity, key: "write \(interactions) \(id)") { [self] reply in
             isWriting = false
@@ -129,7 +168,7 @@ final class Customer: @unchecked Sendable {
     /// Reads the conversation until it has ended.
     private func watch() {
         world.after(world.span(400_000...900_000)) { [self] in
-            guard !isOver, !centre.calls.isClosed else { return }
+            guard !hasEnded, !centre.calls.isClosed else { return }
             let asked = interactions
             centre.calls.call(ConversationCommand.view, on: id.entity, key: nil) { [self] reply in
                 // What was true before it has written again says nothing of now.

@@ -30,8 +30,11 @@ final class CustomerSource: @unchecked Sendable {
 
     /// Whose a conversation is, of a centre that knows customers: every other one is somebody's.
     static func identification(_ number: Int) -> Identification {
-        number % 2 == 0 ? .known(CustomerID("p\(number / 2 % count)")) : .anonymous
+        number % 2 == 0 ? .known(person(number)) : .anonymous
     }
+
+    /// Who is behind a conversation, whether the centre knows it or not.
+    static func person(_ number: Int) -> CustomerID { CustomerID("p\(number / 2 % count)") }
 
     static func thread(_ number: Int) -> ThreadID { ThreadID("t\(number % count)") }
 
