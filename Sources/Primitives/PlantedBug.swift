@@ -63,6 +63,13 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     /// Members of a group are changed while an earlier change is not committed.
     case twoChangesAtOnce
 
+    // Who is there.
+
+    /// A member that was taken for dead stays so, whatever incarnation it comes back with.
+    case deadForEver
+    /// A node tells news of itself, refutations too, without raising its incarnation.
+    case sameIncarnation
+
     /// Shows only where shards move.
     public var concernsPlaces: Bool {
         switch self {

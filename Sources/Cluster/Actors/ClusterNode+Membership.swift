@@ -11,6 +11,7 @@ extension ClusterNode {
             id: settings.node, incarnation: settings.life, metadata: settings.metadata, settings: settings.swim,
             seed: world.seed, at: world.clock.now)
         swim.admitted = Set(settings.map.nodes)
+        swim.planted = settings.planted
         let log = world.log
         return GossipDriver(
             swim, loop: world.control, clock: world.clock, send: send,

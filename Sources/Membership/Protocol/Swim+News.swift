@@ -84,6 +84,7 @@ extension Swim {
             return tell(word)
         }
         guard word.incarnation > member.incarnation else { return repeatAccusation(of: member) }
+        if planted == .deadForEver, member.status == .dead { return }
         let before = member.status
         member.incarnation = word.incarnation
         member.metadata = metadata

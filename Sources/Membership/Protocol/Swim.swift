@@ -62,6 +62,8 @@ public struct Swim: Sendable {
     public internal(set) var counters = Counters()
     /// Whom to take as members; nil for everybody. Who is not among them is not taken, whatever anybody says.
     public var admitted: Set<NodeID>?
+    /// A planted defect; the simulator's business alone.
+    public var planted: PlantedBug?
     var members: [NodeID: Member] = [:]
     /// The ids of all members, sorted.
     var roster: [NodeID] = []
@@ -195,7 +197,7 @@ public struct Swim: Sendable {
 
     /// Raises this node's incarnation above one that somebody spoke of, and says so.
     mutating func raise(above spoken: UInt64) {
-        incarnation = max(incarnation, spoken) + 1
+        if planted != .sameIncarnation { incarnation = max(incarnation, spoken) + 1 }
         tell(ownNews())
     }
 
