@@ -185,6 +185,7 @@ enum Samples {
         .flowedOut(ticket), .ruleAsked(ticket, holds: true), .handled(handled), .coded(handled, insteadOf: "lost"),
         .changed(ticket, routing, callsBack: true), .postponed(ticket, until: time),
         .numberClaimed("+49", Samples.ticket.conversation), .told(ticket, shares: 2_500),
+        .rankWanted(rankRules), .reranked(128),
     ]
     static let queueReplies: [QueueReply] = [
         .done, .accepted(ticket), .gone, .waiting(total: 3, [ticketView]), .ticket(nil), .ticket(ticketView),

@@ -45,7 +45,7 @@ extension QueueState {
             let known = Set(queued.routing.skills.map(\.skill))
             let added = Set(routing.skills.map(\.skill)).subtracting(known).sorted()
             if !added.isEmpty { figures.asks(added, queued.rankedMedia, at: time) }
-        case .configured, .held, .alerting, .staged, .ruleAsked, .numberClaimed, .told: break
+        case .configured, .held, .alerting, .staged, .ruleAsked, .numberClaimed, .told, .rankWanted, .reranked: break
         }
     }
 

@@ -37,6 +37,10 @@ public enum QueueEvent: WireValue, Equatable {
     case handled(HandledWork)
     /// Work that was handled has a code now, or another one.
     case coded(HandledWork, insteadOf: String?)
+    /// These rules of rank are to hold once all tickets are ranked by them, instead of any that were wanted before.
+    case rankWanted(RankRules)
+    /// One slice of so many tickets: they are ranked by the wanted rules, or what is left of another order is freed.
+    case reranked(UInt32)
 
     /// Why a ticket is closed, as far as it counts.
     public enum Closing: UInt8, Sendable {
@@ -118,6 +122,12 @@ public enum QueueEvent: WireValue, Equatable {
             writer.write(UInt8(17))
             writer.write(ticket)
             writer.writeVariable(UInt64(shares))
+        case .rankWanted(let rules):
+            writer.write(UInt8(18))
+            writer.write(rules)
+        case .reranked(let count):
+            writer.write(UInt8(19))
+            writer.writeVariable(UInt64(count))
         }
     }
 
@@ -149,6 +159,8 @@ public enum QueueEvent: WireValue, Equatable {
         case 15: self = .numberClaimed(try reader.readString(), try reader.read())
         case 16: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
         case 17: self = .told(try reader.read(), shares: try reader.readVariable32())
+        case 18: self = .rankWanted(try reader.read())
+        case 19: self = .reranked(try reader.readVariable32())
         case let tag: throw .unknownTag("queue event", Int(tag))
         }
     }

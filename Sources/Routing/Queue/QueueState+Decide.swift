@@ -293,7 +293,7 @@ struct QueueTurn {
     private mutating func configure(_ settings: QueueSettings) {
         guard settings.version > state.settings.version else { return }
         let known = state.roster.agents
-        log(.configured(settings))
+        adopt(settings)
         let agents = state.roster.agents
         let line = state.line
         view.forget { !agents.contains($0) && !line.aims(at: $0) }

@@ -4,14 +4,17 @@ extension QueueState {
     /// The newest version of the state's form.
     static let stateVersion: UInt8 = 1
 
-    /// Version 1: the settings, the last sequence number, the tickets in order, the figures, the numbers to call. Ranks follow from the settings,
-    /// and the line and the timers from the tickets; none of them is written.
+    /// Version 1: the settings, the last sequence number, the tickets in order, a reranking under way, the figures,
+    /// the numbers to call. Ranks follow from the settings, and the line and the timers from the tickets;
+    /// none of them is written.
     public func encodeState(into writer: inout ByteWriter) {
         writer.write(Self.stateVersion)
         writer.write(settings)
         writer.writeVariable(lastSequence)
         writer.writeCount(tickets.count)
         for queued in tickets.values { queued.encodeState(into: &writer) }
+        writer.write(reranking != nil)
+        reranking?.value.encodeState(into: &writer)
         writer.write(figures)
         writer.write(numbers)
     }
@@ -26,9 +29,10 @@ extension QueueState {
         for _ in 0..<count {
             tickets.set(try QueuedTicket(decodingState: &reader, queue: QueueID(key), settings, roster))
         }
+        let reranking = try reader.readFlag() ? try Reranking(decodingState: &reader, of: tickets) : nil
         self.init(
             key: key, settings: settings, tickets: tickets, lastSequence: lastSequence, figures: try reader.read(),
-            numbers: try reader.read())
+            numbers: try reader.read(), reranking: reranking)
     }
 }
 

@@ -26,6 +26,7 @@ public struct QueueState: Entity, Equatable {
 
     public let id: QueueID
     private var shared = Shared(QueueSettings())
+    /// Those in force: their rules of rank are the earlier ones until all tickets are ranked by the new.
     public var settings: QueueSettings { _read { yield shared.value } }
     public internal(set) var figures = QueueFigures()
     public private(set) var tickets = TicketTable()
@@ -34,6 +35,7 @@ public struct QueueState: Entity, Equatable {
     private(set) var roster = Roster()
     private var timers = TimerTable<TicketKey>()
     private(set) var lastSequence: UInt64 = 0
+    private(set) var reranking: Shared<Reranking>?
 
     public init(key: String) { id = QueueID(key) }
 
@@ -41,8 +43,9 @@ public struct QueueState: Entity, Equatable {
     /// behind, since a timer is always the end of what its ticket stands in.
     init(
         key: String, settings: QueueSettings, tickets: TicketTable, lastSequence: UInt64,
-        figures: QueueFigures, numbers: NumberClaims
+        figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?
     ) {
+        self.reranking = reranking.map { Shared($0) }
         self.figures = figures
         self.numbers = numbers
         id = QueueID(key)
@@ -57,7 +60,7 @@ public struct QueueState: Entity, Equatable {
     }
 
     public func nextDue(soft: QueueView) -> Instant? {
-        [timers.earliest, soft.retryAt, soft.askAt].compactMap(\.self).min()
+        [timers.earliest, soft.retryAt, soft.askAt, reranking?.value.due].compactMap(\.self).min()
     }
 
     /// What this conversation has here, oldest first: its own ticket, and those for whom else it wants.
@@ -95,11 +98,16 @@ public struct QueueState: Entity, Equatable {
         count(event, at: time)
         switch event {
         case .configured(let settings): configure(settings)
+        case .rankWanted(let rules):
+            if reranking == nil { reranking = Shared(Reranking(to: rules, at: time)) }
+            changeReranking { $0.turn(to: rules) }
+        case .reranked(let count): rerank(Int(count), at: time)
         case .enqueued(let entry, let waitingSince, let sequence):
             lastSequence = sequence
             let queued = QueuedTicket(
                 entry, waitingSince: waitingSince, sequence: sequence, in: id, at: time, settings, roster)
             tickets.set(queued)
+            changeReranking { $0.follow(queued.key, queued) }
             if let number = entry.number { claim(number, for: entry.ticket.conversation, at: time) }
             if queued.isInLine { line.enter(queued) }
             if let due = queued.timer { timers.set(queued.key, due: due) }
@@ -184,6 +192,7 @@ public struct QueueState: Entity, Equatable {
         case .closed(let ticket, _):
             guard let queued = tickets[ticket] else { return }
             tickets.remove(queued)
+            changeReranking { $0.follow(queued.key, nil) }
             line.leave(queued)
             timers.clear(queued.key)
             if !isHere(ticket.conversation) { numbers.release(ticket.conversation) }
@@ -204,6 +213,7 @@ public struct QueueState: Entity, Equatable {
         var after = before
         body(&after)
         tickets.set(after)
+        changeReranking { $0.follow(after.key, after) }
         if before.isInLine { line.leave(before) }
         if after.isInLine { line.enter(after) }
         if let due = after.timer {
@@ -213,10 +223,32 @@ public struct QueueState: Entity, Equatable {
         }
     }
 
+    /// Changes the reranking, if one is under way.
+    private mutating func changeReranking(_ body: (inout Reranking) -> Void) {
+        guard var changed = reranking?.value else { return }
+        // Its trees have one owner then, and are not copied.
+        reranking = nil
+        body(&changed)
+        if !changed.isOver(under: settings.rank) { reranking = Shared(changed) }
+    }
+
+    /// One slice; with the last, tickets, line and rules are replaced together.
+    private mutating func rerank(_ count: Int, at time: Instant) {
+        guard var changed = reranking?.value else { return }
+        reranking = nil
+        if let whole = changed.advance(by: count, beside: Reranking.Ranked(tickets: tickets, line: line), at: time) {
+            var settings = settings
+            settings.rank = changed.rules
+            (shared, tickets, line) = (Shared(settings), whole.tickets, whole.line)
+        }
+        if !changed.isOver(under: settings.rank) { reranking = Shared(changed) }
+    }
+
     private mutating func configure(_ settings: QueueSettings) {
         let (before, known) = (self.settings, roster)
         shared = Shared(settings)
         roster = Roster(settings)
+        if settings.rank != before.rank { changeReranking { $0.turn(to: settings.rank) } }
         let isForAll =
             settings.rank != before.rank || settings.routing != before.routing || settings.overflow != before.overflow
             || settings.callableHours != before.callableHours

@@ -15,6 +15,7 @@ extension QueueTurn {
         if let askAt = view.askAt, askAt <= context.now { askOutsiders() }
         if isAll, let retryAt = view.retryAt, retryAt <= context.now { pushAgain() }
         if !isAll || !view.overdue.isEmpty { view.retryAt = context.now }
+        rerankIfDue()
     }
 
     private mutating func passTime(for expired: [Ticket], in present: QueuedTicket.State) {

@@ -33,6 +33,8 @@ public struct QueueView: Sendable, Equatable {
     var prospects: [AgentID: Prospect] = [:]
     /// When tickets that found only fresh agents are pushed again.
     var retryAt: Instant?
+    /// How many tickets one decision ranks anew; simulation and tests, whose lines are short, take fewer.
+    package var ticketsPerSlice = Reranking.sliceLimit
     /// When this leader asked all members how they are.
     var askedAt: Instant?
 

@@ -7,7 +7,7 @@ internal import Primitives
 extension QueuedTicket {
     /// Its place in the line and what it asks, as the queue's rules have it at `asOf`.
     mutating func follow(_ settings: QueueSettings, _ roster: Roster) {
-        rank = Rank(routing, rankedMedia, waitingSince: waitingSince, settings.rank, rank.queue, rank.sequence)
+        rerank(by: settings.rank)
         let rules = settings.routing
         let left = ringsLeft(rules)
         aims = aims(rules, roster)
@@ -20,6 +20,10 @@ extension QueuedTicket {
             .map { max($0, asOf + .microseconds(1)) }
         let others = [limit, followHours(settings.callableHours)].compactMap(\.self)
         nextRule = (ruleTimes(rules, roster) + others).filter { $0 > asOf }.min()
+    }
+
+    mutating func rerank(by rules: RankRules) {
+        rank = Rank(routing, rankedMedia, waitingSince: waitingSince, rules, rank.queue, rank.sequence)
     }
 
     /// The ticket comes to a stage, perhaps before its time: what the rules say of its wait until now holds there.

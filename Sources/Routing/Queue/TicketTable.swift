@@ -7,6 +7,8 @@ struct TicketKey: Sendable, Hashable, Comparable {
     /// Of the ticket's place in the line: no two of a queue share one.
     let sequence: UInt64
 
+    static let least = TicketKey(hash: 0, sequence: 0)
+
     static func hash(_ conversation: ConversationID) -> UInt64 { StableHash.of(conversation.key) }
 
     static func < (left: TicketKey, right: TicketKey) -> Bool {
@@ -50,6 +52,16 @@ public struct TicketTable: Sendable, Equatable {
     func forEach(after conversation: ConversationID?, _ body: (QueuedTicket) -> Bool) {
         let last = conversation.map { TicketKey(hash: TicketKey.hash($0), sequence: .max) }
         forEach(from: last ?? TicketKey(hash: 0, sequence: 0)) { body($1.value) }
+    }
+
+    /// The first `limit`, at least one, of those from this key on.
+    func first(_ limit: Int, from key: TicketKey) -> [QueuedTicket] {
+        var found: [QueuedTicket] = []
+        forEach(from: key) { _, queued in
+            found.append(queued.value)
+            return found.count < limit
+        }
+        return found
     }
 
     private func forEach(from first: TicketKey, _ body: (TicketKey, Shared<QueuedTicket>) -> Bool) {

@@ -121,6 +121,22 @@ final class SimulatedCentre: @unchecked Sendable {
                 customers.append(customer)
                 world.after(world.span(0...settings.arrivals.microseconds)) { customer.arrive() }
             }
+            if rules != nil { changeRanks() }
+        }
+    }
+
+    /// Half way through the arrivals each queue gets another factor, and a third while it may still be ranking anew.
+    private func changeRanks() {
+        let middle = settings.arrivals.microseconds / 2
+        for case .queue(let id, var queue?) in documents {
+            for (factor, later) in [(5, 0), (30, 10_000)] as [(Int64, Int64)] {
+                queue.rank.secondsPerPriorityPoint = factor
+                let command = CentreCommand.put(.queue(id, queue), expected: nil)
+                world.after(.microseconds(middle + later)) { [self] in
+                    guard isUnruly else { return }
+                    calls.call(command, on: EntityID(.centre, CentreState.key), key: nil) { _ in }
+                }
+            }
         }
     }
 

@@ -11,7 +11,13 @@ struct OrderCheckedQueue: Entity {
     static var kind: EntityKind { QueueState.kind }
     static var dueCommand: QueueCommand { QueueState.dueCommand }
     static func recoveredCommand(_ shard: ShardID) -> QueueCommand { QueueState.recoveredCommand(shard) }
-    static func freshSoft() -> QueueView { QueueState.freshSoft() }
+
+    /// Slices so small that the short lines of a run take several.
+    static func freshSoft() -> QueueView {
+        var view = QueueState.freshSoft()
+        view.ticketsPerSlice = 1
+        return view
+    }
 
     private(set) var state: QueueState
 
