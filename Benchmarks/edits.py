@@ -25,9 +25,12 @@ class Desk:
         self.server, self.desktop = (nodes.connect(nodes.servers[(number + step) % len(nodes.servers)], EDIT_LIMIT) for step in (0, 1))
         for _ in range(EDIT_LINE - 1):
             self.create()
+        self.sign_in(f"a{number}")
+
+    def sign_in(self, agent):
         self.desktop.request("GET", f"/api/v1/events?topics={self.agent}", headers={"Authorization": f"Bearer {self.tokens[self.agent]}"})
         self.events = self.desktop.getresponse()
-        self.send("PUT", f"/agents/a{number}/presence", {"presence": "available", "onQueue": True}, self.agent)
+        self.send("PUT", f"/agents/{agent}/presence", {"presence": "available", "onQueue": True}, self.agent)
 
     def send(self, method, path, body=None, who="integration"):
         headers = {"Authorization": f"Bearer {self.tokens[who]}", "Content-Type": "application/json"}
@@ -52,7 +55,7 @@ class Desk:
         while time.monotonic() < end and (line := self.events.readline()):
             event = json.loads(line[5:]) if line.startswith(b"data:") else {}
             if event.get("type") == "com.tandem.offer.alerting.v1" and event["data"]["conversation"] == conversation:
-                return event["data"]["offerId"]
+                return event["data"]
         raise Failed(f"{conversation} was not offered to {self.agent} in {EDIT_LIMIT} s")
 
     def edit(self):
@@ -65,7 +68,7 @@ class Desk:
         self.await_position(path, 1)
         first = time.monotonic()
         self.send("PATCH", path, {"skills": []})
-        offer = self.await_offer(conversation)
+        offer = self.await_offer(conversation)["offerId"]
         rang = time.monotonic()
         self.send("POST", f"/offers/{offer}/accept", who=self.agent)
         self.send("POST", f"{path}/end")
