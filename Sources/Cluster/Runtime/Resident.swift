@@ -80,10 +80,15 @@ extension ShardCore {
         acknowledge()
         resendStalled(at: clock)
         ticks += 1
+        // Shards take turns: all at once would hold up their loop, and every offer on it.
+        if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { putIdleToRest() }
         guard ticks % Self.ticksBeforeRest == 0 else { return }
         // What has arrived, or is too old, is let go with the next record; where none comes, it gets one of its own.
         let isDue = !overlay.trims.isEmpty || state.archive.isDue(at: now(clock), settings.retention)
         if isLeading, pending.isEmpty, isDue { append(ShardRecord(time: now(clock)), releases: []) }
+    }
+
+    private func putIdleToRest() {
         for id in cooling where !warm.contains(id) {
             guard let cell = awake(id) else { continue }
             guard cell.isAtRest else {

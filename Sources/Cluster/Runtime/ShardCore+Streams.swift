@@ -26,7 +26,14 @@ extension ShardCore {
 
     /// Tells other shards what of theirs has been taken in since the last time: they can forget it.
     func acknowledge() {
-        for source in unmarked.keys.sorted() { release(.mark(source)) }
+        for source in unmarked.keys.sorted() {
+            // Nobody waits for it: an open record keeps its time (``Entity/companyTime``).
+            if draft == nil {
+                release(.mark(source))
+            } else {
+                pending[pending.endIndex - 1].releases.append(.mark(source))
+            }
+        }
         unmarked.removeAll(keepingCapacity: true)
     }
 
