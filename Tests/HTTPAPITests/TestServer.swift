@@ -23,7 +23,7 @@ struct TestServer: Sendable {
 
     /// Starts a server, runs `body` with it, and stops it gracefully.
     static func run(
-        authority: TestAuthority? = nil, nodes: [NodeID] = [NodeID("n1")],
+        authority: TestAuthority? = nil, nodes: [NodeID] = [NodeID("n1")], transport: any Transport = SilentTransport(),
         log: (any LogHandler)? = nil, told: ToldCalls? = nil, requestLimit: TimeAmount = .seconds(60),
         beforeClosing: @escaping @Sendable () async -> Void = {},
         _ body: @escaping @Sendable (TestServer) async throws -> Void
@@ -39,8 +39,7 @@ struct TestServer: Sendable {
             world: NodeWorld(
                 clock: SystemClock(), loops: loops, log: VolatileLog(node: NodeID("n1"), map: settings.map), seed: 7))
         let system = TandemSystem(node: node)
-        let silent = SilentTransport()
-        node.start(transport: silent)
+        node.start(transport: transport)
         defer { node.stop() }
         let follower = CentreFollower(node: node, zones: { TimeZones.offsets(of: $0) })
         follower.start()
