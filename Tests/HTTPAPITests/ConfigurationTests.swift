@@ -24,6 +24,12 @@ import Testing
             let absent = try await admin.send(
                 "PUT", "/api/v1/skills/none", json: ["name": "N"], headers: [("If-Match", "*")])
             #expect(absent.status == 412)
+            for (match, status) in [("*", 412), (#""a,b" , W/"1","#, 412), ("0", 400), (#"x1""#, 400)] {
+                let both = try await admin.send(
+                    "PUT", "/api/v1/skills/none", json: ["name": "N"],
+                    headers: [("If-Match", match), ("If-None-Match", "*")])
+                #expect(both.status == status, "\(match)")
+            }
             let read = try await admin.send("GET", path)
             #expect(try read.body == ["id": "billing", "name": "Y", "kind": "skill"])
             let written = try await admin.send("PUT", path, read.bytes)

@@ -8,6 +8,29 @@ import Testing
 
 @Suite struct CustomerTests {
     @Test(.timeLimit(.minutes(1)))
+    func `a customer is gone when its erasure is answered`() async throws {
+        try await TestServer.run { server in
+            let driver = ErasureDriver(system: server.system) { _ in }
+            let driving = Task { await driver.run() }
+            defer { driving.cancel() }
+            let admin = try server.client("admin")
+            let id = try await admin.send("POST", "/api/v1/customers", json: ["name": "Zoe"]).text("id")
+            #expect(try await admin.send("DELETE", "/api/v1/customers/\(id)").text("state") == "purging")
+            #expect(try await admin.send("GET", "/api/v1/customers/\(id)").status == 404)
+        }
+    }
+
+    @Test func `an identifier of the right form that nobody can have finds nobody`() async throws {
+        try await TestServer.run { server in
+            let long = String(repeating: "%C3%A4", count: 200)
+            for query in ["handle=\(long)", "email=\(long)@example.org"] {
+                let answer = try await server.client("admin").send("GET", "/api/v1/customers?\(query)")
+                #expect(try answer.body["items"]?.list == [], "\(answer)")
+            }
+        }
+    }
+
+    @Test(.timeLimit(.minutes(1)))
     func `a journey goes on from any place that a client makes up`() async throws {
         try await TestServer.run { server in
             let client = try server.client("integration")

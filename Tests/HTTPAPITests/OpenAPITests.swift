@@ -50,6 +50,18 @@ import Testing
         }
     }
 
+    @Test func `parameters that depend on each other are described once, with their rule`() async throws {
+        try await TestServer.run { server in
+            let bytes = try await TestClient(server: server).send("GET", "/api/v1/openapi.json").bytes
+            let operation = try JSONParserForDocuments.parse(bytes)["paths"]?["/api/v1/audit"]?["get"]
+            let query = (operation?["parameters"]?.list ?? []).filter { $0["in"]?.text == "query" }
+            #expect(query.compactMap { $0["name"]?.text } == ["limit", "cursor", "sort", "from", "to", "filter"])
+            let schema = try #require(query.last?["schema"])
+            #expect(schema["properties"]?.members?.map(\.name) == ["customer", "conversation", "agent", "who"])
+            #expect(schema["dependentSchemas"]?["customer"]?["maxProperties"]?.integer == 1)
+        }
+    }
+
     @Test func `operation ids are unique and references lead somewhere`() async throws {
         try await TestServer.run { server in
             let bytes = try await TestClient(server: server).send("GET", "/api/v1/openapi.json").bytes

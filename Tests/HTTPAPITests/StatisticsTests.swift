@@ -64,7 +64,8 @@ import Testing
             let bad = [
                 ("statistics?from=yesterday", 400), ("statistics?from=2026-02-30T00:00:00Z", 400),
                 ("statistics?from=2026-02-03T00:00:00%2B24:00", 400), ("statistics?from=2026-02-03T00:00:00", 400),
-                ("statistics?from=2026-02-02T00:00:00Z&to=2026-02-01T00:00:00Z", 400), ("statistics?queue=none", 404),
+                ("statistics?from=2026-02-02T00:00:00Z&to=2026-02-01T00:00:00Z", 422), ("statistics?queue=none", 404),
+                ("statistics?groupBy=queue,", 400), ("statistics?groupBy=agent,agent", 400),
                 ("statistics?groupBy=colour", 400), ("statistics?groupBy=skill,agent", 400),
                 ("statistics?groupBy=agent&agent=nobody", 404), ("statistics?agent=ana", 400),
                 ("queues/none/ewt", 404), ("queues/service/ewt?mediaType=fax", 400),

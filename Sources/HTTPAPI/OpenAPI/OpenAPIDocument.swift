@@ -46,7 +46,7 @@ enum OpenAPIDocument {
         ("PreconditionFailed", 412, "If-Match or If-None-Match does not hold."),
         ("TooLarge", 413, "The body has more than 1 MiB, or holds more than one step of the log takes."),
         ("UnsupportedMediaType", 415, "The body is no JSON in UTF-8."),
-        ("Invalid", 422, "Fields break rules, or the Idempotency-Key came with another body before."),
+        ("Invalid", 422, "Fields or parameters break rules, or the Idempotency-Key came with another body before."),
         ("Failed", 500, "The node failed; it may have happened."),
         ("NotExecuted", 503, "Nothing happened; Retry-After tells when to try again."),
         ("OutcomeUnknown", 504, "It may have happened: repeat with the same Idempotency-Key."),
@@ -82,12 +82,13 @@ enum OpenAPIDocument {
                 "schema": ["type": "string", "minLength": 1, "maxLength": 512],
             ]
         }
-        all += route.query.map { parameter in
+        all += route.query.filter { route.queryRule?.names.contains($0.name) != true }.map { parameter in
             [
                 "name": .text(parameter.name), "in": "query", "required": .flag(parameter.isRequired),
                 "description": .text(parameter.note), "schema": parameter.schema.openAPI,
             ]
         }
+        if let rule = route.queryRule { all.append(filter(rule, of: route.query)) }
         if route.isKeyed {
             all.append(
                 header(
@@ -95,7 +96,10 @@ enum OpenAPIDocument {
                     Schema.text(1...RequestHeaders.keyLimit, RequestHeaders.keyPattern).openAPI))
         }
         if route.isConditional, route.method != "GET" {
-            let condition: JSONValue = ["type": "string", "pattern": .text(VersionCondition.pattern)]
+            // With `*` inside the pattern schemathesis finds no valid value, and sends an invalid one as valid.
+            let condition: JSONValue = [
+                "type": "string", "anyOf": [["enum": ["*"]], ["pattern": .text(VersionCondition.pattern)]],
+            ]
             all.append(header("If-Match", "The ETag that is replaced, or * for any.", condition))
             all.append(header("If-None-Match", "* to create only.", condition))
         }
@@ -108,6 +112,20 @@ enum OpenAPIDocument {
         }
         all.append(["$ref": "#/components/parameters/Trace"])
         return all
+    }
+
+    /// OpenAPI ties parameters to each other only as members of an exploded object, whose own name is never sent.
+    private static func filter(_ rule: Route.QueryRule, of query: [Route.QueryParameter]) -> JSONValue {
+        let properties = query.filter { rule.names.contains($0.name) }.compactMap {
+            Schema.Field.required($0.name, $0.schema, $0.note).openAPI
+        }
+        let shape: [JSONValue.Member] = [
+            .init("type", "object"), .init("properties", .object(properties)), .init("additionalProperties", false),
+        ]
+        return [
+            "name": "filter", "in": "query", "required": .flag(rule.isRequired), "description": .text(rule.note),
+            "style": "form", "explode": true, "schema": .object(shape + (rule.keywords.members ?? [])),
+        ]
     }
 
     private static func header(_ name: String, _ note: String, _ schema: JSONValue) -> JSONValue {
@@ -171,6 +189,7 @@ extension Route {
         if template.hasSuffix("/conversations") || !query.filter({ $0.name == "drainTo" }).isEmpty {
             statuses.insert(422)
         }
+        if template == "\(Self.base)/statistics" { statuses.insert(422) }
         switch body {
         case .unread: break
         case .json, .optional, .lines, .empty: statuses.formUnion([413, 415, 422])

@@ -20,6 +20,9 @@ enum AuditRoutes {
             .init(name: "from", schema: .time, note: "At this time or later."),
             .init(name: "to", schema: .time, note: "Before this time."),
         ],
+        queryRule: .init(
+            names: ["customer", "conversation", "agent", "who"], note: "customer goes with none of the others.",
+            keywords: ["dependentSchemas": ["customer": ["maxProperties": 1]]]),
         answers: [
             .init(
                 status: 200, note: "A page, the newest first; it may be short, and even empty, before the last one.",

@@ -39,7 +39,7 @@ enum BackupRoutes {
         var place = BackupPlace.start
         if let text = request.query["cursor"] {
             guard let known = Base64URL.decode(text).flatMap({ try? BackupPlace(decoding: $0) }) else {
-                throw Problem.malformedQuery("cursor", "is none of this list")
+                throw Problem.unknownCursor()
             }
             place = known
         } else {

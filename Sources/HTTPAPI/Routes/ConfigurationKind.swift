@@ -186,15 +186,17 @@ extension APIRequest {
     /// The version that a write replaces, from `If-Match` and `If-None-Match`; nil writes whatever is there.
     /// - Throws: a 412 problem when the condition is false already.
     func expectedVersion(current: UInt64?) throws(Problem) -> UInt64? {
-        switch try VersionCondition(ifNoneMatch) {
+        let (match, noneMatch) = (try VersionCondition(ifMatch), try VersionCondition(ifNoneMatch))
+        switch noneMatch {
         case .none: break
         case .any:
             guard current == nil else { throw .preconditionFailed("It exists already") }
-            return 0
+            // Both have to hold (RFC 9110 section 13.2.2).
+            if case .none = match { return 0 }
         case .versions(let versions):
             if let current, versions.contains(current) { throw .preconditionFailed("Its version is \(current) now") }
         }
-        switch try VersionCondition(ifMatch) {
+        switch match {
         case .none: return nil
         case .any:
             guard let current else { throw .preconditionFailed("It does not exist") }

@@ -11,6 +11,9 @@ extension CustomerRoutes {
     /// Of which a report tells; the journey has the rest.
     private static let reportedEvents = 10_000
     private static let reportedAccesses = 1_000
+    /// How long an answer waits for entities to forget; the driver looks for work once a second.
+    private static let erasingPatience = Span.seconds(3)
+    private static let erasingPause = Duration.milliseconds(100)
 
     static let rights: [Route] = [
         Route(
@@ -39,8 +42,24 @@ extension CustomerRoutes {
         services.logger.notice(
             "a customer is to be forgotten",
             metadata: ["tandem.customer": "\(text)", "tandem.by": "\(request.principal.subject)"])
-        return APIAnswer(202, view(erasure)).with(
+        return APIAnswer(202, view(await progress(of: erasure, services))).with(
             "Location", "\(Route.base)/cluster/operations/\(name(of: erasure.number))")
+    }
+
+    /// Waits until the customer is gone, so that whoever reads next finds nobody; not for conversations that go on.
+    /// The wish is committed, so no failure here is one of the request.
+    private static func progress(of asked: Erasure, _ services: APIServices) async -> Erasure {
+        let end = services.now + erasingPatience
+        var erasure = asked
+        while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
+            try? await Task.sleep(for: erasingPause)
+            let reply = try? await services.call(until: end) {
+                try await services.system.erasures.perform(.find(asked.number))
+            }
+            guard let later = reply?.erasures.first else { break }
+            erasure = later
+        }
+        return erasure
     }
 
     private static func name(of number: UInt64) -> String { "erasure-\(number)" }

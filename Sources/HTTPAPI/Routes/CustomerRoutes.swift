@@ -20,8 +20,13 @@ enum CustomerRoutes {
         Route(
             method: "GET", template: all, summary: "Find customers by an identifier", roles: roles,
             query: CustomerIdentifier.Kind.allCases.map {
-                .init(name: $0.rawValue, schema: .text(1...CustomerIdentifier.longest), note: "Those who have it.")
+                .init(
+                    name: $0.rawValue, schema: .text(1...CustomerIdentifier.longest, pattern(of: $0)),
+                    note: "Those who have it.")
             },
+            queryRule: .init(
+                names: CustomerIdentifier.Kind.allCases.map(\.rawValue), note: "Exactly one identifier.",
+                keywords: ["minProperties": 1, "maxProperties": 1], isRequired: true),
             answers: [.init(status: 200, note: "All who have it.", schema: .page(.customerView))], handler: list),
         Route(
             method: "POST", template: "\(all)/resolve", summary: "Say whose an identifier is", roles: roles,
@@ -84,6 +89,14 @@ enum CustomerRoutes {
 
     static func missing(_ text: String) -> Problem { .notFound("customer '\(text.prefix(64))'") }
 
+    private static func pattern(of kind: CustomerIdentifier.Kind) -> String? {
+        switch kind {
+        case .email: "^[^@ ]+@[^@ ]+$"
+        case .phone: #"^[ ()./-]*\+[ ()./-]*[1-9]([ ()./-]*[0-9]){5,14}[ ()./-]*$"#
+        case .handle, .externalID: nil
+        }
+    }
+
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
         let asked = CustomerIdentifier.Kind.allCases.filter { request.query[$0.rawValue] != nil }
@@ -93,6 +106,8 @@ enum CustomerRoutes {
             )
         }
         guard let identifier = CustomerIdentifier(kind, text) else {
+            // It has the form, but nobody can have it: too many bytes, say.
+            if pattern(of: kind).map(text.fits(pattern:)) ?? true { return .page([], nil, asOf: began) }
             throw Problem.malformedQuery(kind.rawValue, "must be \(CustomerBody.form(of: kind))")
         }
         var items: [JSONValue] = []

@@ -10,10 +10,7 @@ struct StatisticsReport {
     }
 
     /// The form of `groupBy`.
-    static let groupPattern = {
-        let one = "(queue|media|agent|skill|wrapUpCode)"
-        return "^\(one)(,\(one))*$"
-    }()
+    static let groupPattern = "^((queue|media),)*(queue|media|agent|skill|wrapUpCode)(,(queue|media))*$"
 
     let (from, to): (Instant, Instant)
     let byQueue: Bool
@@ -28,9 +25,9 @@ struct StatisticsReport {
     static let agentLimit = 1_000
 
     init(_ request: APIRequest, now: Instant) throws {
-        let asked = Set((request.query["groupBy"] ?? "queue").split(separator: ",").map(String.init))
+        let asked = (request.query["groupBy"] ?? "queue").split(separator: ",", omittingEmptySubsequences: false)
         (byQueue, byMedia) = (asked.contains("queue"), asked.contains("media"))
-        let subjects = asked.subtracting(["queue", "media"]).sorted()
+        let subjects = asked.filter { $0 != "queue" && $0 != "media" }.map(String.init)
         subject = subjects.first.flatMap(Subject.init)
         guard subjects.count == (subject == nil ? 0 : 1) else {
             let isKnown = subjects.allSatisfy { Subject(rawValue: $0) != nil }
@@ -40,7 +37,7 @@ struct StatisticsReport {
         isOfOneQueue = request.query["queue"] != nil
         from = try request.time("from") ?? Instant(microseconds: now.microseconds - 86_400_000_000)
         to = try request.time("to") ?? now
-        guard from <= to else { throw Problem.malformedQuery("from", "lies behind 'to'") }
+        guard from <= to else { throw Problem.invalidQuery("from", "lies behind 'to'") }
     }
 
     /// Of each queue, from the last full or half hour on.

@@ -19,6 +19,13 @@ enum StatisticsRoutes {
                     name: "groupBy", schema: .text(1...64, StatisticsReport.groupPattern),
                     note: "queue (as if absent), media, and one of agent, skill and wrapUpCode, with commas between."),
             ],
+            queryRule: .init(
+                names: ["agent", "groupBy"], note: "agent needs groupBy with agent.",
+                keywords: [
+                    "dependentSchemas": [
+                        "agent": ["required": ["groupBy"], "properties": ["groupBy": ["pattern": "agent"]]]
+                    ]
+                ]),
             answers: [.init(status: 200, note: "A line for each group.", schema: .statistics)], handler: statistics),
         Route(
             method: "GET", template: "\(Route.base)/queues/{id}/ewt", summary: "What a new interaction would wait",
@@ -67,7 +74,7 @@ enum StatisticsRoutes {
             ids = ids.filter(members.contains)
         }
         guard ids.count <= StatisticsReport.agentLimit else {
-            throw Problem.malformedQuery(
+            throw Problem.invalidQuery(
                 "groupBy",
                 "would ask \(ids.count) agents, more than \(StatisticsReport.agentLimit): name a queue or an agent")
         }

@@ -67,6 +67,13 @@ extension Schema.Field {
     }
 }
 
+extension String {
+    /// Whether all of it is as a pattern of the OpenAPI document says. The pattern is compiled each time.
+    func fits(pattern: String) -> Bool {
+        (try? Regex(pattern).matchingSemantics(.unicodeScalar).wholeMatch(in: self)) != nil
+    }
+}
+
 extension JSONValue {
     /// A schema that takes null, too, which stands for absence.
     fileprivate var orNull: JSONValue {

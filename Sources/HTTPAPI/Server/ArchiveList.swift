@@ -102,7 +102,7 @@ extension APIRequest {
         var cursor = ArchiveList.Cursor.start
         if let end = try time("to") { cursor.place = ArchivePlace(time: end.microseconds, number: 0) }
         guard let text = query["cursor"] else { return cursor }
-        guard let known = ArchiveList.Cursor(text) else { throw .malformedQuery("cursor", "is none of this list") }
+        guard let known = ArchiveList.Cursor(text) else { throw .unknownCursor() }
         return min(cursor, known)
     }
 }

@@ -40,6 +40,16 @@ extension Problem {
         .malformed("The query parameter '\(name)' \(detail)")
     }
 
+    /// Of a parameter that is as its schema says.
+    static func invalidQuery(_ name: String, _ detail: String) -> Problem {
+        Problem(
+            422, "invalid-query", "The query breaks a rule", "The query parameter '\(name)' \(detail). Nothing changed."
+        )
+    }
+
+    /// Cursors are opaque like ids: to a client one is known or unknown.
+    static func unknownCursor() -> Problem { .notFound("page of this list at the query parameter 'cursor'") }
+
     static func malformedJSON(_ detail: String) -> Problem {
         Problem(400, "malformed-json", "The body is not the JSON that is accepted here", "\(detail). Nothing changed.")
     }

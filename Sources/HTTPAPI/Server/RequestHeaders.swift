@@ -72,8 +72,8 @@ enum VersionCondition {
     case any
     case versions([UInt64])
 
-    /// What is understood, and a little less: `*`, or entity tags in quotes.
-    static let pattern = #"^(\*|(W/)?"[!#-+.-~]*"(, (W/)?"[!#-+.-~]*")*)$"#
+    /// What is understood beside `*`: a list of entity tags in ASCII (RFC 9110 sections 5.6.1 and 8.8.3).
+    static let pattern = #"^(,[ \t]*)*(W/)?"[!#-~]*"(([ \t]*,)+[ \t]*(W/)?"[!#-~]*")*([ \t]*,)*$"#
 
     /// - Throws: a 400 problem when it is no list of entity tags. Weak and foreign tags match nothing.
     init(_ header: String?) throws(Problem) {
@@ -81,14 +81,14 @@ enum VersionCondition {
             self = .none
             return
         }
-        let parts = header.split(separator: ",").map { $0.filter { !$0.isWhitespace } }
-        if parts == ["*"] {
+        if header == "*" {
             self = .any
             return
         }
-        guard !parts.isEmpty,
-            parts.allSatisfy({ $0.hasSuffix("\"") && $0.count > 1 && $0.contains("\"") && $0 != "\"" })
-        else { throw .malformed("If-Match and If-None-Match take *, or entity tags in quotes") }
-        self = .versions(parts.compactMap { UInt64($0.dropFirst().dropLast()) })
+        guard header.fits(pattern: Self.pattern) else {
+            throw .malformed("If-Match and If-None-Match take *, or entity tags in quotes")
+        }
+        let tags = header.matches(of: #/(W/)?"([^"]*)"/#)
+        self = .versions(tags.compactMap { $0.1 == nil ? UInt64($0.2) : nil })
     }
 }

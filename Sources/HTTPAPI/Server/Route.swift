@@ -25,6 +25,15 @@ struct Route: Sendable {
         var isRequired = false
     }
 
+    /// Query parameters that depend on each other: written only, the handler sees to it.
+    struct QueryRule: Sendable {
+        let names: [String]
+        let note: String
+        /// Of JSON Schema, for an object that has these parameters as its members.
+        let keywords: JSONValue
+        var isRequired = false
+    }
+
     struct Answer: Sendable {
         let status: Int
         let note: String
@@ -38,6 +47,7 @@ struct Route: Sendable {
     /// Empty: no token is needed.
     let roles: [Role]
     var query: [QueryParameter] = []
+    var queryRule: QueryRule?
     var body = Body.unread
     /// Takes `If-Match` and `If-None-Match`, gives `ETag`.
     var isConditional = false
