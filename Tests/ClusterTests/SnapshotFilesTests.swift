@@ -163,6 +163,10 @@ import Testing
                 #expect(throws: SnapshotError.archive(.missing(part: part))) {
                     try transfer(snapshot, from: &source, to: &target)
                 }
+                // Nor would it find the state after a crash.
+                #expect(throws: SnapshotError.notFound(group: 7, index: 9)) {
+                    try target.load(group: 7, mark: stored(snapshot))
+                }
                 write(part..<part + 1, to: &source)
                 #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
                 #expect(try target.archive.missing(group: 7, of: 0..<3) == nil)

@@ -142,6 +142,8 @@ public struct SnapshotFiles {
     package mutating func take(_ piece: SnapshotPiece) throws(SnapshotError) -> Taken {
         let group = piece.shard.number
         if let file = piece.file { return try take(piece, of: file) }
+        // Parts first: after a crash recovery takes any whole file of a state, and asks for nothing more.
+        if let wanted = try missingPlace(piece) { return .next(wanted) }
         let receiver: SnapshotReceiver
         if let open = receivers[group], open.mark == piece.mark, open.receiver.totalBytes == piece.total {
             receiver = open.receiver
@@ -164,7 +166,7 @@ public struct SnapshotFiles {
             receiver.discard()
             throw error
         }
-        return try completed(piece)
+        return .complete(try load(group: group, mark: piece.mark))
     }
 
     private mutating func take(_ piece: SnapshotPiece, of file: ArchiveName) throws(SnapshotError) -> Taken {
@@ -177,17 +179,15 @@ public struct SnapshotFiles {
         } catch {
             throw .archive(error)
         }
-        return try completed(piece)
+        return .next(try missingPlace(piece) ?? SnapshotPlace())
     }
 
-    /// A file has come: the next one is wanted, until this node has all that belongs to the state.
-    private func completed(_ piece: SnapshotPiece) throws(SnapshotError) -> Taken {
-        let group = piece.shard.number
+    /// The first part that belongs to the state and is not here.
+    private mutating func missingPlace(_ piece: SnapshotPiece) throws(SnapshotError) -> SnapshotPlace? {
         do throws(ArchiveError) {
-            if let part = try archive.missing(group: group, of: piece.parts) {
-                return .next(SnapshotPlace(part: part))
-            }
+            // What waits in memory would not be there after a crash.
+            try archive.settle(group: piece.shard.number)
+            return try archive.missing(group: piece.shard.number, of: piece.parts).map { SnapshotPlace(part: $0) }
         } catch { throw .archive(error) }
-        return .complete(try load(group: group, mark: piece.mark))
     }
 }

@@ -269,19 +269,23 @@ public struct ArchiveStore {
             UInt64(bytes.count) <= total - min(offset, total)
         else { throw .misplaced(expected: arriving[path]?.offset ?? 0) }
         let next = offset + UInt64(bytes.count)
-        try ArchiveError.onDisk { () throws(DiskError) in
+        do throws(DiskError) {
             try open.file.write(bytes, at: offset)
             if next == total { try open.file.sync() }
+        } catch {
+            // After a failed sync nobody knows what the file holds.
+            letGo { $0 == path }
+            throw .disk(error)
         }
         arriving[path]?.offset = next
         guard next == total else { return next }
         arriving[path] = nil
         open.file.close()
-        try ArchiveError.onDisk { () throws(DiskError) in
-            try disk.rename(path, to: name.path(in: group))
-            try disk.syncDirectory(ArchiveName.folder(of: group))
-        }
-        do throws(ArchiveError) { try verify(name, group: group) } catch {
+        try ArchiveError.onDisk { () throws(DiskError) in try disk.rename(path, to: name.path(in: group)) }
+        do throws(ArchiveError) {
+            try ArchiveError.onDisk { () throws(DiskError) in try disk.syncDirectory(ArchiveName.folder(of: group)) }
+            try verify(name, group: group)
+        } catch {
             try distrust(name, group: group)
             throw error
         }
