@@ -181,7 +181,7 @@ import Testing
                 let snapshot = snapshot(1_000, parts: 0..<3)
                 write(0..<5, to: &source)
                 try source.save(snapshot)
-                #expect(source.missingPart(group: 7, of: first..<5) == nil)
+                source.retain(from: first, group: 7)
                 #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
                 #expect(try target.archive.names(group: 7).map(\.first) == (first == 2 ? [2] : []))
             }

@@ -61,6 +61,8 @@ final class ArchiveMending: Sendable {
     /// Ticks between two looks: at one shard, since each costs a listing of a folder.
     private static let ticks = 2
     private let state = Mutex((tick: 0, turn: 0, isBusy: false, urgent: [UInt32]()))
+    /// Shards of which all files are being read.
+    let proving = Mutex<Set<ShardID>>([])
 
     /// Whose turn it is, where it is time for one; the next one comes after ``end()``.
     func begin(among shards: [Shard]) -> Shard? {
@@ -211,7 +213,26 @@ extension ClusterNode {
         if let shard = mending.begin(among: shardsInOrder) { mend(shard) }
     }
 
-    private func mend(_ shard: Shard) {
+    /// Reads all files of a shard, with other work between two of them; what is not whole is fetched soon.
+    /// - Parameter whole: called only if nothing is missing or damaged, and nobody else is reading them just now.
+    func proveArchive(of id: ShardID, whole: @escaping @Sendable () -> Void) {
+        guard let shelf = world.shelf else { return whole() }
+        guard let shard = shard(id), mending.proving.withLock({ $0.insert(id).inserted }) else { return }
+        @Sendable func end(isWhole: Bool) {
+            mending.proving.withLock { _ = $0.remove(id) }
+            if isWhole { whole() }
+        }
+        @Sendable func prove(_ parts: Range<UInt64>) {
+            guard let first = parts.first else { return end(isWhole: true) }
+            shelf.run { files in
+                guard let next = files.prove(first, group: id.number) else { return end(isWhole: false) }
+                prove(parts.clamped(to: next..<UInt64.max))
+            }
+        }
+        shard.enter { prove($0.archiveParts) }
+    }
+
+    private func mend(_ shard: Shard, from first: UInt64 = 0) {
         guard let shelf = world.shelf else { return mending.end() }
         shard.enter { [weak self] entered in
             let (id, parts) = (entered.id, entered.archiveParts)
@@ -221,7 +242,9 @@ extension ClusterNode {
                 files.tidy()
                 guard parts.upperBound > 0 else { return mending.end() }
                 if files.settle(group: id.number) { shard.enter { $0.isWritten(parts.upperBound - 1) } }
-                guard let part = files.missingPart(group: id.number, of: parts) else { return mending.end() }
+                files.retain(from: parts.lowerBound, group: id.number)
+                let rest = parts.clamped(to: first..<UInt64.max)
+                guard let part = files.missingPart(group: id.number, of: rest) else { return mending.end() }
                 let map = map
                 fetch(part, of: shard, at: 0, from: map.nodes.filter { $0 != self.id && map.hosts($0, id) }[...])
             }
@@ -230,7 +253,14 @@ extension ClusterNode {
 
     /// Takes the file that holds a part from the first of these nodes that has it.
     private func fetch(_ part: UInt64, of shard: Shard, at offset: UInt64, from peers: ArraySlice<NodeID>) {
-        guard let peer = peers.first, let shelf = world.shelf else { return mending.end() }
+        guard let shelf = world.shelf else { return mending.end() }
+        guard let peer = peers.first else {
+            // What nobody gives does not keep later gaps open.
+            return shelf.run { [weak self] files in
+                let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
+                if let later { self?.mend(shard, from: later.first) } else { self?.mending.end() }
+            }
+        }
         ask(.archiveFile(shard.id, part: part, offset: offset), of: peer) { [weak self] answer in
             guard let self else { return }
             guard case .success(let bytes) = answer, let piece = Self.piece(bytes), piece.name.parts.contains(part)
@@ -240,7 +270,7 @@ extension ClusterNode {
             shelf.run { files in
                 switch files.take(piece, at: offset, group: shard.id.number) {
                 case .next(let next): self.fetch(part, of: shard, at: next, from: peers)
-                case .complete: self.mend(shard)
+                case .complete: self.mend(shard, from: part + 1)
                 case .failed: self.fetch(part, of: shard, at: 0, from: peers.dropFirst())
                 }
             }

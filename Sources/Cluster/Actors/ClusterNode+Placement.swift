@@ -164,7 +164,12 @@ extension ClusterNode {
 
     /// A group that is led here is so far on its way.
     func reached(_ shard: ShardID, _ stage: MoveStage, _ decision: UInt64) {
-        ask(.reached(shard, stage, decision: decision)) { _ in }
+        let tell: @Sendable () -> Void = { [weak self] in self?.ask(.reached(shard, stage, decision: decision)) { _ in }
+        }
+        let map = map
+        guard stage == .settled, map.target(of: shard) == [id], map.replicas(of: shard) != [id] else { return tell() }
+        // All others remove their files when they hear of it. The log says it again until the map shows it.
+        proveArchive(of: shard, whole: tell)
     }
 
     /// The log follows another map.

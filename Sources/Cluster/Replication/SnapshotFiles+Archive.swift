@@ -28,11 +28,23 @@ extension SnapshotFiles {
     /// Tries again what waits for a full disk; true when nothing waits any more.
     mutating func settle(group: UInt32) -> Bool { (try? archive.settle(group: group)) != nil }
 
-    /// Lets go of what came before these parts, and says which of them is missing: nil where none is, or the disk does not say.
-    package mutating func missingPart(group: UInt32, of parts: Range<UInt64>) -> UInt64? {
-        try? archive.letGo(before: parts.lowerBound, group: group)
-        retained[group] = parts.lowerBound
-        return (try? archive.missing(group: group, of: parts)).flatMap(\.self)
+    /// Retention has let go of what came before this part.
+    package mutating func retain(from part: UInt64, group: UInt32) {
+        try? archive.letGo(before: part, group: group)
+        retained[group] = part
+    }
+
+    /// The first of these that is missing: nil where none is, or the disk does not say.
+    func missingPart(group: UInt32, of parts: Range<UInt64>) -> UInt64? {
+        (try? archive.missing(group: group, of: parts)).flatMap(\.self)
+    }
+
+    /// Reads all of the file that holds a part.
+    /// - Returns: the first part behind it; nil where it is missing or damaged.
+    mutating func prove(_ part: UInt64, group: UInt32) -> UInt64? {
+        let end = archivePiece(holding: part, group: group, at: 0)?.name.parts.upperBound
+        if end == nil { lacking.insert(group) }
+        return end
     }
 
     /// Nil where the part is not here, either.
