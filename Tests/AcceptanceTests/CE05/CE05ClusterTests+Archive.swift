@@ -32,6 +32,29 @@ extension CE05ClusterTests {
         try await stop(Self.nodes)
     }
 
+    @Test func `one of two nodes is emptied only when the other has every journey whole`() async throws {
+        try await cluster.prepare(agents: ["ann"])
+        try await cluster.prepareFounder("n1")
+        try await cluster.startAndWait("n1")
+        let centre = try cluster.centre(["n1"])
+        let customer = try #require(try await centre.get("admin", "POST", "/customers", ["name": "Ada"])["id"]?.text)
+        try await cluster.prepareJoiner("n2", seeds: ["n1"], token: try await cluster.token(for: "n2", of: ["n1"]))
+        try await cluster.startAndWait("n2")
+        try await cluster.wait("both have a copy of everything") {
+            try await cluster.ask(["n1"], "shards", "rebalance", "--concurrent", "8", "--wait").code == 0
+        }
+        try await fillJourney(of: customer, saying: "hello")
+        func file(of node: String) throws -> String? { try cluster.files(in: node).first { $0.hasSuffix(".arc") } }
+        try await cluster.wait("both have the file") { try file(of: "n1") != nil && file(of: "n2") != nil }
+        let path = try #require(try file(of: "n1"))
+        try cluster.damage(path, at: try cluster.contents(of: path).count / 2)
+
+        _ = try await cluster.control("node", "drain", "n2", "--wait", of: ["n1"])
+        try await cluster.wait("the other copy is gone") { try file(of: "n2") == nil }
+        #expect(try await exported(customer) == Self.numbers)
+        try await stop(["n2", "n1"])
+    }
+
     @Test func `tandemctl shows the newest events of a journey, and exports all`() async throws {
         try await cluster.prepare(agents: ["ann"])
         try await cluster.prepareFounder("n1")

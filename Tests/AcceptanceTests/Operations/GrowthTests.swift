@@ -5,17 +5,6 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(3))) struct GrowthTests {
     private let cluster = ProcessCluster()
 
-    private func token(for node: String, of names: [String]) async throws -> String {
-        var token = ""
-        // A founder is ready before it has written down that the cluster is founded.
-        try await cluster.wait("a token can be made") {
-            let answer = try await cluster.ask(names, "join-token", "create", "--node", node)
-            token = answer.text
-            return answer.code == 0
-        }
-        return token
-    }
-
     private func members(_ names: [String]) async throws -> [String: String] {
         let text = try await cluster.control("cluster", "members", "--output", "json", of: names)
         let nodes = try JSONDecoder().decode([Node].self, from: Data(text.utf8))
@@ -57,7 +46,7 @@ import Testing
         _ = try await cluster.control("apply", "-f", "centre.yaml", of: ["n1"])
         var names = ["n1"]
         for name in ["n2", "n3"] {
-            try await cluster.prepareJoiner(name, seeds: names, token: try await token(for: name, of: names))
+            try await cluster.prepareJoiner(name, seeds: names, token: try await cluster.token(for: name, of: names))
             try await cluster.startAndWait(name)
             names.append(name)
         }
@@ -92,7 +81,7 @@ import Testing
         try await cluster.prepareFounder("n1")
         try await cluster.startAndWait("n1")
 
-        let forAnother = try await token(for: "n4", of: ["n1"])
+        let forAnother = try await cluster.token(for: "n4", of: ["n1"])
         try await cluster.prepareJoiner("n2", seeds: ["n1"], token: forAnother)
         try await isRefused("n2", because: "another node")
 
@@ -108,7 +97,7 @@ import Testing
         cluster.signal(SIGTERM, "n4")
         #expect(try await cluster.end(of: "n4").code == 0)
         try cluster.wipe("n4")
-        try await cluster.prepareJoiner("n4", seeds: ["n1"], token: try await token(for: "n4", of: ["n1"]))
+        try await cluster.prepareJoiner("n4", seeds: ["n1"], token: try await cluster.token(for: "n4", of: ["n1"]))
         try await isRefused("n4", because: "another disk")
         #expect(try await members(["n1"]).keys.sorted() == ["n1", "n4"])
     }

@@ -92,6 +92,18 @@ final class ProcessCluster {
         try await finish(text, name, certificates: certificates)
     }
 
+    /// With which a node may join.
+    func token(for node: String, of names: [String]) async throws -> String {
+        var token = ""
+        // A founder is ready before it has written down that the cluster is founded.
+        try await wait("a token can be made") {
+            let answer = try await ask(names, "join-token", "create", "--node", node)
+            token = answer.text
+            return answer.code == 0
+        }
+        return token
+    }
+
     private func finish(_ text: String, _ name: String, certificates: String) async throws {
         if !FileManager.default.fileExists(atPath: folder.appending(path: "\(certificates)/\(name).pem").path) {
             _ = try await control("certs", "issue", "--dir", certificates, "--node", name, "--host", address)
