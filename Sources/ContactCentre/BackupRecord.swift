@@ -52,17 +52,17 @@ public struct BackupPlace: Sendable, Equatable, WireValue {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(part.rawValue)
-        writer.write(after)
         writer.write(rest != nil)
         writer.write(rest?.time ?? 0)
         writer.write(rest?.number ?? 0)
+        writer.write(raw: Array(after.utf8))
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         let tag = try reader.read(UInt8.self)
         guard let part = Part(rawValue: tag) else { throw .unknownTag("part of a backup", Int(tag)) }
-        let (after, isWithin) = (try reader.readString(), try reader.readFlag())
+        let isWithin = try reader.readFlag()
         let rest = Rest(time: try reader.read(Int64.self), number: try reader.read(UInt64.self))
-        self.init(part, after: after, rest: isWithin ? rest : nil)
+        self.init(part, after: String(decoding: reader.readRest(), as: UTF8.self), rest: isWithin ? rest : nil)
     }
 }

@@ -45,8 +45,8 @@ import Testing
                         var writer = ByteWriter()
                         writer.write(time)
                         writer.write(number)
-                        writer.write(customer)
-                        let answer = try await client.send("GET", "\(path)?cursor=\(Base64URL.encode(writer.bytes))")
+                        let cursor = (writer.bytes + customer.utf8).map { String(256 + Int($0), radix: 16).dropFirst() }
+                        let answer = try await client.send("GET", "\(path)?cursor=\(cursor.joined())")
                         #expect(answer.status == 200, "\(answer)")
                         #expect(try answer.body["items"]?.list?.count == (time == .max ? 1 : 0))
                     }

@@ -33,7 +33,7 @@ extension MalformedRequestTests {
             name: "merging nobody", method: "POST", path: "\(nobody)/merge", body: text(#"{"customer":"x"}"#),
             status: 404),
         Case(name: "audit of two kinds", method: "GET", path: "/api/v1/audit?customer=a&agent=b", status: 400),
-        Case(name: "a backup behind nothing", method: "GET", path: "/api/v1/cluster/backups?cursor=x", status: 404),
+        Case(name: "a backup behind nothing", method: "GET", path: "/api/v1/cluster/backups?cursor=x", status: 400),
         Case(name: "audit of one who can be none", method: "GET", path: "/api/v1/audit?customer=ann", status: 404),
         Case(
             name: "an event type for ever and without purpose", method: "PUT", path: "/api/v1/event-types/visit",

@@ -12,7 +12,7 @@ enum AuditRoutes {
         method: "GET", template: "\(Route.base)/audit",
         summary: "Read what supervisors have done, or who has asked for what is kept of a customer",
         roles: CustomerRoutes.officers,
-        query: Route.QueryParameter.page + [
+        query: ArchiveList.page + [
             .init(name: "customer", schema: .identifier, note: "Accesses to this one's data, also after an erasure."),
             .init(name: "conversation", schema: .identifier, note: "Interventions in this one, or this work item."),
             .init(name: "agent", schema: .identifier, note: "Interventions that concern this agent."),

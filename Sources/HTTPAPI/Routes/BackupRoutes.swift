@@ -8,12 +8,14 @@ import Routing
 /// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys of customers go apart from the rest.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
+    private static let places = PlaceCursor(numbers: "0[0-2]0[01][0-9a-f]{32}")
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .text(1...1_000), note: "nextCursor of the page before.")
 
     static let routes: [Route] = [
         Route(
-            method: "GET", template: path, summary: "Read the next page of a backup", roles: [.admin], query: [cursor],
+            method: "GET", template: path, summary: "Read the next page of a backup", roles: [.admin],
+            query: [places.parameter],
             answers: [
                 .init(
                     status: 200, note: "A page, sometimes an empty one; without nextCursor it is the last.",
@@ -36,17 +38,12 @@ enum BackupRoutes {
     ]
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        var place = BackupPlace.start
-        if let text = request.query["cursor"] {
-            guard let known = Base64URL.decode(text).flatMap({ try? BackupPlace(decoding: $0) }) else {
-                throw Problem.unknownCursor()
-            }
-            place = known
-        } else {
+        let place = try places.place(in: request) { try BackupPlace(decoding: $0) }
+        if place == nil {
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }
-        let (records, next) = try await BackupReader(services.system).page(after: place)
-        return try await page(records.map(view), next.map { Base64URL.encode($0.encoded) }, services)
+        let (records, next) = try await BackupReader(services.system).page(after: place ?? .start)
+        return try await page(records.map(view), next.map { PlaceCursor.text($0.encoded) }, services)
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

@@ -14,7 +14,7 @@ extension CustomerRoutes {
         Route(
             method: "GET", template: path, summary: "Read what happened with a customer, the newest first",
             roles: roles,
-            query: Route.QueryParameter.page + [
+            query: ArchiveList.page + [
                 .init(name: "from", schema: .time, note: "At this time or later."),
                 .init(name: "to", schema: .time, note: "Before this time."),
                 .init(name: "types", schema: .text(1...1_000), note: "Of these types, with commas between."),

@@ -31,6 +31,10 @@ struct ArchiveList {
         var isOver = false
     }
 
+    fileprivate static let form = PlaceCursor(numbers: "[0-9a-f]{32}")
+    /// What a route takes that gives a page of such a list.
+    static let page: [Route.QueryParameter] = [.limit, form.parameter, .sort]
+
     private let node: ClusterNode
     private let count: Int
     private var sources: [Source]
@@ -75,17 +79,13 @@ extension ArchiveList.Cursor {
         var writer = ByteWriter()
         writer.write(place.time)
         writer.write(place.number)
-        writer.write(key)
-        return Base64URL.encode(writer.bytes)
+        return PlaceCursor.text(writer.bytes + key.utf8)
     }
 
-    init?(_ text: String) {
-        guard let bytes = Base64URL.decode(text) else { return nil }
+    fileprivate init(bytes: [UInt8]) throws(WireError) {
         var reader = ByteReader(bytes)
-        guard let time = try? reader.read(Int64.self), let number = try? reader.read(UInt64.self),
-            let key = try? reader.readString(), (try? reader.finish()) != nil
-        else { return nil }
-        self.init(place: ArchivePlace(time: time, number: number), key: key)
+        let place = ArchivePlace(time: try reader.read(Int64.self), number: try reader.read(UInt64.self))
+        self.init(place: place, key: String(decoding: reader.readRest(), as: UTF8.self))
     }
 }
 
@@ -101,8 +101,7 @@ extension APIRequest {
     func archiveCursor() throws(Problem) -> ArchiveList.Cursor {
         var cursor = ArchiveList.Cursor.start
         if let end = try time("to") { cursor.place = ArchivePlace(time: end.microseconds, number: 0) }
-        guard let text = query["cursor"] else { return cursor }
-        guard let known = ArchiveList.Cursor(text) else { throw .unknownCursor() }
-        return min(cursor, known)
+        let asked = try ArchiveList.form.place(in: self) { try ArchiveList.Cursor(bytes: $0) }
+        return min(cursor, asked ?? cursor)
     }
 }

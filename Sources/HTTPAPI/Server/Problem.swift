@@ -47,9 +47,6 @@ extension Problem {
         )
     }
 
-    /// Cursors are opaque like ids: to a client one is known or unknown.
-    static func unknownCursor() -> Problem { .notFound("page of this list at the query parameter 'cursor'") }
-
     static func malformedJSON(_ detail: String) -> Problem {
         Problem(400, "malformed-json", "The body is not the JSON that is accepted here", "\(detail). Nothing changed.")
     }

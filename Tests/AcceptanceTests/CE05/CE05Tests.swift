@@ -185,7 +185,7 @@ struct CE05Tests {
             #expect(
                 refused.status == 422 && refused.body["errors"]?.list.first?["pointer"]?.text == pointer, "\(refused)")
         }
-        #expect(try await centre.ask("admin", "GET", path + "?cursor=nonsense").status == 404)
+        #expect(try await centre.ask("admin", "GET", path + "?cursor=nonsense").status == 400)
         #expect(try await centre.ask("admin", "GET", "/customers/cus-nobody/journey").status == 404)
     }
 }
