@@ -57,7 +57,8 @@ import Testing
             let query = (operation?["parameters"]?.list ?? []).filter { $0["in"]?.text == "query" }
             #expect(query.compactMap { $0["name"]?.text } == ["limit", "cursor", "sort", "from", "to", "filter"])
             let schema = try #require(query.last?["schema"])
-            #expect(schema["properties"]?.members?.map(\.name) == ["customer", "conversation", "agent", "who"])
+            #expect(
+                schema["properties"]?.members?.map(\.name).sorted() == ["agent", "conversation", "customer", "who"])
             #expect(schema["dependentSchemas"]?["customer"]?["maxProperties"]?.integer == 1)
         }
     }
