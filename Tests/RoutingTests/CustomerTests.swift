@@ -20,6 +20,15 @@ import Testing
         }
     }
 
+    @Test func `an identifier that is taken can be read again`() throws {
+        for text in ["\u{301}zoe", "\u{E011D}", "\u{200D}:"] {
+            let handle = try #require(CustomerIdentifier(.handle, text))
+            #expect(try CustomerIdentifier(decoding: handle.encoded) == handle)
+        }
+        // Two bytes each, and three as small letters.
+        #expect(CustomerIdentifier(.email, String(repeating: "\u{130}", count: 150) + "@b") == nil)
+    }
+
     @Test func `who comes first with an identifier is its customer, and all others find that one`() {
         var bench = Bench<IdentifierState>(mail.description)
         #expect(bench.give(.holders).reply.holders == [])

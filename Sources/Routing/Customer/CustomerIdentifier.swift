@@ -38,7 +38,10 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
 
     /// Nil for what is no identifier of this kind.
     public init?(_ kind: Kind, _ text: String) {
-        guard (1...Self.longest).contains(text.utf8.count), let value = Self.normal(kind, text) else { return nil }
+        guard (1...Self.longest).contains(text.utf8.count), let value = Self.normal(kind, text),
+            // Small letters may be longer than their capitals; what is written must be read as it is.
+            value.utf8.count <= Self.longest, Self.normal(kind, value) == value
+        else { return nil }
         (self.kind, self.value) = (kind, value)
     }
 
@@ -70,7 +73,8 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
 
     /// Reads what ``description`` writes.
     init?(_ text: String) {
-        let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+        // Not by characters: a combining mark makes one with the colon before it.
+        let parts = text.unicodeScalars.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, let kind = Kind(rawValue: String(parts[0])) else { return nil }
         self.init(kind, String(parts[1]))
     }
