@@ -75,6 +75,9 @@ enum CounterEvent: WireValue, Equatable {
     case took(UInt64)
     case sawRecovery(UInt64)
 
+    /// Can be taken and written, and not read.
+    static let unreadable: UInt64 = 0xBAD_BAD_BAD
+
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .took(let number):
@@ -88,6 +91,7 @@ enum CounterEvent: WireValue, Equatable {
 
     init(from reader: inout ByteReader) throws(WireError) {
         self = try reader.readFlag() ? .took(try reader.read()) : .sawRecovery(try reader.read())
+        if self == .took(Self.unreadable) { throw .unknownTag("counter event", 0) }
     }
 }
 

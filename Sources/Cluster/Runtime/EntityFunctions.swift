@@ -50,6 +50,8 @@ public import Primitives
     let make: @Sendable (String) -> AnyObject
     /// The command in these bytes; nil when they are none.
     let command: @Sendable ([UInt8]) -> (any EntityCommand)?
+    /// Whether a replica can read these events.
+    let areReadable: @Sendable ([UInt8]) -> Bool
     let decide: Decide
     let decideDue: @Sendable (AnyObject, UInt64, inout DecisionContext) -> CellDecision
     let decideRecovered: @Sendable (AnyObject, ShardID, UInt64, inout DecisionContext) -> CellDecision
@@ -67,7 +69,8 @@ public import Primitives
 
     @usableFromInline init(
         method: UInt16, isLogged: Bool, rests: Bool, companyTime: Span, make: @escaping @Sendable (String) -> AnyObject,
-        command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?, decide: @escaping Decide,
+        command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?,
+        areReadable: @escaping @Sendable ([UInt8]) -> Bool, decide: @escaping Decide,
         decideDue: @escaping @Sendable (AnyObject, UInt64, inout DecisionContext) -> CellDecision,
         decideRecovered: @escaping @Sendable (AnyObject, ShardID, UInt64, inout DecisionContext) -> CellDecision,
         logged: @escaping @Sendable (AnyObject, UInt64, Instant) -> Void,
@@ -85,6 +88,7 @@ public import Primitives
         self.companyTime = companyTime
         self.make = make
         self.command = command
+        self.areReadable = areReadable
         self.decide = decide
         self.decideDue = decideDue
         self.decideRecovered = decideRecovered
@@ -114,6 +118,10 @@ extension EntityFunctions {
             command: { bytes in
                 guard let command = try? E.Command(decoding: bytes) else { return nil }
                 return command
+            },
+            areReadable: { bytes in
+                var reader = ByteReader(bytes)
+                return bytes.isEmpty || (try? reader.readList(E.Event.self)) != nil && reader.remaining == 0
             },
             decide: { (storage, input, term, context) throws(WireError) in
                 try unsafeDowncast(storage, to: EntityStorage<E>.self).decide(input, term, &context)

@@ -206,16 +206,22 @@ final class ShardCore {
         if let key, !input.isRead {
             record.kept = [.init(key: key, reply: decision.reply.encoded, owner: RequestTable.owner(entity))]
         }
-        let size = decision.events.count + (record.kept.first?.reply.count ?? 0) + decision.loggedBytes
-        guard size <= settings.requestBytes else {
+        if let error = objection(to: decision, of: cell, keeping: record.kept.first?.reply.count ?? 0) {
             settle(entity, cell)
-            return refuse(slot, .tooLarge(bytes: UInt64(size)))
-        }
-        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit else {
-            settle(entity, cell)
-            return refuse(slot, .notExecuted(.overloaded))
+            return refuse(slot, error)
         }
         finish(entity, cell, decision, record, reply: reply)
+    }
+
+    /// Why what a request has brought about, with an answer of so many bytes, must not go into the log.
+    private func objection(to decision: CellDecision, of cell: EntityCell, keeping answer: Int) -> CallError? {
+        let size = decision.events.count + answer + decision.loggedBytes
+        guard size <= settings.requestBytes else { return .tooLarge(bytes: UInt64(size)) }
+        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit else {
+            return .notExecuted(.overloaded)
+        }
+        // A leader applies its events as values. Bytes that nobody reads would end every replica, at every start.
+        return cell.kind.areReadable(decision.events) ? nil : .malformed("what it would log cannot be read again")
     }
 
     /// Answers a request that was answered before, or is being answered.
