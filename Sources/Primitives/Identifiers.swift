@@ -66,9 +66,19 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
 
     public var description: String { "\(kind)/\(key)" }
 
-    public static func < (left: EntityID, right: EntityID) -> Bool {
-        left.kind == right.kind ? left.key < right.key : left.kind.rawValue < right.kind.rawValue
+    /// By bytes, as shards are chosen: to a `String`, "é" and "e" with a combining accent are the same.
+    public static func == (left: EntityID, right: EntityID) -> Bool {
+        guard left.kind == right.kind, left.key == right.key else { return false }
+        return left.isASCII && right.isASCII || left.key.utf8.elementsEqual(right.key.utf8)
     }
+
+    public static func < (left: EntityID, right: EntityID) -> Bool {
+        guard left.kind == right.kind else { return left.kind.rawValue < right.kind.rawValue }
+        return left.isASCII && right.isASCII
+            ? left.key < right.key : left.key.utf8.lexicographicallyPrecedes(right.key.utf8)
+    }
+
+    private var isASCII: Bool { key.utf8Span.isKnownASCII }
 
     /// The shard of this entity: the top bits of the stable hash of `kind/key`.
     /// - Parameter count: a power of two from 1 to 1,024.

@@ -29,6 +29,12 @@ import Testing
         #expect(CustomerIdentifier(.email, String(repeating: "\u{130}", count: 150) + "@b") == nil)
     }
 
+    @Test func `two ways to write an accent are two identifiers, as they may lie on two shards`() {
+        let both = ["jose\u{301}", "jos\u{E9}"].compactMap { CustomerIdentifier(.handle, $0) }
+        #expect(Set(both).count == 2 && Set(both.map(\.entity)).count == 2)
+        #expect(both[0] < both[1] && !(both[1] < both[0]))
+    }
+
     @Test func `who comes first with an identifier is its customer, and all others find that one`() {
         var bench = Bench<IdentifierState>(mail.description)
         #expect(bench.give(.holders).reply.holders == [])

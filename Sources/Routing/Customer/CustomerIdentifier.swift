@@ -61,7 +61,12 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
     /// Knows who holds it.
     public var entity: EntityID { EntityID(.identifier, description) }
 
-    public static func < (left: Self, right: Self) -> Bool { left.description < right.description }
+    /// By bytes, like the entities that know who holds them.
+    public static func == (left: Self, right: Self) -> Bool {
+        left.kind == right.kind && left.value.utf8.elementsEqual(right.value.utf8)
+    }
+
+    public static func < (left: Self, right: Self) -> Bool { left.entity < right.entity }
 
     public func encode(into writer: inout ByteWriter) { writer.write(description) }
 
