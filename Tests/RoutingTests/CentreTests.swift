@@ -62,6 +62,10 @@ import Testing
         let command = CentreCommand.put(.members(sales, agents.map { Membership($0) }), expected: nil)
         let members = refusal(centre.decide(command, soft: &soft, in: &context).reply)
         #expect(members.first?.detail.contains("larger than 704 KiB") == true, "\(members)")
+        let crowd = CentreCommand.put(.members(sales, (0...20_000).map { Membership(AgentID("\($0)")) }), expected: nil)
+        #expect(
+            refusal(centre.decide(crowd, soft: &soft, in: &context).reply).first?.detail
+                == "a queue has at most 20000 members")
     }
 
     @Test func `followers and snapshots have the codes, and the groups that an agent named`() throws {

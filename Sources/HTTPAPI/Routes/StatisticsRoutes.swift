@@ -33,7 +33,8 @@ enum StatisticsRoutes {
             query: [
                 .init(
                     name: "mediaType", schema: .choice(MediaType.allCases.map(\.description)), note: "Absent: voice."),
-                .init(name: "skills", schema: .text(1...1_024, "^[A-Za-z0-9._,-]+$"), note: "Ids with commas."),
+                .init(
+                    name: "skills", schema: .text(1...1_024, "^[A-Za-z0-9._,-]+$"), note: "Up to 50 ids, with commas."),
             ],
             answers: [.init(status: 200, note: "As far as anybody can tell.", schema: .expectedWait)], handler: wait),
     ]
@@ -92,6 +93,7 @@ enum StatisticsRoutes {
         if let unknown = skills.first(where: { centre.skills[$0.skill] == nil }) {
             throw Problem.notFound("skill '\(unknown.skill.prefix(64))'")
         }
+        guard skills.count <= 50 else { throw Problem.malformedQuery("skills", "names more than 50") }
         guard
             case .wait(let wait, let told) = try await services.system.queue(id).perform(.expectedWait(media, skills))
         else { throw Problem.failure() }

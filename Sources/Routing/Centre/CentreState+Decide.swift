@@ -17,7 +17,7 @@ extension CentreState {
         let removes = what.isRemoval
         if removes && current == nil { return Decision(.unknown) }
         let broken = brokenReferences(of: what) + tooLarge(with: what)
-        guard broken.isEmpty else { return Decision(.refused(broken)) }
+        guard broken.isEmpty else { return Decision(.refused(Array(broken.prefix(100)))) }
         if let current, isUnchanged(what) { return Decision(.stored(version: current, created: false)) }
         // Time keeps versions growing even when a forced recovery forgot the last one.
         let change = CentreChange(version: max(version + 1, UInt64(max(0, now.milliseconds))), what: what)
@@ -111,6 +111,9 @@ extension CentreState {
                 .map { .init("/members/\($0.offset)", "there is no agent \"\($0.element)\"") }
         case .members(let queue, let list):
             guard queues[queue] != nil else { return [.init("", "there is no queue \"\(queue)\"")] }
+            guard list.count <= QueueSettings.memberLimit else {
+                return [.init("", "a queue has at most \(QueueSettings.memberLimit) members")]
+            }
             return list.enumerated().filter { agents[$0.element.agent] == nil }
                 .map { .init("/\($0.offset)/agent", "there is no agent \"\($0.element.agent)\"") }
         }
