@@ -185,6 +185,7 @@ extension Route {
         if template.contains("{") || !query.isEmpty { statuses.insert(404) }
         if isConditional, method != "GET" { statuses.insert(412) }
         if ["POST", "PATCH", "DELETE"].contains(method) { statuses.insert(409) }
+        if template.hasSuffix("/customer") { statuses.insert(409) }
         if template.contains("/offers/") { statuses.insert(410) }
         if template.hasSuffix("/conversations") || !query.filter({ $0.name == "drainTo" }).isEmpty {
             statuses.insert(422)
