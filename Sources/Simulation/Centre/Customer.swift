@@ -7,7 +7,7 @@ internal import Routing
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Customer: @unchecked Sendable {
     let id: ConversationID
-    private let centre: SimulatedCentre
+    private unowned let centre: SimulatedCentre
     private let work: NewConversation
     private let person: CustomerID
     /// Whose it is, as far as the centre has said so.

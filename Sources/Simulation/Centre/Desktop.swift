@@ -7,7 +7,7 @@ internal import Routing
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Desktop: @unchecked Sendable {
     let id: AgentID
-    private let centre: SimulatedCentre
+    private unowned let centre: SimulatedCentre
     private var seen: Set<OfferID> = []
     private var working: Set<Ticket> = []
     /// A passive desktop rings and does nothing until it is told to.

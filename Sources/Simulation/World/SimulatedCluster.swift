@@ -40,6 +40,8 @@ final class SimulatedCluster: @unchecked Sendable {
     /// The cluster as it begins.
     let founding: ShardMap
     var machines: [NodeID: Machine] = [:]
+    /// Those of all lives, to be emptied when the run ends.
+    private var shelves: [SimulatedShelf] = []
     /// Those that came or are to come while the cluster runs.
     var joiners: [NodeID] = []
     let ledger: CommitLedger
@@ -167,6 +169,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 shelf: shelf, loop: loop, clock: machine.clock)
             machine.log = log
             machine.shelf = shelf
+            shelves.append(shelf)
             return log
         } catch {
             world.note("\(machine.id) refuses its disk: \(error)")
@@ -318,6 +321,8 @@ final class SimulatedCluster: @unchecked Sendable {
             machine.running?.node.stop()
         }
         machines = [:]
+        for shelf in shelves { shelf.end() }
+        shelves = []
         onStart = { _ in }
         onCrash = { _ in }
         network.end()

@@ -57,7 +57,7 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
     }
 
     private func visit(_ body: @escaping (WriteAheadLog) throws(LogError) -> Void) {
-        visits.append { [self] in carryOut { () throws(LogError) in try body(log) } }
+        visits.append { [unowned self] in carryOut { () throws(LogError) in try body(log) } }
         if !isSyncing { begin() }
     }
 

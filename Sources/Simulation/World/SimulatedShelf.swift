@@ -24,6 +24,9 @@ final class SimulatedShelf: SnapshotShelf, @unchecked Sendable {
         if works.count == 1 { next() }
     }
 
+    /// Lets go of what waits: it holds shards, which hold this shelf.
+    func end() { works = [] }
+
     private func next() {
         world.after(world.span(50...20_000)) { [self] in
             guard life.isAlive else { return }
