@@ -59,8 +59,6 @@ extension SimulatedCluster {
         return map.groups(on: id).allSatisfy { group in
             guard let report = reports.first(where: { $0.shard == group }) else { return false }
             if !report.nodes.contains(id) { return !map.votes(id, in: group) }
-            // A copy that may be gone in a moment is none: nobody can mend an archive from it.
-            guard map.replicas(of: group).count > 1, map.target(of: group)?.count != 1 else { return false }
             return report.role == .leader && report.condition == .intact
                 && report.followers.contains { $0.match == report.last }
         }
