@@ -110,4 +110,20 @@ import Testing
         let said = agent.give(.gone(reservation: reservation, queue: QueueID("help"), next: nil))
         #expect(said.awards.map(\.ticket) == [Ticket("call")])
     }
+
+    @Test(arguments: [false, true], [false, true])
+    func `what is lowered after its award gives way to a bid that it had beaten`(isPushed: Bool, isBeaten: Bool) throws
+    {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.bids([agent.bid("c0", place: 1)]))
+        agent.give(.bids([agent.bid("c1", queue: "help", place: 3)]))
+        let reservation = try #require(agent.passTime().awards.first?.reservation)
+        let work = agent.work("c0", place: isBeaten ? 4 : 2)
+        let said = agent.give(isPushed ? .reserve(work) : .granted(work, reservation: reservation))
+        #expect(said.awards.map(\.ticket) == (isBeaten ? [Ticket("c1")] : []))
+        #expect(said.toQueues.contains(Word("sales", .ringing(Ticket("c0"), attempt: 1, ann))) == !isBeaten)
+        #expect(said.refusals == (isBeaten && isPushed ? [Ticket("c0")] : []))
+        #expect(
+            said.toQueues.contains(Word("sales", .release(Ticket("c0"), attempt: 1, ann))) == (isBeaten && !isPushed))
+    }
 }

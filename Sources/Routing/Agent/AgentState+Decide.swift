@@ -88,6 +88,11 @@ struct AgentTurn {
     /// Of what queues offer: less while the agent is kept for one medium.
     var capacity: Capacity { Capacity(state.slots, state.utilization, keptFor: soft.reservation.kept) }
 
+    private func capacity(without reservation: UInt64?) -> Capacity {
+        Capacity(
+            state.slots.filter { $0.reservation != reservation }, state.utilization, keptFor: soft.reservation.kept)
+    }
+
     mutating func tell(_ queue: QueueID, _ command: QueueCommand) {
         outgoing.append(.logged(command, to: queue.key))
     }
@@ -99,7 +104,7 @@ struct AgentTurn {
         guard state.takesOffers, state.settings.skills.satisfies(work.skills) else { return refuse(work) }
         // Something else may ring since the agent has awarded it, and alone.
         if let own = state.slots.first(where: { $0.reservation != nil && $0.ticket == work.ticket })?.reservation,
-            fits(work, insteadOf: own)
+            fits(work, insteadOf: own), !choosesAnew(own, offered: work)
         {
             return ring(work, replacing: own)
         }
@@ -133,6 +138,19 @@ struct AgentTurn {
         ring(work, replacing: award)
     }
 
+    /// An award was made for the rank of its bid. Where less is offered on it, as after an edit, a bid that it had beaten may be
+    /// the best now: that one is awarded in its place.
+    private mutating func choosesAnew(_ reservation: UInt64, offered work: OfferedWork) -> Bool {
+        guard let award = state.award(reservation), award.rank < work.rank else { return false }
+        let capacity = capacity(without: reservation)
+        let rivals = soft.bids.filter { $0.queue != work.queue && capacity.free($0.media, $0.label) > 0 }
+        guard let best = ranked(rivals).first, (best.rank, best.ticket) < (work.rank, work.ticket) else { return false }
+        soft.patience[reservation] = nil
+        log(.awardDropped(reservation: reservation))
+        awardNow(best)
+        return true
+    }
+
     /// Awards a bid in hand before its window is over.
     private mutating func awardNow(_ bid: Bid) {
         soft.drop(bid)
@@ -164,9 +182,7 @@ struct AgentTurn {
     private func lowerAwardMakingRoom(for work: OfferedWork) -> UInt64? {
         let lower = state.slots.filter { $0.reservation != nil && ($0.rank, $0.ticket) > (work.rank, work.ticket) }
         for slot in lower.sorted(by: { ($0.rank, $0.ticket) > ($1.rank, $1.ticket) }) {
-            let rest = state.slots.filter { $0.reservation != slot.reservation }
-            let capacity = Capacity(rest, state.utilization, keptFor: soft.reservation.kept)
-            if capacity.free(work.media, work.label) > 0 { return slot.reservation }
+            if capacity(without: slot.reservation).free(work.media, work.label) > 0 { return slot.reservation }
         }
         return nil
     }
@@ -177,7 +193,9 @@ struct AgentTurn {
 
     private mutating func granted(_ work: OfferedWork, _ reservation: UInt64) {
         soft.patience[reservation] = nil
-        if state.award(reservation) != nil, state.takesOffers, fits(work, insteadOf: reservation) {
+        if state.award(reservation) != nil, state.takesOffers, fits(work, insteadOf: reservation),
+            !choosesAnew(reservation, offered: work)
+        {
             return ring(work, replacing: reservation)
         }
         if state.award(reservation) != nil {
