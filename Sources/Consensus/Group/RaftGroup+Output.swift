@@ -1,9 +1,13 @@
 extension RaftGroup {
     /// Whether ``takeReady()`` would bring anything.
+    ///
+    /// It changes nothing: a getter that is not `mutating` is handed a copy of a group that stands in a class.
     public var hasReady: Bool {
-        !pending.isEmpty || !promises.isEmpty || commit > handedOut || softState != reported
-            || (role == .leader && (mayHaveAppends || (reads.hasFresh && hasCommittedInTerm)))
-            || storage.isDue(term: term, vote: vote, lastIndex: log.lastIndex)
+        mutating get {
+            !pending.isEmpty || !promises.isEmpty || commit > handedOut || !isReported
+                || (role == .leader && (mayHaveAppends || (reads.hasFresh && hasCommittedInTerm)))
+                || storage.isDue(term: term, vote: vote, lastIndex: log.lastIndex)
+        }
     }
 
     /// Takes everything that is to be done now.
@@ -14,16 +18,15 @@ extension RaftGroup {
         }
         let write = storage.next(log: log, hardState: HardState(term: term, vote: vote, commit: commit))
         gatePromises()
-        var ready = Ready()
-        swap(&ready, &pending)
-        ready.write = write
-        ready.committed = log.entries(from: handedOut + 1, through: commit, bytes: settings.readyBytes)
-        handedOut += UInt64(ready.committed.count)
-        if softState != reported {
-            reported = softState
-            ready.softState = reported
-        }
-        return ready
+        let committed = log.entries(from: handedOut + 1, through: commit, bytes: settings.readyBytes)
+        handedOut += UInt64(committed.count)
+        let changed = isReported ? nil : softState
+        reported = softState
+        return Ready(exchange(&pending, with: Pending()), write: write, committed: committed, softState: changed)
+    }
+
+    @inline(__always) private var isReported: Bool {
+        term == reported.term && leader == reported.leader && role == reported.role
     }
 
     var softState: SoftState { SoftState(role: role, term: term, leader: leader) }

@@ -64,12 +64,26 @@ public struct RaftGroup: ~Copyable, Sendable {
     /// Promises made since the last write was handed out; they wait for the next one.
     var promises: [Promise] = []
     var gated: [GatedPromise] = []
-    var pending = Ready()
+    var pending = Pending()
     var reported: SoftState
 
     struct Transfer: Sendable {
         let target: ReplicaID
         var elapsed = 0
+    }
+
+    /// What inputs have left for the next ``Ready``; the rest of that is found when it is taken.
+    struct Pending: Sendable {
+        var messages: [RaftMessage] = []
+        var readIndexes: [ReadIndex] = []
+        var failedReads: [UInt64] = []
+        var snapshotsToSend: [SnapshotOrder] = []
+        var violations: [InvariantViolation] = []
+
+        var isEmpty: Bool {
+            messages.isEmpty && readIndexes.isEmpty && failedReads.isEmpty && snapshotsToSend.isEmpty
+                && violations.isEmpty
+        }
     }
 
     /// What may happen only once it is durable.

@@ -32,8 +32,10 @@ struct WriteTracker: Sendable {
     /// Writes that are not durable yet.
     var inFlightCount: Int { inFlight.count }
 
-    func isDue(term: UInt64, vote: ReplicaID?, lastIndex: UInt64) -> Bool {
-        truncateFrom != nil || snapshot != nil || lastIndex > handedIndex || term != self.term || vote != self.vote
+    @inline(__always) func isDue(term: UInt64, vote: ReplicaID?, lastIndex: UInt64) -> Bool {
+        // `!= nil` would copy the mark to compare it.
+        if case .some = snapshot { return true }
+        return truncateFrom != nil || lastIndex > handedIndex || term != self.term || vote != self.vote
     }
 
     /// Takes note that the log's entries from `index` on are gone.

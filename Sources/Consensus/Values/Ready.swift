@@ -59,19 +59,28 @@ public enum InvariantViolation: Hashable, Sendable {
 /// The messages may go before the write is carried out: what promises something durable is held back inside until then.
 public struct Ready: Sendable {
     public var write: StorageWrite?
-    public var messages: [RaftMessage] = []
+    public var messages: [RaftMessage]
     /// To be applied in order, each exactly once in the life of this value; then call ``RaftGroup/applied(upTo:)``.
     /// They are committed, but this replica's own copy may still be on its way to the disk.
-    public var committed: [LogEntry] = []
+    public var committed: [LogEntry]
     /// There when it changed.
     public var softState: SoftState?
-    public var readIndexes: [ReadIndex] = []
+    public var readIndexes: [ReadIndex]
     /// Reads that this replica cannot serve; ask the leader.
-    public var failedReads: [UInt64] = []
-    public var snapshotsToSend: [SnapshotOrder] = []
-    public var violations: [InvariantViolation] = []
+    public var failedReads: [UInt64]
+    public var snapshotsToSend: [SnapshotOrder]
+    public var violations: [InvariantViolation]
 
-    public init() {}
+    init(_ pending: RaftGroup.Pending, write: StorageWrite?, committed: [LogEntry], softState: SoftState?) {
+        self.write = write
+        messages = pending.messages
+        self.committed = committed
+        self.softState = softState
+        readIndexes = pending.readIndexes
+        failedReads = pending.failedReads
+        snapshotsToSend = pending.snapshotsToSend
+        violations = pending.violations
+    }
 
     public var isEmpty: Bool {
         write == nil && messages.isEmpty && committed.isEmpty && softState == nil && readIndexes.isEmpty
