@@ -138,9 +138,10 @@ extension RaftDriver {
 
     private func place(_ group: ReplicaGroup) {
         let place = map.place(of: group.shard)
+        guard place.decision > 0 else { return }
         let current = group.raft.configuration
         let wanted = Members(voters: place.voters.map(\.replica), learners: place.learners.map(\.replica))
-        guard place.decision > 0, place.decision >= current.decision || settings.planted == .forgetDecision,
+        guard place.decision >= current.decision || settings.planted == .forgetDecision,
             !current.isJoint, group.raft.configurationIndex <= group.raft.commit
         else { return }
         if current.decision == place.decision, wanted.are(current) {

@@ -14,13 +14,16 @@ extension RaftDriver {
     }
 
     var configurations: [LedConfiguration] {
-        groups.compactMap { group in
-            guard let group, group.leadingTerm != nil else { return nil }
-            return LedConfiguration(
-                shard: group.shard, index: group.raft.configurationIndex, decision: group.raft.configuration.decision,
-                isCommitted: group.raft.configurationIndex <= group.raft.commit,
-                pending: group.raft.pendingConfigurations)
+        var led: [LedConfiguration] = []
+        for case .some(let group) in groups where group.leadingTerm != nil {
+            if led.isEmpty { led.reserveCapacity(groups.count) }
+            let index = group.raft.configurationIndex
+            led.append(
+                LedConfiguration(
+                    shard: group.shard, index: index, decision: group.raft.configurationDecision,
+                    isCommitted: index <= group.raft.commit, pending: group.raft.pendingConfigurations))
         }
+        return led
     }
 
     var reports: [ShardReport] { groups.compactMap { group in group.map(report) } }

@@ -13,7 +13,7 @@ final class ReplicaGroup {
     /// All members by their nodes, learners too.
     private(set) var names: [NodeID: ReplicaID] = [:]
     /// The configuration and the map that ``nodes`` and ``names`` are of.
-    private var known: (configuration: GroupConfiguration, epoch: UInt64)?
+    private var known: (revision: UInt64, epoch: UInt64)?
     private let standings: ReplicaStandings
     /// How far the registry was told last that the group is, and the tick from which on it may be told again.
     var toldStage: MoveStage?
@@ -72,9 +72,10 @@ final class ReplicaGroup {
 
     /// Looks again who belongs to the group; its own configuration is the truth, the map gives names and the order.
     func refresh(_ map: ShardMap) {
+        let revision = raft.configurationRevision
+        if let known, known.epoch == map.epoch, known.revision == revision { return }
+        known = (revision, map.epoch)
         let configuration = raft.configuration
-        if let known, known.epoch == map.epoch, known.configuration == configuration { return }
-        known = (configuration, map.epoch)
         standings.set(shard, isAlone ? .alone : isOutside ? .outside : .member)
         let place = map.place(of: shard)
         let members = configuration == .nobody ? place.replicas.map(\.replica) : configuration.members

@@ -44,7 +44,13 @@ extension RaftGroup {
     public var configuration: GroupConfiguration { configurations.current.configuration }
 
     /// The index of the entry that brought the configuration in force; 0 for the founding one.
-    public var configurationIndex: UInt64 { configurations.current.index }
+    @inlinable public var configurationIndex: UInt64 { configurations.currentIndex }
+
+    /// The decision that the configuration in force carries out.
+    @inlinable public var configurationDecision: UInt64 { configurations.currentDecision }
+
+    /// As long as this number stays, so does ``configuration``.
+    @inlinable public var configurationRevision: UInt64 { configurations.revision }
 
     private mutating func appendConfiguration(_ configuration: GroupConfiguration) -> UInt64 {
         let index = appendOwn(.configuration, configuration.encoded)

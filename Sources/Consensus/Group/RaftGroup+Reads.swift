@@ -16,7 +16,7 @@ extension RaftGroup {
 
     mutating func beginReadRound() {
         guard reads.hasFresh, hasCommittedInTerm else { return }
-        if electors == [id] || fault == .readWithoutReadIndex {
+        if electors.elementsEqual(CollectionOfOne(id)) || fault == .readWithoutReadIndex {
             pending.readIndexes += reads.takeFresh(at: commit)
             return
         }

@@ -17,7 +17,7 @@ public struct RaftGroup: ~Copyable, Sendable {
     public internal(set) var term: UInt64
     var vote: ReplicaID?
     var log: RaftLog
-    var configurations: ConfigurationHistory
+    @usableFromInline var configurations: ConfigurationHistory
 
     // Volatile state.
     public internal(set) var role = RaftRole.follower

@@ -2,7 +2,7 @@ import Primitives
 
 /// The configurations in a log, as a stack: the last one is in force as soon as its entry is appended, and is taken
 /// back when the entry is (Raft paper, 6).
-struct ConfigurationHistory: Sendable {
+@usableFromInline struct ConfigurationHistory: Sendable {
     struct Item: Sendable, Hashable {
         let index: UInt64
         let configuration: GroupConfiguration
@@ -10,6 +10,8 @@ struct ConfigurationHistory: Sendable {
 
     /// In the order of the log and never empty; the first is that of the snapshot.
     private(set) var items: [Item]
+    /// Rises whenever another configuration may have come into force.
+    @usableFromInline private(set) var revision: UInt64 = 0
 
     init(_ mark: SnapshotMark) {
         items = [Item(index: mark.configurationIndex, configuration: mark.configuration)]
@@ -27,14 +29,20 @@ struct ConfigurationHistory: Sendable {
     }
 
     var current: Item { items[items.count - 1] }
+    @usableFromInline var currentIndex: UInt64 { items[items.count - 1].index }
+    @usableFromInline var currentDecision: UInt64 { items[items.count - 1].configuration.decision }
+
+    @usableFromInline func count(after index: UInt64) -> Int { items.indices.count { items[$0].index > index } }
 
     mutating func append(_ configuration: GroupConfiguration, at index: UInt64) {
         items.append(Item(index: index, configuration: configuration))
+        revision += 1
     }
 
     /// Takes back the configurations of entries from `index` on.
     mutating func truncate(from index: UInt64) {
         while items.count > 1, current.index >= index { items.removeLast() }
+        revision += 1
     }
 
     /// The configuration in force at an index, or the oldest known.
@@ -59,7 +67,7 @@ struct ConfigurationHistory: Sendable {
     /// if the log behind it does.
     mutating func restart(at mark: SnapshotMark, keepingLater: Bool) {
         let later = keepingLater ? items.filter { $0.index > mark.index } : []
-        self = ConfigurationHistory(mark)
-        items += later
+        items = ConfigurationHistory(mark).items + later
+        revision += 1
     }
 }
