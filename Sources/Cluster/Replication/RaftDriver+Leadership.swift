@@ -75,7 +75,7 @@ extension RaftDriver {
             if group.isAlone, isAwaited(group) {
                 // There is nobody to hand it to: a new term of the same leader does as well.
                 group.transferAt = ticks + Self.homeAgainTicks
-                touch(group.shard) { group in
+                touch(group) { group in
                     group.raft.stepDown()
                     group.raft.campaign()
                 }

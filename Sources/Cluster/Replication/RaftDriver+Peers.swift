@@ -19,9 +19,9 @@ extension RaftDriver {
         let isBeat = ticks % heartbeat == 0
         for case .some(let group) in groups where group.tell != nil {
             if group.raft.leader == nil {
-                touch(group.shard) { $0.raft.tick(count) }
+                touch(group) { $0.raft.tick(count) }
             } else if isBeat {
-                touch(group.shard) { $0.raft.tick(owed) }
+                touch(group) { $0.raft.tick(owed) }
             }
         }
         if isBeat { owed = 0 }
@@ -41,6 +41,7 @@ extension RaftDriver {
     private var heartbeat: UInt64 { UInt64(max(1, settings.raft.heartbeatTicks)) }
 
     private func campaign() {
+        guard !campaigns.isEmpty else { return }
         let next = campaigns.prefix(Self.campaignsPerTick)
         campaigns.removeFirst(next.count)
         for shard in next { touch(shard) { if $0.raft.leader == nil { $0.campaignAtOnce() } } }
@@ -59,7 +60,7 @@ extension RaftDriver {
         linkedSince[peer] = ticks
         for case .some(let group) in groups {
             guard let found = group.names[peer] else { continue }
-            touch(group.shard) { $0.raft.peerFound(found) }
+            touch(group) { $0.raft.peerFound(found) }
         }
         // The preferred leader does not wait for a time-out when nobody leads yet; nor does the next one for long, where
         // that one is not there.
@@ -103,9 +104,9 @@ extension RaftDriver {
         for case .some(let group) in groups {
             guard let lost = name(of: peer, in: group) else { continue }
             let isLed = group.raft.leader == lost
-            touch(group.shard) { $0.raft.peerLost(lost, campaigning: false) }
+            touch(group) { $0.raft.peerLost(lost, campaigning: false) }
             guard isLed else { continue }
-            if settings.planted == .leadOnGossip { touch(group.shard) { $0.leadUnasked() } }
+            if settings.planted == .leadOnGossip { touch(group) { $0.leadUnasked() } }
             let heirs = group.nodes.filter { $0 != peer && ($0 == settings.node || links.contains($0)) }
             if heirs.first == settings.node { campaigns.append(group.shard) }
         }

@@ -66,7 +66,7 @@ extension RaftDriver {
     private func retire(_ group: ReplicaGroup) {
         group.end()
         retiring.insert(group.shard)
-        dirty.remove(group.shard)
+        dirty.removeAll { $0 == group.shard }
         for receiver in transfers.keys where receiver.shard == group.shard { transfers[receiver] = nil }
         switch group.snapshots.phase {
         case .queued:
@@ -160,7 +160,7 @@ extension RaftDriver {
         }
         let change = ConfigurationChange(steps, decision: place.decision)
         var isProposed = false
-        touch(group.shard) { group in
+        touch(group) { group in
             // Whoever leads no more, or not yet for long, does nothing.
             isProposed = (try? group.raft.propose(change, replacing: group.raft.configurationIndex)) != nil
             group.refresh(map)

@@ -35,7 +35,7 @@ final class RaftDriver: @unchecked Sendable {
     let clock: any NodeClock
     var groups: [ReplicaGroup?]
     /// Groups that have had an input since they were last asked what they want.
-    var dirty: Set<ShardID> = []
+    var dirty: [ShardID] = []
     var outbox: [NodeID: [RaftPayload.Item]] = [:]
     /// What is to be written: terms and votes, for which the log keeps a reserve, apart from what needs space.
     var promises = LogSubmission()
@@ -195,11 +195,16 @@ final class RaftDriver: @unchecked Sendable {
 
     /// Changes a group, which is asked later what it wants.
     func touch(_ shard: ShardID, _ body: (ReplicaGroup) -> Void) {
-        guard shard.number < groups.count, let group = groups[Int(shard.number)], !retiring.contains(shard) else {
-            return
-        }
+        guard shard.number < groups.count, let group = groups[Int(shard.number)] else { return }
+        touch(group, body)
+    }
+
+    func touch(_ group: ReplicaGroup, _ body: (ReplicaGroup) -> Void) {
+        guard !group.hasEnded else { return }
         body(group)
-        if group.wantsAttention { dirty.insert(shard) }
+        guard !group.isDirty, group.wantsAttention else { return }
+        group.isDirty = true
+        dirty.append(group.shard)
     }
 
     // MARK: outputs
@@ -207,9 +212,11 @@ final class RaftDriver: @unchecked Sendable {
     /// Carries out what the touched groups want, until none wants anything.
     func flush() {
         while !dirty.isEmpty {
-            let touched = dirty.sorted()
-            dirty = []
-            for shard in touched { carryOut(shard) }
+            // Those that are touched meanwhile come behind these.
+            let count = dirty.count
+            if count > 1 { dirty.sort() }
+            for place in 0..<count { carryOut(dirty[place]) }
+            dirty.removeFirst(count)
         }
         sendOutbox()
         submit()
@@ -221,7 +228,9 @@ final class RaftDriver: @unchecked Sendable {
     }
 
     private func carryOut(_ shard: ShardID) {
-        guard let group = groups[Int(shard.number)], group.tell != nil, !retiring.contains(shard) else { return }
+        guard let group = groups[Int(shard.number)] else { return }
+        group.isDirty = false
+        guard group.tell != nil, !group.hasEnded else { return }
         var rounds = 0
         while rounds == 0 || group.raft.hasReady {
             rounds += 1

@@ -21,6 +21,10 @@ final class ReplicaGroup {
     var raft: RaftGroup
     /// Set when the shard is open; nothing is taken from the group before.
     var tell: (@Sendable (ShardLogEvent) -> Void)?
+    /// It is on the driver's list of groups to ask what they want.
+    var isDirty = false
+    /// This node keeps it no more: it takes no inputs.
+    private(set) var hasEnded = false
     /// The term in which the shard has been told that it leads.
     var leadingTerm: UInt64?
     /// Records that the group could not take at once, in order, and when they came.
@@ -93,6 +97,7 @@ final class ReplicaGroup {
     func end() {
         follow()
         standings.set(shard, .member)
+        hasEnded = true
         tell = nil
         waiting = []
         proposed = []
