@@ -288,5 +288,11 @@ extension ReplicaName {
 
 extension ShardMap {
     /// The node of a replica, by its name.
-    func node(of replica: ReplicaID) -> NodeID? { member(number: ReplicaName(raw: replica.raw).number)?.node }
+    func node(of replica: ReplicaID) -> NodeID? { position(of: replica).map { members[$0].node } }
+
+    /// Where the node of a replica stands among the members.
+    func position(of replica: ReplicaID) -> Int? {
+        let number = ReplicaName(raw: replica.raw).number
+        return members.indices.first { members[$0].number == number }
+    }
 }

@@ -4,21 +4,32 @@ internal import Primitives
 
 /// What leaves the groups: messages in one frame for each node, writes in one piece for the disk.
 extension RaftDriver {
+    func post(_ message: RaftMessage, of shard: ShardID) {
+        guard let place = map.position(of: message.to) else { return }
+        while outbox.count <= place { outbox.append([]) }
+        outbox[place].append(RaftPayload.Item(shard: shard, message: message))
+    }
+
     func sendOutbox() {
-        for (peer, items) in outbox.sorted(by: { $0.key < $1.key }) {
-            var batch: [RaftPayload.Item] = []
-            var bytes = 0
-            for item in items {
-                batch.append(item)
-                bytes += item.size
-                guard bytes >= Self.frameBytes else { continue }
-                _ = send(Frame(.raft, payload: RaftPayload(batch).encoded), peer)
-                batch = []
-                bytes = 0
-            }
-            if !batch.isEmpty { _ = send(Frame(.raft, payload: RaftPayload(batch).encoded), peer) }
+        for place in outbox.indices where !outbox[place].isEmpty {
+            sendInFrames(outbox[place], to: map.members[place].node)
+            outbox[place].removeAll(keepingCapacity: true)
         }
-        outbox = [:]
+    }
+
+    private func sendInFrames(_ items: [RaftPayload.Item], to peer: NodeID) {
+        var first = 0
+        var bytes = 0
+        for last in items.indices {
+            bytes += items[last].size
+            guard bytes >= Self.frameBytes || last == items.count - 1 else { continue }
+            var payload = ByteWriter(reserving: bytes)
+            // A slice of everything becomes an array without a copy.
+            RaftPayload(Array(items[first...last])).encode(into: &payload)
+            _ = send(Frame(.raft, payload: payload.bytes), peer)
+            first = last + 1
+            bytes = 0
+        }
     }
 
     /// Something to write that no token waits for, behind what its group has under way.

@@ -36,7 +36,8 @@ final class RaftDriver: @unchecked Sendable {
     var groups: [ReplicaGroup?]
     /// Groups that have had an input since they were last asked what they want.
     var dirty: [ShardID] = []
-    var outbox: [NodeID: [RaftPayload.Item]] = [:]
+    /// Messages by the place of their node among the map's members; there are none outside ``flush()``.
+    var outbox: [[RaftPayload.Item]] = []
     /// What is to be written: terms and votes, for which the log keeps a reserve, apart from what needs space.
     var promises = LogSubmission()
     var writes = LogSubmission()
@@ -240,10 +241,7 @@ final class RaftDriver: @unchecked Sendable {
                 stop()
                 return settings.die(.brokenPromise("shard \(shard): \(ready.violations)"))
             }
-            for message in ready.messages {
-                guard let node = map.node(of: message.to) else { continue }
-                outbox[node, default: []].append(.init(shard: shard, message: message))
-            }
+            for message in ready.messages { post(message, of: shard) }
             if let write = ready.write {
                 if write.entries.isEmpty, writesUnderWay[shard] == nil {
                     promises.tokens.append((shard, group.raft.id, write.token))
