@@ -102,14 +102,14 @@ extension RaftDriver {
     }
 
     private func forget(_ shard: ShardID, _ replica: ReplicaID) {
-        writesUnderWay[shard, default: 0] += 1
-        writes.items.append(.forget(group: shard.number))
+        writesUnderWay[Int(shard.number)] += 1
+        writes.add(.forget(group: shard.number))
         writes.tokens.append((shard, replica, .nothing))
     }
 
     private func isQuiet(_ shard: ShardID) -> Bool {
         guard let group = groups[Int(shard.number)] else { return true }
-        return writesUnderWay[shard] == nil && group.snapshots.isIdle
+        return writesUnderWay[Int(shard.number)] == 0 && group.snapshots.isIdle
     }
 
     func add(
@@ -124,7 +124,7 @@ extension RaftDriver {
             isSettled: (found?.condition ?? .intact) == .intact && restored.condition == .intact)
         // Else the next start would take the little that is written until the repair is over for a whole log. From the
         // reserve, so that it is there before compaction puts away what was damaged.
-        if found == nil, restored.condition != .intact { promises.items.append(.damaged(group: shard.number)) }
+        if found == nil, restored.condition != .intact { promises.add(.damaged(group: shard.number)) }
     }
 
     // MARK: members

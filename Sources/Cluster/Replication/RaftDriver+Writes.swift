@@ -34,24 +34,39 @@ extension RaftDriver {
 
     /// Something to write that no token waits for, behind what its group has under way.
     func add(_ item: LogItem) {
-        if writesUnderWay[ShardID(item.group)] == nil { promises.items.append(item) } else { writes.items.append(item) }
+        if writesUnderWay[Int(item.group)] == 0 { promises.add(item) } else { writes.add(item) }
     }
 
-    private func collect() {
-        for (var next, needsSpace) in [(promises, false), (writes, true)] where !next.isEmpty {
-            submitted += 1
-            next.number = submitted
-            next.needsSpace = needsSpace
-            unwritten.append(next)
+    func add(_ write: StorageWrite, of group: ReplicaGroup) {
+        let place = Int(group.shard.number)
+        if write.entries.isEmpty, writesUnderWay[place] == 0 {
+            promises.add(write, of: group.shard, group.raft.id)
+        } else {
+            writesUnderWay[place] += 1
+            writes.add(write, of: group.shard, group.raft.id)
+            // No piece grows without a bound.
+            if writes.bytes > settings.submissionBytes { collect() }
         }
-        promises = LogSubmission()
-        writes = LogSubmission()
+    }
+
+    /// Closes what is collected for the writer.
+    private func collect() {
+        if !promises.isEmpty { close(&promises, needsSpace: false) }
+        if !writes.isEmpty { close(&writes, needsSpace: true) }
+    }
+
+    private func close(_ collected: inout LogSubmission, needsSpace: Bool) {
+        submitted += 1
+        collected.number = submitted
+        collected.needsSpace = needsSpace
+        unwritten.append(exchange(&collected, with: LogSubmission()))
     }
 
     /// Hands over what is to be written, as far as the writer takes it.
     func submit() {
         collect()
-        while let next = unwritten.first(where: { !$0.needsSpace || mayTakeSpace }) {
+        while !unwritten.isEmpty, let place = unwritten.firstIndex(where: { !$0.needsSpace || mayTakeSpace }) {
+            let next = unwritten[place]
             let give = give
             let isTaken = writer.write(next.items, round: next.needsSpace ? writeRound : nil) { outcome in
                 switch outcome {
@@ -62,16 +77,11 @@ extension RaftDriver {
             }
             guard isTaken else { return }
             if next.needsSpace { spaceUnderWay += 1 }
-            unwritten.removeAll { $0.number == next.number }
+            unwritten.remove(at: place)
         }
     }
 
     private var mayTakeSpace: Bool { !isRefused && (!mustProbe || spaceUnderWay == 0) }
-
-    /// Closes what is collected for the writer, so that no piece grows without a bound.
-    func closeIfLarge() {
-        if writes.items.reduce(0, { $0 + $1.bytes }) > settings.submissionBytes { collect() }
-    }
 
     func durable(_ submission: LogSubmission) {
         if submission.needsSpace {
@@ -80,9 +90,8 @@ extension RaftDriver {
             fullSince = nil
         }
         for (shard, replica, token) in submission.tokens {
-            if submission.needsSpace, let count = writesUnderWay[shard] {
-                writesUnderWay[shard] = count > 1 ? count - 1 : nil
-            }
+            let place = Int(shard.number)
+            if submission.needsSpace, writesUnderWay[place] > 0 { writesUnderWay[place] -= 1 }
             // A token of a replica that is gone says nothing about the one in its place.
             touch(shard) { if $0.raft.id == replica { $0.raft.persisted(token) } }
         }
@@ -109,9 +118,36 @@ extension RaftDriver {
 /// What goes to the writer in one piece.
 struct LogSubmission: Sendable {
     var number: UInt64 = 0
-    var items: [LogItem] = []
+    private(set) var items: [LogItem] = []
+    /// Of all items.
+    private(set) var bytes = 0
     var tokens: [(ShardID, ReplicaID, WriteToken)] = []
     var needsSpace = false
 
     var isEmpty: Bool { items.isEmpty && tokens.isEmpty }
+
+    mutating func add(_ item: LogItem) {
+        // Entries and their hard state come together.
+        if items.isEmpty { items.reserveCapacity(2) }
+        bytes += item.bytes
+        items.append(item)
+    }
+
+    mutating func add(_ write: StorageWrite, of shard: ShardID, _ replica: ReplicaID) {
+        let group = shard.number
+        tokens.append((shard, replica, write.token))
+        if let mark = write.snapshot { add(.snapshot(group: group, StoredMark(index: mark.index, term: mark.term))) }
+        if let from = write.truncateFrom { add(.truncate(group: group, from: from)) }
+        if !write.entries.isEmpty {
+            let entries = write.entries.map { entry in
+                StoredEntry(index: entry.index, term: entry.term, kind: entry.kind.rawValue, payload: entry.payload)
+            }
+            add(.entries(group: group, entries))
+        }
+        if let state = write.hardState {
+            add(
+                .hardState(group: group, StoredHardState(term: state.term, vote: state.vote?.raw, commit: state.commit))
+            )
+        }
+    }
 }

@@ -52,8 +52,8 @@ final class RaftDriver: @unchecked Sendable {
     var spaceUnderWay = 0
     /// Counts the refusals.
     var writeRound: UInt64 = 1
-    /// Groups with entries that are not durable yet: nothing of theirs may overtake them.
-    var writesUnderWay: [ShardID: Int] = [:]
+    /// By group, the writes with entries that are not durable yet: nothing of that group may overtake them.
+    var writesUnderWay: [Int]
     var leaderChanges: [(ShardID, NodeID?)] = []
     var links: Set<NodeID> = []
     /// The tick at which each link came up.
@@ -107,6 +107,7 @@ final class RaftDriver: @unchecked Sendable {
         toldEpoch = settings.map.epoch
         self.standings = standings
         groups = [ReplicaGroup?](repeating: nil, count: settings.map.groupCount)
+        writesUnderWay = [Int](repeating: 0, count: settings.map.groupCount)
         random = SeededRandom(seed: settings.seed)
         for shard in settings.map.groups(on: settings.node) {
             let found = recovered.groups.first { $0.group == shard.number }
@@ -116,7 +117,7 @@ final class RaftDriver: @unchecked Sendable {
         // What was left when this node ended on its way out.
         for found in recovered.groups
         where found.group >= groups.count || groups[Int(found.group)] == nil {
-            promises.items.append(.forget(group: found.group))
+            promises.add(.forget(group: found.group))
         }
     }
 
@@ -242,17 +243,7 @@ final class RaftDriver: @unchecked Sendable {
                 return settings.die(.brokenPromise("shard \(shard): \(ready.violations)"))
             }
             for message in ready.messages { post(message, of: shard) }
-            if let write = ready.write {
-                if write.entries.isEmpty, writesUnderWay[shard] == nil {
-                    promises.tokens.append((shard, group.raft.id, write.token))
-                    promises.items += items(write, shard)
-                } else {
-                    writesUnderWay[shard, default: 0] += 1
-                    writes.tokens.append((shard, group.raft.id, write.token))
-                    writes.items += items(write, shard)
-                    closeIfLarge()
-                }
-            }
+            if let write = ready.write { add(write, of: group) }
             if group.settles() { add(.settled(group: shard.number)) }
             if let state = ready.softState {
                 note(state, of: group)
@@ -266,29 +257,5 @@ final class RaftDriver: @unchecked Sendable {
             noteCommitted(group)
             group.proposeWaiting()
         }
-    }
-
-    private func items(_ write: StorageWrite, _ shard: ShardID) -> [LogItem] {
-        var items: [LogItem] = []
-        if let mark = write.snapshot {
-            items.append(.snapshot(group: shard.number, StoredMark(index: mark.index, term: mark.term)))
-        }
-        if let from = write.truncateFrom { items.append(.truncate(group: shard.number, from: from)) }
-        if !write.entries.isEmpty {
-            items.append(
-                .entries(
-                    group: shard.number,
-                    write.entries.map { entry in
-                        StoredEntry(
-                            index: entry.index, term: entry.term, kind: entry.kind.rawValue, payload: entry.payload)
-                    }))
-        }
-        if let state = write.hardState {
-            items.append(
-                .hardState(
-                    group: shard.number,
-                    StoredHardState(term: state.term, vote: state.vote?.raw, commit: state.commit)))
-        }
-        return items
     }
 }
