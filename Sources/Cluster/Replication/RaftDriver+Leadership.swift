@@ -108,7 +108,7 @@ extension RaftDriver {
     /// later term is written.
     private func isAwaited(_ group: ReplicaGroup) -> Bool {
         group.unwell.contains { peer, health in
-            health.contains(.awaitsTerm) && (group.names[peer].map { group.raft.isCaughtUp($0) } ?? false)
+            health.contains(.awaitsTerm) && (group.replica(on: peer).map { group.raft.isCaughtUp($0) } ?? false)
         }
     }
 
@@ -125,7 +125,7 @@ extension RaftDriver {
         guard heir != settings.node else { return false }
         var isBegun = false
         touch(shard) { group in
-            guard let target = group.names[heir] else { return }
+            guard let target = group.replica(on: heir) else { return }
             isBegun = (try? group.raft.transferLeadership(to: target)) != nil
         }
         return isBegun

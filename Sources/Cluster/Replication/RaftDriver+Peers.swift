@@ -59,7 +59,7 @@ extension RaftDriver {
         links.insert(peer)
         linkedSince[peer] = ticks
         for case .some(let group) in groups {
-            guard let found = group.names[peer] else { continue }
+            guard let found = group.replica(on: peer) else { continue }
             touch(group) { $0.raft.peerFound(found) }
         }
         // The preferred leader does not wait for a time-out when nobody leads yet; nor does the next one for long, where
@@ -121,19 +121,24 @@ extension RaftDriver {
     /// One frame for all groups that this node leads and the peer keeps; groups with nothing to say send nothing else.
     /// It comes without any, too, and tells of the clock.
     private func beat() {
+        var leading: [ReplicaGroup] = []
+        leading.reserveCapacity(groups.count)
+        for case .some(let group) in groups where group.raft.role == .leader && group.tell != nil {
+            leading.append(group)
+        }
+        var led: [BeatPayload.Item] = []
+        led.reserveCapacity(leading.count)
         for peer in links.sorted() {
-            let led = groups.compactMap { group -> BeatPayload.Item? in
-                guard let group, group.tell != nil, group.raft.role == .leader, group.names[peer] != nil else {
-                    return nil
-                }
-                return BeatPayload.Item(shard: group.shard, term: group.raft.term)
+            led.removeAll(keepingCapacity: true)
+            for group in leading where group.replica(on: peer) != nil {
+                led.append(BeatPayload.Item(shard: group.shard, term: group.raft.term))
             }
             _ = send(Frame(.beat, payload: beat(about: led).encoded), peer)
         }
     }
 
     func receive(_ frame: Frame, from peer: NodeID) {
-        guard map.member(peer) != nil else { return }
+        guard map.members.contains(where: { $0.node == peer }) else { return }
         switch frame.type {
         case .raft:
             guard let payload = try? RaftPayload(decoding: frame.payload) else { return }
@@ -146,8 +151,9 @@ extension RaftDriver {
             guard let payload = try? BeatPayload(decoding: frame.payload) else { return }
             for item in payload.items {
                 touch(item.shard) { group in
-                    guard let name = group.names[peer] else { return }
+                    guard let name = group.replica(on: peer) else { return }
                     group.raft.vouch(follower: name, term: item.term)
+                    if item.health.isEmpty, group.unwell.isEmpty { return }
                     group.unwell[peer] = item.health.isEmpty ? nil : item.health
                 }
             }
@@ -163,7 +169,7 @@ extension RaftDriver {
     /// group's configuration here may be an old one, and the map may know a later replica of the same node, or the reverse.
     func name(of peer: NodeID, in group: ReplicaGroup) -> ReplicaID? {
         if let leader = group.raft.leader, map.node(of: leader) == peer { return leader }
-        let names = [group.names[peer], map.replica(of: peer, in: group.shard)?.replica]
+        let names = [group.replica(on: peer), map.replica(of: peer, in: group.shard)?.replica]
         return names.compactMap(\.self).max { $0.raw < $1.raw }
     }
 
@@ -174,8 +180,9 @@ extension RaftDriver {
     private func answerBeat(_ frame: Frame, from peer: NodeID) {
         guard let payload = try? BeatPayload(decoding: frame.payload) else { return }
         clockWatch.hear(payload.clock, of: peer, at: clock.now)
-        if payload.isOnDuty { offDuty.remove(peer) } else { offDuty.insert(peer) }
+        if !payload.isOnDuty { offDuty.insert(peer) } else if !offDuty.isEmpty { offDuty.remove(peer) }
         var followed: [BeatPayload.Item] = []
+        followed.reserveCapacity(payload.items.count)
         for item in payload.items where isOpen(item.shard) {
             touch(item.shard) { group in
                 guard let leader = name(of: peer, in: group) else { return }

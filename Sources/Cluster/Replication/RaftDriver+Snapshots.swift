@@ -96,7 +96,7 @@ extension RaftDriver {
 
     /// The replica of a node in a group that is kept here.
     private func name(of peer: NodeID, in shard: ShardID) -> ReplicaID? {
-        shard.number < groups.count ? groups[Int(shard.number)]?.names[peer] : nil
+        shard.number < groups.count ? groups[Int(shard.number)]?.replica(on: peer) : nil
     }
 
     func endSnapshot(of group: ReplicaGroup) {

@@ -10,8 +10,8 @@ final class ReplicaGroup {
     let shard: ShardID
     /// The nodes with a vote; the first leads when all is well.
     private(set) var nodes: [NodeID] = []
-    /// All members by their nodes, learners too.
-    private(set) var names: [NodeID: ReplicaID] = [:]
+    /// All members with their nodes, learners too; too few to be worth hashing.
+    private var names: [(node: NodeID, replica: ReplicaID)] = []
     /// The configuration and the map that ``nodes`` and ``names`` are of.
     private var known: (revision: UInt64, epoch: UInt64)?
     private let standings: ReplicaStandings
@@ -68,6 +68,9 @@ final class ReplicaGroup {
         refresh(map)
     }
 
+    /// The member on a node; of two, the later one.
+    func replica(on node: NodeID) -> ReplicaID? { names.last { $0.node == node }?.replica }
+
     /// Whether this replica decides alone.
     var isAlone: Bool { raft.configuration.voters == [raft.id] && !raft.configuration.isJoint }
 
@@ -83,8 +86,7 @@ final class ReplicaGroup {
         standings.set(shard, isAlone ? .alone : isOutside ? .outside : .member)
         let place = map.place(of: shard)
         let members = configuration == .nobody ? place.replicas.map(\.replica) : configuration.members
-        names = [:]
-        for member in members { if let node = map.node(of: member) { names[node] = member } }
+        names = members.compactMap { member in map.node(of: member).map { ($0, member) } }
         let voters = configuration == .nobody ? members : configuration.electors
         let ordered = (place.replicas + (place.target ?? [])).map(\.replica).filter { voters.contains($0) }
         nodes = []
