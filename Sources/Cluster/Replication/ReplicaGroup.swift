@@ -220,8 +220,11 @@ final class ReplicaGroup {
         if let term = leadingTerm, raft.role != .leader || raft.term != term { follow() }
         if let last = ready.committed.last {
             told = last.index
-            let records = ready.committed.filter { $0.kind == .normal }
-                .map { CommittedRecord(index: $0.index, term: $0.term, record: $0.payload) }
+            var records: [CommittedRecord] = []
+            records.reserveCapacity(ready.committed.count)
+            for entry in ready.committed where entry.kind == .normal {
+                records.append(CommittedRecord(index: entry.index, term: entry.term, record: entry.payload))
+            }
             snapshots.bytes += ready.committed.reduce(0) { $0 + $1.size }
             if !records.isEmpty { tell(.committed(records)) }
             raft.applied(upTo: last.index)
@@ -230,7 +233,7 @@ final class ReplicaGroup {
             leadingTerm = raft.term
             tell(.leading(term: raft.term))
         }
-        reads += ready.readIndexes
+        if !ready.readIndexes.isEmpty { reads += ready.readIndexes }
         if !reads.isEmpty {
             for read in reads where read.index <= told { tell(.confirmed(round: read.id)) }
             reads.removeAll { $0.index <= told }
