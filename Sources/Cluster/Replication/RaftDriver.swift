@@ -18,6 +18,8 @@ final class RaftDriver: @unchecked Sendable {
     static let hintTicks: UInt64 = 40
     /// How long a preferred leader may take to come when a link of others has.
     static let settling = Span.milliseconds(300)
+    /// The most inputs whose room is used again.
+    private static let spareInputLimit = 4_096
 
     let settings: ReplicatedLog.Settings
     /// Where the groups are to be, as far as this node has heard and written down.
@@ -81,6 +83,8 @@ final class RaftDriver: @unchecked Sendable {
     var counts = RaftCounts()
     /// When the inputs that are being taken were given.
     private var takenAt = Instant.zero
+    /// Empty, with the room that the last inputs had.
+    private var spareInputs: [ReplicatedLog.Input] = []
     var compactedAt = Instant.zero
     var ticks: UInt64 = 0
     var lastTick = Instant.zero
@@ -150,7 +154,16 @@ final class RaftDriver: @unchecked Sendable {
 
     // MARK: inputs
 
-    func take(_ inputs: [ReplicatedLog.Input]) {
+    /// Takes the inputs that `fetch` gives in return for an empty list.
+    func take(fetching fetch: (inout [ReplicatedLog.Input]) -> Void) {
+        var inputs = exchange(&spareInputs, with: [])
+        fetch(&inputs)
+        take(inputs)
+        inputs.removeAll(keepingCapacity: inputs.count <= Self.spareInputLimit)
+        spareInputs = inputs
+    }
+
+    private func take(_ inputs: [ReplicatedLog.Input]) {
         guard !isStopped else { return inputs.forEach(refuse) }
         takenAt = clock.now
         for input in inputs { take(input) }

@@ -110,12 +110,13 @@ public final class ReplicatedLog: ShardLog {
         let isAwaited: Bool
     }
 
+    /// What is large and seldom is `indirect`, or every input would be as large.
     enum Input: Sendable {
         case open(ShardID, @Sendable (ShardLogEvent) -> Void)
         case propose(ShardID, term: UInt64, Proposal)
         case confirm(ShardID, term: UInt64, round: UInt64)
-        case state(ShardID, through: UInt64, CommittedState)
-        case stored(ShardID, SnapshotMark, size: Int, Bool)
+        indirect case state(ShardID, through: UInt64, CommittedState)
+        indirect case stored(ShardID, SnapshotMark, size: Int, Bool)
         case pinning([UInt32])
         case transfer(ShardID, to: NodeID, begun: @Sendable (Bool) -> Void)
         case purge(PurgeOrder, @Sendable (Bool) -> Void)
@@ -126,16 +127,16 @@ public final class ReplicatedLog: ShardLog {
         case report(@Sendable ([ShardReport]) -> Void)
         case figures(@Sendable (LogFigures) -> Void)
         case compared(ShardID, differs: Bool)
-        case read(SnapshotTransfer.Receiver, StoredMark, SnapshotPiece?)
-        case received(ShardID, ReplicaID, StoredMark, SnapshotFiles.Taken?, from: NodeID)
+        indirect case read(SnapshotTransfer.Receiver, StoredMark, SnapshotPiece?)
+        indirect case received(ShardID, ReplicaID, StoredMark, SnapshotFiles.Taken?, from: NodeID)
         case frame(Frame, NodeID)
         case link(NodeID, isUp: Bool)
         case suspected(NodeID)
-        case follow(ShardMap)
-        case kept(ShardMap?)
+        indirect case follow(ShardMap)
+        indirect case kept(ShardMap?)
         case durable(LogSubmission)
         case refused(LogSubmission)
-        case failed(LogError)
+        indirect case failed(LogError)
     }
 
     private let node: NodeID
@@ -291,11 +292,7 @@ public final class ReplicatedLog: ShardLog {
     }
 
     private func empty() {
-        let inputs = inbox.withLock { inbox in
-            defer { inbox = [] }
-            return inbox
-        }
-        driver.take(inputs)
+        driver.take { inputs in inbox.withLock { swap(&$0, &inputs) } }
     }
 
     /// The state of each group, for operators and tests; called back on the log's loop, at once by whoever is on it.
