@@ -2,7 +2,7 @@
 struct BatchPlan {
     private(set) var drafts: [RecordDraft] = []
     /// The groups as they are once the records are written.
-    private(set) var tails: [UInt32: GroupTail] = [:]
+    private(set) var tails: [(group: UInt32, tail: GroupTail)] = []
     /// Groups with a new term or vote, ascending.
     private(set) var votes: [UInt32] = []
     private(set) var hasEntries = false
@@ -10,18 +10,25 @@ struct BatchPlan {
     init() {}
 
     init(_ items: [LogItem], groups: [UInt32: GroupTail], entryLimit: Int) throws(LogError) {
-        var byGroup: [UInt32: [Int]] = [:]
-        for place in items.indices { byGroup[items[place].group, default: []].append(place) }
-        for (group, places) in byGroup.sorted(by: { $0.key < $1.key }) {
-            if groups[group] == nil, groups.count + tails.count >= LogLimits.groups {
+        // The sort is stable: the items of a group stay in their order.
+        let isSorted = items.indices.dropFirst().allSatisfy { items[$0 - 1].group <= items[$0].group }
+        let items = isSorted ? items : items.sorted { $0.group < $1.group }
+        var place = 0
+        while place < items.count {
+            let group = items[place].group
+            let known = groups[group]
+            if case .none = known, groups.count + tails.count >= LogLimits.groups {
                 throw .tooLarge(bytes: groups.count + 1, limit: LogLimits.groups)
             }
-            var one = GroupPlan(group: group, tail: groups[group] ?? GroupTail(), entryLimit: entryLimit)
-            for place in places { try one.take(items[place]) }
+            var one = GroupPlan(group: group, tail: known ?? GroupTail(), entryLimit: entryLimit)
+            while place < items.count, items[place].group == group {
+                try one.take(items[place])
+                place += 1
+            }
             one.finish()
             hasEntries = hasEntries || one.hasEntries
-            drafts.append(contentsOf: one.drafts)
-            tails[group] = one.tail
+            if drafts.isEmpty { drafts = one.drafts } else { drafts += one.drafts }
+            tails.append((group, one.tail))
             if one.isVote { votes.append(group) }
         }
     }
@@ -29,7 +36,7 @@ struct BatchPlan {
     /// Adds the state of a group as it is.
     mutating func add(state tail: GroupTail, of group: UInt32) {
         drafts.append(RecordDraft(state: tail, group: group))
-        tails[group] = tail
+        tails.append((group, tail))
     }
 
     /// Bytes that the records take at most.
@@ -117,10 +124,11 @@ struct GroupPlan {
         {
             closeEntries()
         }
-        if open == nil {
+        if case .none = open {
             open = RecordDraft(
                 type: .entries, group: group, count: 0, term: entry.term, index: entry.index,
-                previousTerm: tail.terms.term(at: entry.index - 1) ?? 0, payload: EntriesPayload.begin())
+                previousTerm: tail.terms.term(at: entry.index - 1) ?? 0, payload: EntriesPayload.begin(reserving: bytes)
+            )
         }
         open?.count += 1
         open?.payload.append(entry)
@@ -156,10 +164,9 @@ struct GroupPlan {
     /// Entries carry what was known to be committed when they came. A later commit may be of what replaces them in the
     /// same batch, and of that batch a crash may leave no more than this record.
     private mutating func closeEntries() {
-        guard var draft = open else { return }
+        guard var draft = open.take() else { return }
         EntriesPayload.setCommit(tail.state.hardState.commit, in: &draft.payload)
         drafts.append(draft)
-        open = nil
     }
 
     private mutating func closeState() {

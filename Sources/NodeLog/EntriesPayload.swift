@@ -3,7 +3,13 @@ package enum EntriesPayload {
     package static let prefix = 8
     package static let framing = 5
 
-    package static func begin() -> [UInt8] { [UInt8](repeating: 0, count: prefix) }
+    /// A payload without entries, with room for so many bytes of them.
+    package static func begin(reserving bytes: Int = 0) -> [UInt8] {
+        var payload: [UInt8] = []
+        payload.reserveCapacity(prefix + bytes)
+        payload.append(contentsOf: repeatElement(0, count: prefix))
+        return payload
+    }
 
     package static func setCommit(_ commit: UInt64, in payload: inout [UInt8]) {
         for place in 0..<prefix { payload[place] = UInt8(truncatingIfNeeded: commit >> UInt64(8 * place)) }

@@ -110,7 +110,7 @@ public final class WriteAheadLog {
             throw .disk(error)
         }
         let ends = touched.sorted().map { GroupEnd(group: $0, index: groups[$0]?.terms.end.index ?? 0) }
-        touched = []
+        touched.removeAll(keepingCapacity: true)
         return Durable(position: durable, ends: ends)
     }
 
