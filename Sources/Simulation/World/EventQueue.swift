@@ -2,49 +2,61 @@ internal import Primitives
 
 /// What happens next in virtual time: earliest first, and in order of scheduling at one instant.
 struct EventQueue {
-    struct Event {
-        let time: Instant
-        let order: UInt64
+    struct Work {
+        /// Of the node that does it, if one does.
+        let life: NodeLife?
         let run: () -> Void
     }
 
-    private var heap: [Event] = []
+    /// Numbers alone, so that moving about in the heap counts no references.
+    private struct Entry {
+        let time: Int64
+        let order: UInt64
+        let slot: Int
+
+        func isBefore(_ other: Entry) -> Bool { time != other.time ? time < other.time : order < other.order }
+    }
+
+    private var heap: [Entry] = []
+    private var slots: [Work?] = []
+    private var freeSlots: [Int] = []
     private var scheduled: UInt64 = 0
 
-    var isEmpty: Bool { heap.isEmpty }
-
-    mutating func schedule(at time: Instant, _ run: @escaping () -> Void) {
+    mutating func schedule(at time: Instant, _ work: Work) {
         scheduled += 1
-        heap.append(Event(time: time, order: scheduled, run: run))
-        var child = heap.count - 1
-        while child > 0 {
-            let parent = (child - 1) / 2
-            guard isBefore(child, parent) else { break }
-            heap.swapAt(child, parent)
-            child = parent
+        let entry = Entry(time: time.microseconds, order: scheduled, slot: freeSlots.popLast() ?? slots.count)
+        if entry.slot == slots.count { slots.append(nil) }
+        slots[entry.slot] = work
+        var hole = heap.count
+        heap.append(entry)
+        while hole > 0 {
+            let parent = (hole - 1) / 2
+            guard entry.isBefore(heap[parent]) else { break }
+            heap[hole] = heap[parent]
+            hole = parent
         }
+        heap[hole] = entry
     }
 
-    mutating func removeAll() { heap = [] }
+    mutating func removeAll() { (heap, slots, freeSlots) = ([], [], []) }
 
-    mutating func popFirst() -> Event? {
-        guard let first = heap.first else { return nil }
+    mutating func popFirst() -> (time: Instant, work: Work)? {
+        guard let first = heap.first, let work = slots[first.slot].take() else { return nil }
+        freeSlots.append(first.slot)
         let last = heap.removeLast()
-        guard !heap.isEmpty else { return first }
-        heap[0] = last
-        var parent = 0
-        while true {
-            var next = parent
-            for child in 2 * parent + 1...2 * parent + 2 where child < heap.count && isBefore(child, next) {
-                next = child
-            }
-            if next == parent { return first }
-            heap.swapAt(next, parent)
-            parent = next
-        }
+        if !heap.isEmpty { replaceFirst(with: last) }
+        return (Instant(microseconds: first.time), work)
     }
 
-    private func isBefore(_ left: Int, _ right: Int) -> Bool {
-        (heap[left].time, heap[left].order) < (heap[right].time, heap[right].order)
+    private mutating func replaceFirst(with entry: Entry) {
+        var hole = 0
+        while 2 * hole + 1 < heap.count {
+            var child = 2 * hole + 1
+            if child + 1 < heap.count, heap[child + 1].isBefore(heap[child]) { child += 1 }
+            guard heap[child].isBefore(entry) else { break }
+            heap[hole] = heap[child]
+            hole = child
+        }
+        heap[hole] = entry
     }
 }

@@ -41,12 +41,13 @@ final class SimulatedWorld: @unchecked Sendable {
         all.map { one in (random { $0.next() }, one) }.sorted { $0.0 < $1.0 }.map(\.1)
     }
 
-    func after(_ delay: Span, _ run: @escaping () -> Void) {
-        checked { queue.schedule(at: time + max(.zero, delay), run) }
+    /// - Parameter life: of the node that does it: not after its end, and if it stands still, when it goes on.
+    func after(_ delay: Span, in life: NodeLife? = nil, _ run: @escaping () -> Void) {
+        checked { queue.schedule(at: time + max(.zero, delay), EventQueue.Work(life: life, run: run)) }
     }
 
     func at(_ instant: Instant, _ run: @escaping () -> Void) {
-        checked { queue.schedule(at: max(time, instant), run) }
+        checked { queue.schedule(at: max(time, instant), EventQueue.Work(life: nil, run: run)) }
     }
 
     /// Adds something that happened to the hash, and to the lines that a failure prints.
@@ -73,13 +74,20 @@ final class SimulatedWorld: @unchecked Sendable {
     func run(until end: Instant, _ isDone: () -> Bool) {
         while !isDone(), let event = checked({ queue.popFirst() }) {
             guard event.time <= end else {
-                queue.schedule(at: event.time, event.run)
+                queue.schedule(at: event.time, event.work)
                 time = end
                 return
             }
             time = max(time, event.time)
             eventCount += 1
-            event.run()
+            if let life = event.work.life {
+                guard life.isAlive else { continue }
+                guard life.standsUntil <= time else {
+                    queue.schedule(at: life.standsUntil, event.work)
+                    continue
+                }
+            }
+            event.work.run()
         }
     }
 
@@ -107,13 +115,6 @@ final class SimulatedLoop: EntityLoop, Sendable {
     func execute(_ work: @escaping @Sendable () -> Void) { schedule(after: .microseconds(1), work) }
 
     func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
-        world.after(delay) { [self] in run(work) }
-    }
-
-    /// A process that stands still does it when it goes on.
-    private func run(_ work: @escaping @Sendable () -> Void) {
-        guard life.isAlive else { return }
-        guard life.standsUntil <= world.now else { return world.at(life.standsUntil) { [self] in run(work) } }
-        work()
+        world.after(delay, in: life, work)
     }
 }
