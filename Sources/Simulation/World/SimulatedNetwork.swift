@@ -16,6 +16,8 @@ final class SimulatedNetwork: @unchecked Sendable {
             self.linkClass = linkClass
         }
 
+        var paths: [Path] { [Path(from: low, to: high), Path(from: high, to: low)] }
+
         static func < (left: Self, right: Self) -> Bool {
             (left.low, left.high, left.linkClass.rawValue) < (right.low, right.high, right.linkClass.rawValue)
         }
@@ -27,16 +29,55 @@ final class SimulatedNetwork: @unchecked Sendable {
         let to: NodeID
     }
 
-    private final class Link {
+    fileprivate final class Link {
         let linkClass: LinkClass
         var generation: UInt64 = 0
         var isUp = false
-        /// When the last frame in each direction arrives, so that order holds.
-        var lastArrival: [NodeID: Instant] = [:]
-        /// Until when nothing gets through to each end.
-        var blocked: [NodeID: Instant] = [:]
+        /// When it last lost or held up something.
+        var trouble = Instant.zero
 
         init(_ linkClass: LinkClass) { self.linkClass = linkClass }
+
+        func noteTrouble(until end: Instant) { trouble = max(trouble, end) }
+    }
+
+    /// Where frames for a node arrive, in all its lives.
+    fileprivate final class Inlet {
+        var node: ClusterNode?
+        var life: NodeLife?
+
+        /// Until when the node stands still; nothing reaches it before.
+        var standsUntil: Instant { life?.standsUntil ?? .zero }
+    }
+
+    /// One direction of a link, with all that a frame needs on its way.
+    fileprivate final class Lane {
+        let link: Link
+        let path: Path
+        let inlet: Inlet
+        /// When the last frame arrives, so that order holds.
+        var lastArrival = Instant.zero
+        /// Until when nothing gets through.
+        var blocked = Instant.zero
+
+        init(of link: Link, _ path: Path, to inlet: Inlet) { (self.link, self.path, self.inlet) = (link, path, inlet) }
+    }
+
+    /// The lanes that leave a node; so few that a search is quicker than a hash.
+    ///
+    /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
+    fileprivate final class Outlet: @unchecked Sendable {
+        private var ends: [(linkClass: LinkClass, peer: NodeID)] = []
+        private var lanes: [Lane] = []
+
+        func add(_ lane: Lane) {
+            ends.append((lane.link.linkClass, lane.path.to))
+            lanes.append(lane)
+        }
+
+        func lane(to peer: NodeID, on linkClass: LinkClass) -> Lane? {
+            ends.firstIndex { $0.linkClass == linkClass && $0.peer == peer }.map { lanes[$0] }
+        }
     }
 
     struct Delays {
@@ -56,11 +97,10 @@ final class SimulatedNetwork: @unchecked Sendable {
 
     private let world: SimulatedWorld
     private var links: [LinkName: Link] = [:]
-    private var nodes: [NodeID: ClusterNode] = [:]
-    private var lives: [NodeID: NodeLife] = [:]
+    private var ports: [NodeID: (inlet: Inlet, outlet: Outlet)] = [:]
+    /// Empty between two frames.
+    private var decoder = FrameDecoder()
     var delays = Delays()
-    /// When a link between two nodes last lost or held up something.
-    private var troubles: [LinkName: Instant] = [:]
     private(set) var frames: UInt64 = 0
     private(set) var cuts: UInt64 = 0
     private(set) var replays: UInt64 = 0
@@ -73,82 +113,96 @@ final class SimulatedNetwork: @unchecked Sendable {
 
     init(world: SimulatedWorld) { self.world = world }
 
+    fileprivate func port(of id: NodeID) -> (inlet: Inlet, outlet: Outlet) {
+        let port = ports[id] ?? (Inlet(), Outlet())
+        ports[id] = port
+        return port
+    }
+
+    /// The link of this name; a new one is down.
+    private func link(_ name: LinkName) -> Link {
+        if let link = links[name] { return link }
+        let link = Link(name.linkClass)
+        links[name] = link
+        for path in name.paths { port(of: path.from).outlet.add(Lane(of: link, path, to: port(of: path.to).inlet)) }
+        return link
+    }
+
+    private func lane(_ path: Path, _ linkClass: LinkClass) -> Lane? {
+        ports[path.from]?.outlet.lane(to: path.to, on: linkClass)
+    }
+
     func attach(_ node: ClusterNode, _ life: NodeLife) {
-        nodes[node.id] = node
-        lives[node.id] = life
-        for peer in nodes.keys.sorted() where peer != node.id {
+        let inlet = port(of: node.id).inlet
+        (inlet.node, inlet.life) = (node, life)
+        for peer in ports.keys.sorted() where peer != node.id && ports[peer]?.inlet.node != nil {
             for linkClass in LinkClass.allCases { connect(LinkName(node.id, peer, linkClass)) }
         }
     }
 
     func detach(_ id: NodeID) {
-        nodes[id] = nil
+        ports[id]?.inlet.node = nil
         for name in links.keys.sorted() where name.low == id || name.high == id { cut(name, reconnect: false) }
     }
 
-    /// Until when a node stands still; nothing reaches it before.
-    private func standsUntil(_ id: NodeID) -> Instant { lives[id]?.standsUntil ?? .zero }
-
     /// A node stands still: all its links are troubled until it goes on.
     func noteStanding(_ id: NodeID, until end: Instant) {
-        for name in links.keys where name.low == id || name.high == id {
-            troubles[name] = max(end, troubles[name] ?? .zero)
-        }
+        for (name, link) in links where name.low == id || name.high == id { link.noteTrouble(until: end) }
     }
 
     /// Lets go of the nodes.
     func end() {
-        nodes = [:]
-        lives = [:]
+        for port in ports.values { (port.inlet.node, port.inlet.life) = (nil, nil) }
         beforeDelivery = { _, _ in }
     }
 
     private func connect(_ name: LinkName) {
         world.after(world.span(200...5_000)) { [self] in
-            guard let low = nodes[name.low], let high = nodes[name.high] else { return }
-            let goesOn = max(standsUntil(name.low), standsUntil(name.high), links[name]?.blocked.values.max() ?? .zero)
+            let (lower, higher) = (port(of: name.low).inlet, port(of: name.high).inlet)
+            guard let low = lower.node, let high = higher.node else { return }
+            let lanes = name.paths.compactMap { lane($0, name.linkClass) }
+            let goesOn = max(lower.standsUntil, higher.standsUntil, lanes.map(\.blocked).max() ?? .zero)
             guard goesOn <= world.now else { return world.at(goesOn) { [self] in connect(name) } }
             // A node refuses whom it does not know for a member, and is asked again.
             guard low.map.member(high.id) != nil, high.map.member(low.id) != nil else {
                 return world.after(world.span(20_000...500_000)) { [self] in connect(name) }
             }
-            let link = links[name] ?? Link(name.linkClass)
+            let link = self.link(name)
             guard !link.isUp else { return }
             link.isUp = true
             link.generation += 1
-            link.lastArrival = [:]
-            links[name] = link
-            troubles[name] = world.now
+            for lane in lanes { lane.lastArrival = .zero }
+            link.trouble = world.now
             lastMessage = world.now
             low.linkUp(high.hello(name.linkClass))
             high.linkUp(low.hello(name.linkClass))
         }
     }
 
-    func send(_ frame: Frame, from source: NodeID, to peer: NodeID, on linkClass: LinkClass) -> Bool {
-        let name = LinkName(source, peer, linkClass)
-        guard let link = links[name], link.isUp else { return false }
+    fileprivate func send(_ frame: Frame, on lane: Lane) -> Bool {
+        let link = lane.link
+        guard link.isUp else { return false }
+        let delays = delays
         if frame.type == .soft, world.chance(delays.softLossPerThousand) {
-            troubles[name] = max(world.now, troubles[name] ?? .zero)
+            link.noteTrouble(until: world.now)
             return true
         }
         if frame.type == .gossip, world.now < delays.gossipLostUntil { return true }
-        let leaves = max(world.now, link.blocked[peer] ?? .zero)
+        let leaves = max(world.now, lane.blocked)
         let isHeldUp = world.chance(delays.spikePerThousand)
-        let arrival = max(
-            leaves + world.span(isHeldUp ? delays.spike : delays.usual), link.lastArrival[peer] ?? .zero)
-        if isHeldUp { troubles[name] = max(arrival, troubles[name] ?? .zero) }
-        link.lastArrival[peer] = arrival
-        var writer = ByteWriter()
+        let arrival = max(leaves + world.span(isHeldUp ? delays.spike : delays.usual), lane.lastArrival)
+        if isHeldUp { link.noteTrouble(until: arrival) }
+        lane.lastArrival = arrival
+        var writer = ByteWriter(reserving: Frame.headerSize + frame.payload.count)
         frame.encode(into: &writer)
         let bytes = writer.bytes
         let generation = link.generation
-        world.at(arrival) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
+        world.at(arrival) { [self] in deliver(bytes, on: lane, generation) }
         if Self.replayed.contains(frame.type), world.chance(delays.replayPerThousand) {
             replays += 1
             let again = arrival + world.span(delays.spike)
-            troubles[name] = max(again, troubles[name] ?? .zero)
-            world.at(again) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
+            link.noteTrouble(until: again)
+            world.at(again) { [self] in deliver(bytes, on: lane, generation) }
         }
         return true
     }
@@ -157,11 +211,8 @@ final class SimulatedNetwork: @unchecked Sendable {
     func block(_ path: Path, _ classes: [LinkClass], until end: Instant) {
         for id in [path.from, path.to] { blockedUntil[id] = max(end, blockedUntil[id] ?? .zero) }
         for linkClass in classes {
-            let name = LinkName(path.from, path.to, linkClass)
-            let link = links[name] ?? Link(linkClass)
-            link.blocked[path.to] = max(end, link.blocked[path.to] ?? .zero)
-            links[name] = link
-            troubles[name] = max(end, troubles[name] ?? .zero)
+            link(LinkName(path.from, path.to, linkClass)).noteTrouble(until: end)
+            if let lane = lane(path, linkClass) { lane.blocked = max(end, lane.blocked) }
         }
         let givenUp = world.now + Self.silence + world.span(0...1_000_000)
         guard classes.contains(.control), givenUp < end else { return }
@@ -170,25 +221,25 @@ final class SimulatedNetwork: @unchecked Sendable {
         }
     }
 
-    private func deliver(_ bytes: [UInt8], from source: NodeID, to peer: NodeID, _ link: Link, _ generation: UInt64) {
-        guard link.isUp, link.generation == generation, let node = nodes[peer] else { return }
-        let goesOn = standsUntil(peer)
+    private func deliver(_ bytes: [UInt8], on lane: Lane, _ generation: UInt64) {
+        let link = lane.link
+        guard link.isUp, link.generation == generation, let node = lane.inlet.node else { return }
+        let goesOn = lane.inlet.standsUntil
         guard goesOn <= world.now else {
-            return world.at(goesOn) { [self] in deliver(bytes, from: source, to: peer, link, generation) }
+            return world.at(goesOn) { [self] in deliver(bytes, on: lane, generation) }
         }
-        var decoder = FrameDecoder()
         decoder.append(bytes)
         guard let decoded = try? decoder.next() else { preconditionFailure("a frame of ours does not decode") }
         frames += 1
         world.note("", UInt64(decoded.type.rawValue), StableHash.of(bytes), keep: false)
-        beforeDelivery(decoded, peer)
+        beforeDelivery(decoded, lane.path.to)
         // The fault at this boundary may have ended the node or the link.
         guard link.generation == generation, link.isUp else { return }
         switch decoded.type {
         case .raft, .beat, .beatAnswer, .snapshot, .snapshotAnswer, .gossip, .ping, .pong: break
         default: lastMessage = world.now
         }
-        node.received([decoded], from: source, on: link.linkClass)
+        node.received([decoded], from: lane.path.from, on: link.linkClass)
     }
 
     /// Cuts a link; what is under way on it is lost.
@@ -205,7 +256,7 @@ final class SimulatedNetwork: @unchecked Sendable {
 
     /// A node hears that a link is gone; one that stands still, when it goes on.
     private func tellDown(_ id: NodeID, _ peer: NodeID, _ linkClass: LinkClass) {
-        guard let node = nodes[id], let life = lives[id] else { return }
+        guard let inlet = ports[id]?.inlet, let node = inlet.node, let life = inlet.life else { return }
         guard life.standsUntil > world.now else { return node.linkDown(peer, linkClass, reason: "cut") }
         world.at(life.standsUntil) { if life.isAlive { node.linkDown(peer, linkClass, reason: "cut") } }
     }
@@ -215,8 +266,8 @@ final class SimulatedNetwork: @unchecked Sendable {
     func lastTrouble(between one: NodeID, and other: NodeID) -> Instant {
         if one == other { return .zero }
         return [LinkClass.calls, .control].map { linkClass in
-            let name = LinkName(one, other, linkClass)
-            return links[name]?.isUp == true ? troubles[name] ?? .zero : .distantFuture
+            guard let link = links[LinkName(one, other, linkClass)], link.isUp else { return Instant.distantFuture }
+            return link.trouble
         }.max() ?? .zero
     }
 
@@ -230,16 +281,17 @@ final class SimulatedNetwork: @unchecked Sendable {
 /// One node's end of the network.
 final class SimulatedTransport: Transport {
     private let network: SimulatedNetwork
-    private let node: NodeID
+    private let outlet: SimulatedNetwork.Outlet
     private let life: NodeLife
 
     init(network: SimulatedNetwork, node: NodeID, life: NodeLife) {
         self.network = network
-        self.node = node
+        outlet = network.port(of: node).outlet
         self.life = life
     }
 
     func send(_ frame: Frame, to peer: NodeID, on linkClass: LinkClass) -> Bool {
-        life.isAlive && network.send(frame, from: node, to: peer, on: linkClass)
+        guard life.isAlive, let lane = outlet.lane(to: peer, on: linkClass) else { return false }
+        return network.send(frame, on: lane)
     }
 }
