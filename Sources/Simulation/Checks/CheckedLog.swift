@@ -6,16 +6,16 @@ internal import Primitives
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, on its one thread.
 final class CommitLedger: @unchecked Sendable {
-    private struct Shard {
+    private final class Shard {
         /// What was committed at each index, on whatever node.
-        var records: [UInt64: UInt64] = [:]
+        var records: [UInt64: [UInt8]] = [:]
         var leaders: [UInt64: NodeID] = [:]
         /// The newest term in which a node was told that it leads.
         var newestTerm: UInt64 = 0
         /// When a node was last told that it leads.
         var changed = Instant.zero
         /// What its leader has appended and not committed, in order, and since when.
-        var waiting: ArraySlice<(hash: UInt64, since: Instant)> = []
+        var waiting: ArraySlice<(record: [UInt8], since: Instant)> = []
         /// When a record was last committed that had waited for long.
         var heldUp = Instant.zero
         /// The newest committed change of the members, and the decision that it carried out.
@@ -27,55 +27,60 @@ final class CommitLedger: @unchecked Sendable {
 
     private let world: SimulatedWorld
 
-    private var shards: [ShardID: Shard] = [:]
-    private var stirred: Set<ShardID> = []
+    /// Both by the number of the group.
+    private var shards: [Shard]
+    private var stirred: [Bool]
     private(set) var violation: String?
     /// How often a node was told that it leads.
     private(set) var leaderships: UInt64 = 0
     /// When a log last took something in, or told a shard something that may change it.
     private(set) var lastEvent = Instant.zero
 
-    init(world: SimulatedWorld) { self.world = world }
+    init(world: SimulatedWorld, groups: Int) {
+        self.world = world
+        shards = (0..<groups).map { _ in Shard() }
+        stirred = Array(repeating: false, count: groups)
+    }
+
+    private subscript(shard: ShardID) -> Shard { shards[Int(shard.number)] }
 
     func stir(_ shard: ShardID) {
         lastEvent = world.now
-        stirred.insert(shard)
+        stirred[Int(shard.number)] = true
     }
 
-    /// The shards whose logs have taken in or told something since the last question.
-    func takeStirred() -> Set<ShardID> {
-        defer { stirred = [] }
+    /// By the number of the group, whether a log of it has taken in or told something since the last question.
+    func takeStirred() -> [Bool] {
+        defer { stirred = Array(repeating: false, count: shards.count) }
         return stirred
     }
 
     func committed(_ record: CommittedRecord, of shard: ShardID, on node: NodeID) {
-        let hash = StableHash.of(record.record)
-        if let known = shards[shard]?.records[record.index], known != hash {
+        let known = self[shard]
+        if let before = known.records.updateValue(record.record, forKey: record.index), before != record.record {
             report("log: \(node) commits another record at index \(record.index) of shard \(shard) than before")
         }
-        shards[shard, default: Shard()].records[record.index] = hash
-        guard let first = shards[shard]?.waiting.first, first.hash == hash else { return }
-        shards[shard]?.waiting.removeFirst()
-        if world.now - first.since > Self.promptCommit { shards[shard]?.heldUp = world.now }
+        guard let first = known.waiting.first, first.record == record.record else { return }
+        known.waiting.removeFirst()
+        if world.now - first.since > Self.promptCommit { known.heldUp = world.now }
     }
 
     /// The leader of a shard has a record that is to be committed.
     func appended(_ record: [UInt8], to shard: ShardID, in term: UInt64) {
         guard term == newestTerm(of: shard) else { return }
-        shards[shard]?.waiting.append((StableHash.of(record), world.now))
+        self[shard].waiting.append((record, world.now))
     }
 
     func leads(_ node: NodeID, _ shard: ShardID, in term: UInt64) {
-        if let other = shards[shard]?.leaders[term], other != node {
+        if let other = self[shard].leaders[term], other != node {
             report("log: \(other) and \(node) lead shard \(shard) in term \(term)")
         }
-        var known = shards[shard] ?? Shard()
+        let known = self[shard]
         known.leaders[term] = node
         known.newestTerm = max(known.newestTerm, term)
         known.changed = world.now
         known.waiting = []
         leaderships += 1
-        shards[shard] = known
     }
 
     /// The members of a group as its leader knows them: one change at a time, and none that undoes a later decision.
@@ -85,30 +90,30 @@ final class CommitLedger: @unchecked Sendable {
             report("members: \(node) changes those of group \(shard) \(configuration.pending) times at once")
         }
         guard configuration.isCommitted else { return }
-        let known = shards[shard]?.members ?? (index: 0, decision: 0)
+        let known = self[shard].members
         if configuration.index > known.index, configuration.decision < known.decision {
             report(
                 "members: \(node) carries out decision \(configuration.decision) in group \(shard) after decision "
                     + "\(known.decision)")
         }
         if configuration.index > known.index {
-            shards[shard, default: Shard()].members = (configuration.index, configuration.decision)
+            self[shard].members = (configuration.index, configuration.decision)
         }
     }
 
     /// The newest leadership of a shard at this moment.
-    func newestTerm(of shard: ShardID) -> UInt64 { shards[shard]?.newestTerm ?? 0 }
+    func newestTerm(of shard: ShardID) -> UInt64 { self[shard].newestTerm }
 
     /// Who was last told that it leads the shard.
-    func leader(of shard: ShardID) -> NodeID? { shards[shard].flatMap { $0.leaders[$0.newestTerm] } }
+    func leader(of shard: ShardID) -> NodeID? { self[shard].leaders[newestTerm(of: shard)] }
 
     /// When a node was last told that it leads the shard.
-    func lastChange(of shard: ShardID) -> Instant { shards[shard]?.changed ?? .zero }
+    func lastChange(of shard: ShardID) -> Instant { self[shard].changed }
 
     /// When a record of the shard last waited for long; now, if one does.
     func lastHeldUp(of shard: ShardID) -> Instant {
-        guard let first = shards[shard]?.waiting.first, world.now - first.since > Self.promptCommit else {
-            return shards[shard]?.heldUp ?? .zero
+        guard let first = self[shard].waiting.first, world.now - first.since > Self.promptCommit else {
+            return self[shard].heldUp
         }
         return world.now
     }
@@ -120,7 +125,9 @@ final class CommitLedger: @unchecked Sendable {
     }
 
     /// The only copy of these shards is gone; they begin anew.
-    func forget(where isLost: (ShardID) -> Bool) { shards = shards.filter { !isLost($0.key) } }
+    func forget(where isLost: (ShardID) -> Bool) {
+        for number in shards.indices where isLost(ShardID(UInt32(number))) { shards[number] = Shard() }
+    }
 
     func report(_ text: String) { violation = violation ?? text }
 }
@@ -144,9 +151,10 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
     func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) {
         // The log must not keep what keeps the log: a node that has crashed is never stopped.
         log.open(shard) { [weak self] event in
-            self?.check(event, of: shard)
+            guard let self else { return tell(event) }
+            check(event, of: shard)
             // The run is over at its next check; a shard that heard more of a broken log would end the process first.
-            if self?.ledger.violation == nil { tell(event) }
+            if ledger.violation == nil { tell(event) }
         }
     }
 

@@ -64,10 +64,10 @@ final class SimulatedCluster: @unchecked Sendable {
         self.world = world
         self.settings = settings
         network = SimulatedNetwork(world: world)
-        ledger = CommitLedger(world: world)
         let ids = (1...settings.nodes).map { NodeID("n\($0)") }
         founding = ShardMap(
             shardCount: settings.shardCount, nodes: ids, replicationFactor: settings.replicationFactor)
+        ledger = CommitLedger(world: world, groups: founding.groupCount)
         parts = Array(repeating: nil, count: founding.groupCount)
         for id in ids {
             let life = NodeLife()
@@ -350,14 +350,15 @@ final class SimulatedCluster: @unchecked Sendable {
             machines[id]?.log?.configurations { [ledger] in for led in $0 { ledger.leads(led, on: id) } }
         }
         if let lastLook, lastLook.at > stirred + Self.settling { return lastLook.snapshot }
-        let unsettled = parts.compactMap { $0?.inspection.unsettled.isEmpty == false ? $0?.inspection.shard : nil }
-        for shard in ledger.takeStirred().union(unsettled) {
-            let last = parts[Int(shard.number)].take()
+        for (number, isStirred) in ledger.takeStirred().enumerated()
+        where isStirred || parts[number]?.inspection.unsettled.isEmpty == false {
+            let shard = ShardID(UInt32(number))
+            let last = parts[number].take()
             // Only the newest leader speaks for a shard: what another one holds may be of the past.
             guard let leader = ledger.leader(of: shard) else { continue }
             let known = last?.leader == leader ? last : nil
             node(leader)?.inspect(shard, since: known?.inspection) { [self] in
-                parts[Int(shard.number)] = ClusterSnapshot.Part($0, of: leader, after: known)
+                parts[number] = ClusterSnapshot.Part($0, of: leader, after: known)
             }
         }
         let started = machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) }
