@@ -40,6 +40,8 @@ final class SimulatedCluster: @unchecked Sendable {
     /// The cluster as it begins.
     let founding: ShardMap
     var machines: [NodeID: Machine] = [:]
+    /// Those whose node runs, in the order of ``nodeIDs``.
+    private var active: [Machine] = []
     /// Those of all lives, to be emptied when the run ends.
     private var shelves: [SimulatedShelf] = []
     /// Those that came or are to come while the cluster runs.
@@ -79,9 +81,17 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     /// The newest map that a running node follows.
-    var map: ShardMap { alive.map(\.map).max { $0.epoch < $1.epoch } ?? founding }
+    var map: ShardMap {
+        var newest: ShardMap?
+        for machine in active {
+            guard let map = machine.running?.node.map else { continue }
+            if newest.map({ $0.epoch < map.epoch }) ?? true { newest = map }
+        }
+        return newest ?? founding
+    }
+
     var nodeIDs: [NodeID] { founding.nodes + joiners.filter { machines[$0] != nil } }
-    var alive: [ClusterNode] { nodeIDs.compactMap { machines[$0]?.running?.node } }
+    var alive: [ClusterNode] { active.compactMap { $0.running?.node } }
     func node(_ id: NodeID) -> ClusterNode? { machines[id]?.running?.node }
     func log(of id: NodeID) -> ReplicatedLog? { machines[id]?.log }
     /// Whether some node refused its disk and stays away.
@@ -89,8 +99,10 @@ final class SimulatedCluster: @unchecked Sendable {
 
     /// Some node that runs and answers.
     func anyNode() -> ClusterNode? {
-        let nodes = alive.filter { machines[$0.id].map { $0.life.standsUntil <= world.now } ?? false }
-        return nodes.isEmpty ? nil : nodes[world.random { Int($0.pick(0...Int64(nodes.count - 1))) }]
+        let now = world.now
+        let answers = { (machine: Machine) in machine.life.standsUntil <= now }
+        let ready = active.allSatisfy(answers) ? active : active.filter(answers)
+        return ready.isEmpty ? nil : ready[world.random { Int($0.pick(0...Int64(ready.count - 1))) }].running?.node
     }
 
     func start(_ id: NodeID) {
@@ -127,6 +139,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 seed: world.random { $0.next() }))
         let follower = CentreFollower(node: node, zones: { _ in nil })
         machine.running = (node, follower)
+        active = nodeIDs.compactMap { machines[$0] }.filter { $0.running != nil }
         machine.started = world.now
         node.start(transport: SimulatedTransport(network: network, node: id, life: machine.life))
         follower.start()
@@ -203,6 +216,7 @@ final class SimulatedCluster: @unchecked Sendable {
         count(machine)
         machine.life.end()
         machine.running = nil
+        active.removeAll { $0 === machine }
         parts = parts.map { $0?.leader == id ? nil : $0 }
         let map = map
         OrderLedger.record { $0.forget { map.hosts(id, map.shard(of: $0.entity)) } }
@@ -285,6 +299,7 @@ final class SimulatedCluster: @unchecked Sendable {
             now: { [world] in world.now },
             isPrompt: { [self] one, other in
                 guard isQuick else { return false }
+                let map = self.map
                 // Between any two of the nodes that may lead or vote: a change of leaders is trouble, too.
                 let nodes = Set(map.replicas(of: map.shard(of: one)) + map.replicas(of: map.shard(of: other)))
                 var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
@@ -321,6 +336,7 @@ final class SimulatedCluster: @unchecked Sendable {
             machine.running?.node.stop()
         }
         machines = [:]
+        active = []
         for shelf in shelves { shelf.end() }
         shelves = []
         onStart = { _ in }
@@ -330,8 +346,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     /// Takes note of groups that are somewhere else than before, or on their way.
-    private func lookAtMap() {
-        let map = map
+    private func look(at map: ShardMap) {
         guard map.epoch != seenMap?.epoch else { return }
         for group in map.groups
         where seenMap.map({ $0.replicas(of: group) != map.replicas(of: group) }) ?? true || map.target(of: group) != nil
@@ -344,10 +359,11 @@ final class SimulatedCluster: @unchecked Sendable {
     /// What the nodes hold now. A look at everything is most of the work of a quiet run, so it is spared while nothing
     /// happens that could change what it finds.
     func inspect() -> ClusterSnapshot {
-        lookAtMap()
+        let map = map
+        look(at: map)
         // Members of groups change without a word to the shards.
-        for id in nodeIDs where machines[id]?.running != nil {
-            machines[id]?.log?.configurations { [ledger] in for led in $0 { ledger.leads(led, on: id) } }
+        for machine in active {
+            machine.log?.configurations { [ledger] in for led in $0 { ledger.leads(led, on: machine.id) } }
         }
         if let lastLook, lastLook.at > stirred + Self.settling { return lastLook.snapshot }
         for (number, isStirred) in ledger.takeStirred().enumerated()
