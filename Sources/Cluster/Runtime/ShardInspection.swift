@@ -5,7 +5,7 @@ public struct ShardInspection: Sendable {
     public let shard: ShardID
     public let epoch: UInt64
     public let committedIndex: UInt64
-    public let entities: [EntityID: any Entity]
+    fileprivate let committed: CommittedEntities
     /// Shards that have not acknowledged all that was sent to them.
     public let unsettled: Set<ShardID>
     /// How many messages were ever sent to each shard, and how many of each are taken in; since its recovery, if it had one.
@@ -15,6 +15,14 @@ public struct ShardInspection: Sendable {
     public let epochs: [ShardID: UInt64]
     /// Parts of its archive that have ended and are kept.
     public let archiveParts: Range<UInt64>
+
+    public var entities: [EntityID: any Entity] { committed.all }
+}
+
+private struct CommittedEntities: Sendable {
+    var all: [EntityID: any Entity] = [:]
+    /// Those at rest, with the bytes that they were read from: the same bytes are not read again.
+    var resting: [EntityID: (bytes: [UInt8], entity: any Entity)] = [:]
 }
 
 /// What a replica of a shard holds after a record: the same for all replicas, or one of them is wrong.
@@ -40,22 +48,45 @@ public struct StateDivergence: Sendable, Equatable, CustomStringConvertible {
 extension ShardCore {
     /// - Parameter known: an earlier one; what it says of entities holds as long as nothing was committed since.
     func inspection(since known: ShardInspection?) -> ShardInspection {
-        let entities = known.flatMap { $0.committedIndex == state.index && $0.epoch == epoch ? $0.entities : nil }
+        let entities = known.flatMap { $0.committedIndex == state.index && $0.epoch == epoch ? $0.committed : nil }
         return ShardInspection(
             shard: settings.id, epoch: epoch, committedIndex: state.index,
-            entities: entities ?? committedEntities, unsettled: unsettled,
+            committed: entities ?? committedEntities(after: known?.committed), unsettled: unsettled,
             sent: state.streams.outboxes.mapValues(\.last), taken: state.streams.marks,
             epochs: state.streams.epochs, archiveParts: state.archive.parts)
     }
 
-    private var committedEntities: [EntityID: any Entity] {
-        var found: [EntityID: any Entity] = [:]
-        for (id, resident) in cells where resident.isCommitted { found[id] = resident.awakened(id.key).committed }
+    private func committedEntities(after known: CommittedEntities?) -> CommittedEntities {
+        var found = CommittedEntities(resting: known?.resting ?? [:])
+        found.all.reserveCapacity(cells.count)
+        var resting = 0
+        for (id, resident) in cells where resident.isCommitted {
+            guard case .resting(_, let bytes) = resident else {
+                found.all[id] = resident.awakened(id.key).committed
+                continue
+            }
+            resting += 1
+            if let read = found.resting[id], read.bytes == bytes {
+                found.all[id] = read.entity
+            } else {
+                let entity = resident.awakened(id.key).committed
+                found.all[id] = entity
+                found.resting[id] = (bytes, entity)
+            }
+        }
+        if found.resting.count > resting {
+            found.resting = found.resting.filter { cells[$0.key] != nil && awake($0.key) == nil }
+        }
         return found
     }
 
     /// Targets whose messages are not all acknowledged.
     private var unsettled: Set<ShardID> {
-        Set(state.streams.outboxes.filter { $0.value.last > $0.value.acknowledged && !$0.value.messages.isEmpty }.keys)
+        var targets: Set<ShardID> = []
+        for (target, outbox) in state.streams.outboxes
+        where outbox.last > outbox.acknowledged && !outbox.messages.isEmpty {
+            targets.insert(target)
+        }
+        return targets
     }
 }
