@@ -13,16 +13,16 @@ final class Snooper: @unchecked Sendable {
 
     /// Tries to accept something that is offered to somebody.
     func guess(_ snapshot: ClusterSnapshot) {
-        let offered = snapshot.queues.values.flatMap { queue in
-            queue.tickets.values.compactMap { queued -> (QueueID, QueuedTicket, QueuedTicket.Attempt)? in
-                switch queued.state {
-                case .held(let attempt, _), .alerting(let attempt, _): (queue.id, queued, attempt)
+        let offered = snapshot.contents.queues.values.flatMap { queue in
+            queue.tickets.compactMap { queued -> (QueueID, Ticket, QueuedTicket.Attempt)? in
+                switch queued.value.state {
+                case .held(let attempt, _), .alerting(let attempt, _): (queue.state.id, queued.value.ticket, attempt)
                 case .waiting, .connected, .scheduled: nil
                 }
             }
-        }.sorted { $0.1.ticket < $1.1.ticket }
-        guard let (queue, queued, attempt) = offered.first, let node = cluster.anyNode() else { return }
-        let offer = OfferID(queue: queue, ticket: queued.ticket, attempt: attempt.number, nonce: attempt.nonce &+ 1)
+        }.sorted { $0.1 < $1.1 }
+        guard let (queue, ticket, attempt) = offered.first, let node = cluster.anyNode() else { return }
+        let offer = OfferID(queue: queue, ticket: ticket, attempt: attempt.number, nonce: attempt.nonce &+ 1)
         node.submit(QueueCommand.acceptOffer(offer, attempt.agent), to: queue.entity) { [self] result in
             let reply: QueueReply? =
                 switch result {
@@ -31,7 +31,7 @@ final class Snooper: @unchecked Sendable {
                 case .failure: nil
                 }
             if case .accepted = reply {
-                violation = "promise 2: \(queued.ticket) was accepted by somebody who was not rung"
+                violation = "promise 2: \(ticket) was accepted by somebody who was not rung"
             }
         }
     }

@@ -14,61 +14,76 @@ struct InvariantChecker {
     /// How late a timer may be noticed by this check.
     private static let timerSlack = Span.seconds(4)
 
+    private var contents: ClusterSnapshot.Contents { snapshot.contents }
+
     /// The first violation by its text, which hash order does not change; or nil.
     func firstViolation() -> String? {
+        // Only timers ask what time it is: all else holds for as long as nothing changes.
+        if contents.soundWith == unparked, areTimersKept { return nil }
         var found: [String] = []
-        var standing: [ConversationID: Int] = [:]
-        for queue in snapshot.queues.values {
-            for queued in queue.tickets.values {
-                standing[queued.ticket.conversation, default: 0] += 1
-                if let text = holdsSlot(queue, queued) ?? timers(queue, queued) ?? isStuck(queue, queued) {
-                    found.append(text)
-                }
+        var standing: [ConversationID: Int] = Dictionary(minimumCapacity: contents.ongoing.count)
+        for queue in contents.queues.values {
+            for queued in queue.tickets {
+                standing[queued.value.ticket.conversation, default: 0] += 1
+                if let text = violation(queue.state, queued.value) { found.append(text) }
             }
         }
-        found += snapshot.agents.values.compactMap { withinCapacity($0) ?? slotsAgree($0) }
-        for (id, conversation) in snapshot.conversations {
-            let tickets = standing[id] ?? 0
+        for agent in contents.agents.values where !agent.value.slots.isEmpty {
+            if let text = withinCapacity(agent.value) ?? slotsAgree(agent.value) { found.append(text) }
+        }
+        for conversation in contents.ongoing {
+            if let text = ticketAgrees(conversation.value) { found.append(text) }
+        }
+        for (id, tickets) in standing {
+            guard let conversation = snapshot.conversation(id) else { continue }
             if tickets > 1, let text = oneLiveTicket(conversation.value) { found.append(text) }
-            if tickets > 0 || conversation.value.ended == nil, let text = ticketAgrees(conversation.value) {
-                found.append(text)
-            }
+            if conversation.value.ended != nil, let text = ticketAgrees(conversation.value) { found.append(text) }
         }
+        if found.isEmpty { contents.soundWith = unparked }
         return found.min()
+    }
+
+    private var areTimersKept: Bool {
+        contents.queues.values.allSatisfy { queue in queue.tickets.allSatisfy { timers(queue.state, $0.value) == nil } }
+    }
+
+    private func violation(_ queue: QueueState, _ queued: QueuedTicket) -> String? {
+        holdsSlot(queue, queued) ?? timers(queue, queued) ?? isStuck(queue, queued)
     }
 
     /// I1: one live ticket and one connected owner per conversation in the queues' logs, those who take part apart (I10).
     private func oneLiveTicket(_ conversation: ConversationState) -> String? {
         let id = conversation.id
         var live: [String] = []
-        for queue in snapshot.queues.values {
-            let own = queue.tickets(of: id).filter { queued in
+        for (line, queue) in contents.queues {
+            let own = queue.state.tickets(of: id).filter { queued in
                 !conversation.participants.contains { $0.ticket == queued.ticket.number }
             }
             guard !own.isEmpty else { continue }
             // A ticket of a lost incarnation is closed when its queue learns of it.
-            if let mine = snapshot.shard(of: id.entity), let its = snapshot.shard(of: queue.id.entity),
+            if let mine = snapshot.shard(of: id.entity), let its = snapshot.shard(of: line.entity),
                 !snapshot.knows(its, mine) || !snapshot.knows(mine, its)
             {
                 continue
             }
-            live += own.map { "\($0.ticket) in \(queue.id)" }
+            live += own.map { "\($0.ticket) in \(line)" }
         }
         return live.count > 1 ? "I1: \(id) has live tickets: \(live.sorted())" : nil
     }
 
     /// I3: an attempt that can be accepted, or is connected, has its slot at the agent.
     private func holdsSlot(_ queue: QueueState, _ queued: QueuedTicket) -> String? {
-        guard let attempt = queued.attempt, let agent = snapshot.agents[attempt.agent],
-            let queueShard = snapshot.shard(of: queue.id.entity), let agentShard = snapshot.shard(of: agent.id.entity),
+        guard let attempt = queued.attempt, let agent = contents.agents[attempt.agent],
+            let queueShard = snapshot.shard(of: queue.id.entity),
+            let agentShard = snapshot.shard(of: attempt.agent.entity),
             snapshot.knows(queueShard, agentShard), snapshot.knows(agentShard, queueShard)
         else { return nil }
         switch queued.state {
         case .waiting, .held, .scheduled: return nil
         case .alerting, .connected: break
         }
-        if hasSlot(agent, queued.ticket, attempt.number) || isOver(queued) { return nil }
-        return "I3: \(queued.ticket) attempt \(attempt.number) of \(queue.id) is \(queued.state) at \(agent.id), "
+        if hasSlot(agent.value, queued.ticket, attempt.number) || isOver(queued) { return nil }
+        return "I3: \(queued.ticket) attempt \(attempt.number) of \(queue.id) is \(queued.state) at \(attempt.agent), "
             + "which holds no slot for it"
     }
 
@@ -84,7 +99,7 @@ struct InvariantChecker {
     /// The conversation has asked for the end or transfer, which `over` may have told the agent already.
     private func isOver(_ queued: QueuedTicket) -> Bool {
         guard case .connected = queued.state else { return false }
-        guard let conversation = snapshot.conversations[queued.ticket.conversation]?.value else { return true }
+        guard let conversation = snapshot.conversation(queued.ticket.conversation)?.value else { return true }
         if let other = conversation.participants.first(where: { $0.ticket == queued.ticket.number }) {
             return other.isLeaving
         }
@@ -101,17 +116,20 @@ struct InvariantChecker {
         }
         switch queued.state {
         case .alerting(_, let until), .held(_, let until):
-            // A node that was down notices its timers when it is back.
-            let noticed = max(until, snapshot.start(of: queue.id.entity))
-            let late = now + clockError > noticed + Self.timerSlack + clockError + clockError
+            let late = isLate(until, in: queue.id)
             let far = until > now + clockError + .seconds(3_600)
             return late || far ? "promise 7: the timer of \(queued.ticket) in \(queue.id) is lost" : nil
         case .scheduled:
-            let noticed = max(queued.waitingSince, snapshot.start(of: queue.id.entity))
-            let late = now + clockError > noticed + Self.timerSlack + clockError + clockError
+            let late = isLate(queued.waitingSince, in: queue.id)
             return late ? "promise 7: the callback \(queued.ticket) in \(queue.id) is forgotten" : nil
         case .waiting, .connected: return nil
         }
+    }
+
+    private func isLate(_ due: Instant, in queue: QueueID) -> Bool {
+        func isLongPast(_ time: Instant) -> Bool { now + clockError > time + Self.timerSlack + clockError + clockError }
+        // A node that was down notices its timers when it is back.
+        return isLongPast(due) && isLongPast(snapshot.start(of: queue.entity))
     }
 
     /// I2: what an agent has in hand fits its capacity.
@@ -126,6 +144,7 @@ struct InvariantChecker {
             guard count > rules[media].maximum else { continue }
             return "I2: \(agent.id) has \(count) of \(media) in hand, \(rules[media].maximum) allowed"
         }
+        guard slots.count > 1 else { return nil }
         let blocking = Set(slots.filter { !$0.isWrapUp || rules[$0.media].afterContactWorkBlocksAll }.map(\.media))
         for media in blocking {
             for other in blocking where other != media {
@@ -152,7 +171,7 @@ struct InvariantChecker {
         for slot in agent.slots where !slot.isWrapUp {
             guard snapshot.isSettled(agent.id.entity, slot.queue.entity) else { continue }
             if slot.reservation != nil { return "I4: \(agent.id) keeps an award that \(slot.queue) will never answer" }
-            let attempt = snapshot.queues[slot.queue]?.tickets[slot.ticket]?.attempt
+            let attempt = contents.queues[slot.queue]?.state.tickets[slot.ticket]?.attempt
             if attempt.map({ $0.agent == agent.id && hasSlot(agent, slot.ticket, $0.number) }) != true {
                 return "I4: leaked slot at \(agent.id) for \(slot.ticket) of \(slot.queue)"
             }
@@ -162,11 +181,11 @@ struct InvariantChecker {
 
     /// The same from the queue's side.
     private func isStuck(_ queue: QueueState, _ queued: QueuedTicket) -> String? {
-        guard let attempt = queued.attempt, let agent = snapshot.agents[attempt.agent],
-            !hasSlot(agent, queued.ticket, attempt.number), !isOver(queued),
-            snapshot.isSettled(agent.id.entity, queue.id.entity)
+        guard let attempt = queued.attempt, let agent = contents.agents[attempt.agent],
+            !hasSlot(agent.value, queued.ticket, attempt.number), !isOver(queued),
+            snapshot.isSettled(attempt.agent.entity, queue.id.entity)
         else { return nil }
-        return "I4: stuck reservation of \(queued.ticket) at \(queue.id) for \(agent.id)"
+        return "I4: stuck reservation of \(queued.ticket) at \(queue.id) for \(attempt.agent)"
     }
 
     /// I4 between conversation and queue.
@@ -174,17 +193,17 @@ struct InvariantChecker {
         guard conversation.work != nil else { return nil }
         let id = conversation.id
         if !conversation.isOpen {
-            let left = snapshot.queues.values.filter {
+            let left = snapshot.queues.filter {
                 !$0.tickets(of: id).isEmpty && snapshot.isSettled(id.entity, $0.id.entity)
             }
             return left.map(\.id).min().map { "I4: \(id) ended but stands in \($0)" }
         }
         guard snapshot.isSettled(id.entity, conversation.line.entity) else { return nil }
-        guard let queue = snapshot.queues[conversation.line], let queued = queue.tickets[conversation.ticket]
+        guard let queued = contents.queues[conversation.line]?.state.tickets[conversation.ticket]
         else { return "I4: ticket \(conversation.ticket) is lost" }
         if conversation.isLeaving { return "I4: \(id) waits for an answer that never comes" }
         if queued.attempt == nil, queued.routing != conversation.work?.routing {
-            return "I9: \(queue.id) does not know what \(id) asks now"
+            return "I9: \(conversation.line) does not know what \(id) asks now"
         }
         let connected: AgentID? = if case .connected(let attempt, _) = queued.state { attempt.agent } else { nil }
         if connected != conversation.owner?.agent {

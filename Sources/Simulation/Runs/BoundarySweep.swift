@@ -103,7 +103,7 @@ public struct BoundarySweep {
             for line in cluster.inspect().summary(of: [ConversationID("c1")]) { world.note(line) }
         }
         world.run(until: world.now + .seconds(5)) { progress.violation != nil }
-        for agent in cluster.inspect().agents.values.sorted(by: { $0.id < $1.id }) where !agent.slots.isEmpty {
+        for agent in cluster.inspect().agents where !agent.slots.isEmpty {
             progress.violation = progress.violation ?? "I4: \(agent.id) holds slots at the end"
         }
         centre.calls.isClosed = true

@@ -195,11 +195,11 @@ public struct SimulationRun {
                     in: cluster, by: registers.judges + (centre.settings.knowsCustomers ? source.judges : []),
                     within: settings.patience)
         }
-        for agent in left.agents.values.sorted(by: { $0.id < $1.id }) where !agent.slots.isEmpty {
+        for agent in left.agents where !agent.slots.isEmpty {
             state.violation =
                 state.violation ?? "I4: \(agent.id) holds at the end \(agent.slots.map { "\($0.ticket) \($0.state)" })"
         }
-        for queue in left.queues.values.sorted(by: { $0.id < $1.id }) where !queue.tickets.isEmpty {
+        for queue in left.queues where !queue.tickets.isEmpty {
             state.violation = state.violation ?? "I4: \(queue.id) holds \(queue.tickets.keys.sorted()) at the end"
         }
     }

@@ -20,46 +20,109 @@ final class ClusterSnapshot {
                 entities = Entities(inspection)
             }
         }
+
+        /// Whether both say the same of queues, agents, conversations and the messages between shards.
+        fileprivate func isLike(_ other: Part) -> Bool {
+            (entities === other.entities || entities.routeNothing && other.entities.routeNothing)
+                && inspection.epoch == other.inspection.epoch && inspection.epochs == other.inspection.epochs
+                && inspection.sent == other.inspection.sent && inspection.taken == other.inspection.taken
+        }
     }
 
-    fileprivate struct Entities {
-        var registry: Shared<ClusterState>?
-        var queues: [QueueState] = []
-        var agents: [AgentState] = []
-        var conversations: [Shared<ConversationState>] = []
+    /// A queue with its tickets laid out.
+    final class Queue: Sendable {
+        let state: QueueState
+        let tickets: [Shared<QueuedTicket>]
+
+        init(_ state: QueueState) {
+            self.state = state
+            tickets = state.tickets.values.map { Shared($0) }
+        }
+    }
+
+    fileprivate final class Entities: Sendable {
+        let registry: Shared<ClusterState>?
+        let queues: [Queue]
+        let agents: [Shared<AgentState>]
+        /// Those that have not ended.
+        let ongoing: [ConversationID: Shared<ConversationState>]
+        /// There is no queue, agent or conversation among them.
+        let routeNothing: Bool
 
         init(_ inspection: ShardInspection) {
+            var registry: Shared<ClusterState>?
+            var queues: [Queue] = []
+            var agents: [Shared<AgentState>] = []
+            var ongoing: [ConversationID: Shared<ConversationState>] = [:]
+            var hasConversations = false
             for (id, entity) in inspection.entities {
                 switch id.kind {
-                case .queue: if let queue = entity as? OrderCheckedQueue { queues.append(queue.state) }
-                case .agent: if let agent = entity as? OrderCheckedAgent { agents.append(agent.state) }
+                case .queue: if let queue = entity as? OrderCheckedQueue { queues.append(Queue(queue.state)) }
+                case .agent: if let agent = entity as? OrderCheckedAgent { agents.append(Shared(agent.state)) }
                 case .cluster: registry = (entity as? Counted<ClusterState>).map { Shared($0.state) }
                 case .conversation:
-                    if let one = entity as? Counted<ConversationState> { conversations.append(Shared(one.state)) }
+                    hasConversations = true
+                    if let one = entity as? Counted<ConversationState>, one.state.ended == nil {
+                        ongoing[one.state.id] = Shared(one.state)
+                    }
                 default: break
                 }
             }
+            (self.registry, self.queues, self.agents, self.ongoing) = (registry, queues, agents, ongoing)
+            routeNothing = queues.isEmpty && agents.isEmpty && !hasConversations
+        }
+    }
+
+    /// What routes, of all shards. Snapshots share it for as long as all their parts are alike.
+    final class Contents {
+        let queues: [QueueID: Queue]
+        let agents: [AgentID: Shared<AgentState>]
+        /// The conversations that have not ended.
+        let ongoing: [Shared<ConversationState>]
+        /// The ``InvariantChecker/unparked`` of a check that has found nothing in it; nil before there was one.
+        var soundWith: Set<ConversationID>?
+
+        fileprivate init(_ parts: [Part?]) {
+            var queues: [QueueID: Queue] = [:]
+            var agents: [AgentID: Shared<AgentState>] = [:]
+            var ongoing: [Shared<ConversationState>] = []
+            for case let part? in parts where !part.entities.routeNothing {
+                for queue in part.entities.queues { queues[queue.state.id] = queue }
+                for agent in part.entities.agents { agents[agent.value.id] = agent }
+                ongoing += part.entities.ongoing.values
+            }
+            (self.queues, self.agents, self.ongoing) = (queues, agents, ongoing)
         }
     }
 
     let map: ShardMap
     /// By the number of the group.
     private let parts: [Part?]
-    private(set) var queues: [QueueID: QueueState] = [:]
-    private(set) var agents: [AgentID: AgentState] = [:]
-    private(set) var conversations: [ConversationID: Shared<ConversationState>] = [:]
+    let contents: Contents
 
     /// When each node last started, went on, or was no longer cut off.
     private let started: [NodeID: Instant]
 
-    init(_ parts: [Part?], map: ShardMap, started: [NodeID: Instant]) {
+    init(_ parts: [Part?], map: ShardMap, started: [NodeID: Instant], after last: ClusterSnapshot?) {
         (self.parts, self.map, self.started) = (parts, map, started)
-        conversations.reserveCapacity(parts.reduce(0) { $0 + ($1?.entities.conversations.count ?? 0) })
-        for case let part? in parts {
-            for queue in part.entities.queues { queues[queue.id] = queue }
-            for agent in part.entities.agents { agents[agent.id] = agent }
-            for conversation in part.entities.conversations { conversations[conversation.value.id] = conversation }
+        contents = last.flatMap { $0.isLike(parts) ? $0.contents : nil } ?? Contents(parts)
+    }
+
+    private func isLike(_ others: [Part?]) -> Bool {
+        parts.elementsEqual(others) { one, other in
+            guard let one, let other else { return one == nil && other == nil }
+            return one === other || one.isLike(other)
         }
+    }
+
+    /// Copies, in order: for rare looks.
+    var queues: [QueueState] { contents.queues.values.map { $0.state }.sorted { $0.id < $1.id } }
+    var agents: [AgentState] { contents.agents.values.map { $0.value }.sorted { $0.id < $1.id } }
+
+    func conversation(_ id: ConversationID) -> Shared<ConversationState>? {
+        guard let part = shard(of: id.entity) else { return nil }
+        if let ongoing = part.entities.ongoing[id] { return ongoing }
+        return (part.inspection.entities[id.entity] as? Counted<ConversationState>).map { Shared($0.state) }
     }
 
     var registry: ClusterState? { parts.lazy.compactMap { $0?.entities.registry }.first?.value }
@@ -71,7 +134,7 @@ final class ClusterSnapshot {
         map.replicas(of: map.shard(of: entity)).compactMap { started[$0] }.max() ?? .zero
     }
 
-    func shard(of entity: EntityID) -> ShardInspection? { parts[Int(map.shard(of: entity).number)]?.inspection }
+    func shard(of entity: EntityID) -> Part? { parts[Int(map.shard(of: entity).number)] }
 
     /// True when both shards run, know each other's epoch, and each has taken in all that the other has sent.
     func isSettled(_ one: EntityID, _ other: EntityID) -> Bool {
@@ -79,13 +142,13 @@ final class ClusterSnapshot {
         return knows(left, right) && knows(right, left) && hasTaken(left, from: right) && hasTaken(right, from: left)
     }
 
-    private func hasTaken(_ one: ShardInspection, from other: ShardInspection) -> Bool {
-        other.sent[one.shard] ?? 0 == one.taken[other.shard] ?? 0
+    private func hasTaken(_ one: Part, from other: Part) -> Bool {
+        other.inspection.sent[one.inspection.shard] ?? 0 == one.inspection.taken[other.inspection.shard] ?? 0
     }
 
     /// False while one has yet to learn that the other lost what it held.
-    func knows(_ one: ShardInspection, _ other: ShardInspection) -> Bool {
-        one.shard == other.shard || one.epochs[other.shard].map { $0 == other.epoch } ?? true
+    func knows(_ one: Part, _ other: Part) -> Bool {
+        one === other || one.inspection.epochs[other.inspection.shard].map { $0 == other.inspection.epoch } ?? true
     }
 
     /// Messages between shards that were sent and never acknowledged.
@@ -95,8 +158,8 @@ final class ClusterSnapshot {
 
     /// Where queues and agents have not counted the same of the same interactions, once all of them are over.
     var differingFigures: String? {
-        let counted = queues.values.flatMap { $0.figures.halfHours.all.flatMap(\.figures.media.values) }
-        let taken = agents.values.flatMap { $0.figures.halfHours.all.flatMap(\.figures.queues.counts.values) }
+        let counted = queues.flatMap { $0.figures.halfHours.all.flatMap(\.figures.media.values) }
+        let taken = agents.flatMap { $0.figures.halfHours.all.flatMap(\.figures.queues.counts.values) }
         let (ofQueues, ofAgents) = (counted.reduce(ContactCounts(), +), taken.reduce(ContactCounts(), +))
         let figures: [(String, KeyPath<ContactCounts, UInt64>)] = [
             ("answered", \.answered), ("handled", \.handled), ("unanswered", \.unanswered), ("declined", \.declined),
@@ -108,24 +171,24 @@ final class ClusterSnapshot {
 
     /// Until when the last of the conversations rests that were refused too often.
     var latestRest: Instant? {
-        queues.values.flatMap { $0.tickets.values.compactMap(\.exclusions.retryAt) }.max()
+        queues.flatMap { $0.tickets.values.compactMap(\.exclusions.retryAt) }.max()
     }
 
     /// Where these conversations stand, and how the agents are: for the log of a run that does not end.
     func summary(of ids: [ConversationID]) -> [String] {
         var lines = ids.map { id -> String in
-            guard let conversation = conversations[id]?.value else { return "\(id): unknown" }
-            let queued = queues[conversation.line]?.tickets[conversation.ticket]
+            guard let conversation = self.conversation(id)?.value else { return "\(id): unknown" }
+            let queued = contents.queues[conversation.line]?.state.tickets[conversation.ticket]
             return "\(conversation.ticket) in \(conversation.line), leaving \(conversation.isLeaving), "
                 + "owner \(conversation.owner?.agent.key ?? "-"), queue says \(queued.map { "\($0.ticket) \($0.state)" } ?? "nothing")"
         }
-        for agent in agents.values.sorted(by: { $0.id < $1.id }) {
+        for agent in agents {
             lines.append(
                 "\(agent.id): version \(agent.settings.version), on queue \(agent.onQueue), not responding "
                     + "\(agent.notResponding), queues \(agent.settings.queues), slots \(agent.slots.map { "\($0.ticket) \($0.state)" })"
             )
         }
-        for queue in queues.values.sorted(by: { $0.id < $1.id }) {
+        for queue in queues {
             lines.append("\(queue.id): version \(queue.settings.version), members \(queue.settings.members)")
         }
         return lines

@@ -378,7 +378,7 @@ final class SimulatedCluster: @unchecked Sendable {
             }
         }
         let started = machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) }
-        let snapshot = ClusterSnapshot(parts, map: map, started: started)
+        let snapshot = ClusterSnapshot(parts, map: map, started: started, after: lastLook?.snapshot)
         lastLook = (snapshot, world.now)
         return snapshot
     }
