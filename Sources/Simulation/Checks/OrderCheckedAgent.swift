@@ -33,24 +33,28 @@ struct OrderCheckedAgent: Entity {
         let decision = state.decide(command, soft: &soft, in: &context)
         Coverage.count(command, decision.events, of: AgentState.self)
         OrderLedger.record { $0.decided(state.id.key, command, decision.events, decision.outgoing) }
+        if !decision.events.isEmpty { check(decision.events, of: command, at: context.now) }
+        return Decision(
+            decision.reply, events: decision.events, after: decision.after.map { Self($0) },
+            outgoing: decision.outgoing, notices: decision.notices, archived: decision.archived)
+    }
+
+    private func check(_ events: [AgentEvent], of command: AgentCommand, at now: Instant) {
         var after = state
-        for event in decision.events {
+        for event in events {
             if case .reserved(let work, let award) = event {
                 // The slot that the award kept was free for anything better.
                 var before = after
-                if let award { before.apply(.awardDropped(reservation: award), at: context.now) }
+                if let award { before.apply(.awardDropped(reservation: award), at: now) }
                 OrderLedger.record { $0.ring(work, at: before, award: award) }
             }
             if case .awarded(_, let reservation) = event {
                 let closesWindow = if case .reserve = command { true } else { false }
                 OrderLedger.record { $0.award(reservation, by: state.id, closesWindow: closesWindow) }
             }
-            after.apply(event, at: context.now)
+            after.apply(event, at: now)
         }
-        if !decision.events.isEmpty { OrderLedger.record { $0.update(after.withoutAwards) } }
-        return Decision(
-            decision.reply, events: decision.events, after: decision.after.map { Self($0) },
-            outgoing: decision.outgoing, notices: decision.notices, archived: decision.archived)
+        OrderLedger.record { $0.update(after.withoutAwards) }
     }
 }
 

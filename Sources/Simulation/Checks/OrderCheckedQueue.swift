@@ -53,6 +53,7 @@ struct OrderCheckedQueue: Entity {
     }
 
     private func check(_ events: [QueueEvent], view: [AgentID: AgentSnapshot], media: MediaType?, at now: Instant) {
+        guard !events.isEmpty else { return }
         var after = state
         for event in events {
             if case .held(let ticket, let agent, _, _, _, _, .offered) = event, let held = after.tickets[ticket],
@@ -73,6 +74,6 @@ struct OrderCheckedQueue: Entity {
             }
             after.apply(event, at: now)
         }
-        if !events.isEmpty { OrderLedger.record { $0.update(after) } }
+        OrderLedger.record { $0.update(after) }
     }
 }

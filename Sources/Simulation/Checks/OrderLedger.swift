@@ -96,7 +96,7 @@ struct OrderLedger {
             line.membersSince = now
         }
         let known = line.waiting
-        line.waiting = [:]
+        line.waiting = Dictionary(minimumCapacity: known.count)
         for queued in queue.tickets.values where queued.isInLine {
             let conversation = queued.ticket.conversation
             guard queued.exclusions.retryAt == nil, let asked = queued.askedOfAll else { continue }
@@ -121,11 +121,13 @@ struct OrderLedger {
     /// An agent after a decision, awards apart.
     mutating func update(_ agent: AgentState) {
         guard let now = now?() else { return }
-        let before = freeSince[agent.id] ?? [:]
-        freeSince[agent.id] = [:]
-        for media in MediaType.allCases where agent.room.free(media) > 0 {
-            freeSince[agent.id]?[media] = before[media] ?? now
+        let room = agent.room
+        var since = freeSince[agent.id] ?? [:]
+        for media in MediaType.allCases {
+            let isFree = room.free(media) > 0
+            if isFree != (since[media] != nil) { since[media] = isFree ? now : nil }
         }
+        freeSince[agent.id] = since
     }
 
     /// Whether the agent could take `other` only just before the choice, and `media` earlier, or a push closed the bid
