@@ -17,8 +17,36 @@ final class SimulatedDisk: Disk {
         }
     }
 
-    private var files: [String: Content] = [:]
-    private var durableFiles: [String: Content] = [:]
+    private struct Tree {
+        /// By folder, and by name in it.
+        var folders: [String: [String: Content]] = [:]
+
+        /// Of all files, in order.
+        var paths: [String] {
+            folders.flatMap { folder, files in files.keys.map { folder.isEmpty ? $0 : "\(folder)/\($0)" } }.sorted()
+        }
+
+        subscript(path: String) -> Content? {
+            get {
+                let (folder, name) = Self.split(path)
+                return folders[folder]?[name]
+            }
+            set {
+                let (folder, name) = Self.split(path)
+                folders[folder, default: [:]][name] = newValue
+            }
+        }
+
+        private static func split(_ path: String) -> (folder: String, name: String) {
+            let bytes = Array(path.utf8)
+            guard let slash = bytes.lastIndex(of: UInt8(ascii: "/")) else { return ("", path) }
+            let (folder, name) = (bytes[..<slash], bytes[(slash + 1)...])
+            return (String(decoding: folder, as: UTF8.self), String(decoding: name, as: UTF8.self))
+        }
+    }
+
+    private var files = Tree()
+    private var durableFiles = Tree()
     private var folders: Set<String> = []
     private var isLocked = false
     /// No byte more can be allocated.
@@ -36,30 +64,22 @@ final class SimulatedDisk: Disk {
 
     func createDirectory(_ path: String) throws(DiskError) { folders.insert(path) }
 
-    private func isIn(_ folder: String, _ name: String) -> Bool {
-        let end = name.utf8.lastIndex(of: UInt8(ascii: "/")) ?? name.startIndex
-        return name.utf8.distance(from: name.startIndex, to: end) == folder.utf8.count && name.hasPrefix(folder)
-    }
-
     func list(_ path: String) throws(DiskError) -> [String] {
-        var names = Set(
-            files.keys.filter { isIn(path, $0) }.map { String($0.dropFirst(path.isEmpty ? 0 : path.count + 1)) })
-        if path.isEmpty { names.formUnion(folders) }
-        return names.sorted()
+        let names = (files.folders[path] ?? [:]).keys
+        return path.isEmpty ? folders.union(names).sorted() : names.sorted()
     }
 
     func rename(_ path: String, to newPath: String) throws(DiskError) {
-        guard let content = files.removeValue(forKey: path) else { throw .notFound(path) }
+        guard let content = files[path].take() else { throw .notFound(path) }
         files[newPath] = content
     }
 
     func remove(_ path: String) throws(DiskError) {
-        guard files.removeValue(forKey: path) != nil else { throw .notFound(path) }
+        guard files[path].take() != nil else { throw .notFound(path) }
     }
 
     func syncDirectory(_ path: String) throws(DiskError) {
-        durableFiles = durableFiles.filter { !isIn(path, $0.key) }
-        for (name, content) in files where isIn(path, name) { durableFiles[name] = content }
+        durableFiles.folders[path] = files.folders[path]
     }
 
     func freeBytes() throws(DiskError) -> UInt64 { isFull ? 0 : 1 << 40 }
@@ -78,7 +98,7 @@ final class SimulatedDisk: Disk {
     func losePower(_ random: inout SeededRandom) {
         isLocked = false
         if random.chance(500) { files = durableFiles }
-        for name in files.keys.sorted() {
+        for name in files.paths {
             guard let content = files[name] else { continue }
             var bytes = content.synced
             let share = Int(random.pick(0...1_000))
@@ -103,7 +123,7 @@ final class SimulatedDisk: Disk {
     /// a file loses its end.
     /// - Returns: what was done, for the trace.
     func decay(_ random: inout SeededRandom) -> String {
-        let names = files.keys.filter { (files[$0]?.bytes.count ?? 0) > 0 }.sorted()
+        let names = files.paths.filter { (files[$0]?.bytes.count ?? 0) > 0 }
         guard !names.isEmpty else { return "nothing to damage" }
         let name = names[Int(random.pick(0...Int64(names.count - 1)))]
         guard let content = files[name] else { return "nothing to damage" }
@@ -130,8 +150,8 @@ final class SimulatedDisk: Disk {
 
     /// The disk is empty.
     func wipe() {
-        files = [:]
-        durableFiles = [:]
+        files = Tree()
+        durableFiles = Tree()
         folders = []
         isLocked = false
     }
@@ -172,7 +192,7 @@ private final class SimulatedFile: DiskFile {
             throw .failedSync("sync")
         }
         for write in content.unsynced { content.put(write.bytes[...], at: write.offset, into: &content.synced) }
-        content.unsynced = []
+        content.unsynced.removeAll(keepingCapacity: true)
     }
 
     func close() {}
