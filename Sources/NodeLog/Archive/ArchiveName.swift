@@ -51,7 +51,8 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
 
     init?(file name: String) {
         guard name.hasSuffix(Self.suffix) else { return nil }
-        let parts = name.dropLast(Self.suffix.count).split(separator: "-")
+        let stem = Array(name.utf8).dropLast(Self.suffix.utf8.count)
+        let parts = stem.split(separator: UInt8(ascii: "-")).map { String(decoding: $0, as: UTF8.self) }
         guard parts.count == 2, let level = UInt8(parts[0], radix: 16), let first = UInt64(parts[1], radix: 16) else {
             return nil
         }
