@@ -38,7 +38,7 @@ public struct TicketTable: Sendable, Equatable {
     public var count: Int { tickets.count }
     public var keys: [Ticket] { values.map(\.ticket) }
     /// In an order that is the same for whoever reads the queue's log.
-    public var values: [QueuedTicket] { tickets.values.map(\.value) }
+    public var values: [QueuedTicket] { tickets.values.map { $0.value } }
 
     /// Visits what this conversation has here, oldest first, until `body` returns false.
     func forEach(of conversation: ConversationID, _ body: (QueuedTicket) -> Bool) {
