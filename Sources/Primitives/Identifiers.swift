@@ -1,17 +1,43 @@
 /// A node of the cluster, by the name that its certificate carries (`tandem://<cluster>/node/<id>`).
 public struct NodeID: Sendable, Hashable, Comparable, CustomStringConvertible {
     public let name: String
-    public init(_ name: String) { self.name = name }
+    /// Of the name's bytes: nodes are looked up and compared for every frame.
+    @usableFromInline let fingerprint: UInt64
+
+    public init(_ name: String) {
+        self.name = name
+        fingerprint = StableHash.of(name)
+    }
+
     public var description: String { name }
-    public static func < (left: NodeID, right: NodeID) -> Bool { left.name < right.name }
+
+    @inlinable public static func == (left: NodeID, right: NodeID) -> Bool {
+        left.fingerprint == right.fingerprint && left.name == right.name
+    }
+
+    public static func < (left: NodeID, right: NodeID) -> Bool {
+        left.name == right.name ? left.fingerprint < right.fingerprint : left.name < right.name
+    }
+
+    @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
+
+    /// As for ``ShardID``.
+    @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: fingerprint, seed: seed) }
 }
 
 /// One of the fixed number of shards of a cluster.
 public struct ShardID: Sendable, Hashable, Comparable, CustomStringConvertible {
     public let number: UInt32
-    public init(_ number: UInt32) { self.number = number }
+    @inlinable public init(_ number: UInt32) { self.number = number }
     public var description: String { "\(number)" }
-    public static func < (left: ShardID, right: ShardID) -> Bool { left.number < right.number }
+    @inlinable public static func == (left: ShardID, right: ShardID) -> Bool { left.number == right.number }
+    @inlinable public static func < (left: ShardID, right: ShardID) -> Bool { left.number < right.number }
+    @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(number) }
+
+    /// What `Set` and `Dictionary` ask of a key, by default SipHash over ``hash(into:)``.
+    ///
+    /// That guards against floods of chosen keys. Tables of shards and of nodes are small; those of entities keep it.
+    @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: UInt64(number), seed: seed) }
 }
 
 /// What sort of entity an identity names. The numbers are part of the wire and log formats.

@@ -24,12 +24,17 @@ public enum StableHash {
     }
 
     /// Folds a value into a running hash.
-    public static func combine(_ hash: UInt64, _ value: UInt64) -> UInt64 {
+    @inlinable public static func combine(_ hash: UInt64, _ value: UInt64) -> UInt64 {
         mix(hash ^ (value &* 0x9E37_79B9_7F4A_7C15))
     }
 
+    /// Spreads keys over a hash table that has this seed.
+    @inlinable static func bucket(of key: UInt64, seed: Int) -> Int {
+        Int(truncatingIfNeeded: combine(UInt64(truncatingIfNeeded: seed), key))
+    }
+
     /// The finalizer of MurmurHash3: every input bit reaches the top bits, which choose the shard.
-    private static func mix(_ value: UInt64) -> UInt64 {
+    @inlinable static func mix(_ value: UInt64) -> UInt64 {
         var mixed = value
         mixed = (mixed ^ (mixed >> 33)) &* 0xFF51_AFD7_ED55_8CCD
         mixed = (mixed ^ (mixed >> 33)) &* 0xC4CE_B9FE_1A85_EC53
