@@ -2,25 +2,28 @@
 ///
 /// Shard placement and derived identifiers depend on it, so its golden values are tested and never change.
 public enum StableHash {
-    public static func of(_ text: String) -> UInt64 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in text.utf8 { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
-        return mix(hash)
+    private static let basis: UInt64 = 0xCBF2_9CE4_8422_2325
+    /// The running hash behind `kind/`, by the number of the kind.
+    private static let kinds: [UInt64] = (0...UInt8.max).map { number in
+        EntityKind(rawValue: number).map { fold(text: "\($0)/", into: basis) } ?? basis
     }
 
-    public static func of(_ bytes: [UInt8]) -> UInt64 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in bytes { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
-        return mix(hash)
-    }
+    public static func of(_ text: String) -> UInt64 { mix(fold(text: text, into: basis)) }
+
+    public static func of(_ bytes: [UInt8]) -> UInt64 { mix(fold(bytes, into: basis)) }
 
     /// The hash of `kind/key`, without making that text.
     static func of(_ kind: EntityKind, _ key: String) -> UInt64 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in kind.description.utf8 { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
-        hash = (hash ^ UInt64(UInt8(ascii: "/"))) &* 0x0000_0100_0000_01B3
-        for byte in key.utf8 { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
-        return mix(hash)
+        mix(fold(text: key, into: kinds[Int(kind.rawValue)]))
+    }
+
+    private static func fold(text: String, into hash: UInt64) -> UInt64 {
+        var text = text
+        return text.withUTF8 { fold($0, into: hash) }
+    }
+
+    private static func fold(_ bytes: some Sequence<UInt8>, into hash: UInt64) -> UInt64 {
+        bytes.reduce(hash) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
     }
 
     /// Folds a value into a running hash.
