@@ -15,8 +15,18 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
     @inlinable public var first: Element? { root?.first }
     /// In order.
     @inlinable public var elements: [Element] { prefix(count) }
-    @inlinable public var keys: [Key] { elements.map(\.key) }
-    @inlinable public var values: [Value] { elements.map(\.value) }
+    @inlinable public var keys: [Key] { list { key, _ in key } }
+    @inlinable public var values: [Value] { list { _, value in value } }
+
+    @inlinable func list<Part>(_ part: (Key, Value) -> Part) -> [Part] {
+        var parts: [Part] = []
+        parts.reserveCapacity(count)
+        forEach { key, value in
+            parts.append(part(key, value))
+            return true
+        }
+        return parts
+    }
 
     @inlinable public subscript(key: Key) -> Value? {
         get { root?.value(of: key) }
@@ -24,6 +34,8 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
             if let newValue { set(key, newValue) } else { remove(key) }
         }
     }
+
+    @inlinable func contains(_ key: Key) -> Bool { root?.contains(key) ?? false }
 
     /// Sets a value, and returns the one that it replaces.
     @inlinable @discardableResult public mutating func set(_ key: Key, _ value: Value) -> Value? {
@@ -43,7 +55,7 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
     /// Removes a key with its value, which is returned.
     @inlinable @discardableResult public mutating func remove(_ key: Key) -> Value? {
         // Nothing is copied for a key that is not there.
-        guard self[key] != nil, var own = takeRoot() else { return nil }
+        guard contains(key), var own = takeRoot() else { return nil }
         let old = own.remove(key)
         while own.children.count == 1 { own = own.children[0] }
         root = own.count == 0 ? nil : own
@@ -52,7 +64,7 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
 
     /// Changes the value of a key where it stands; nothing happens when the key is not there.
     @inlinable public mutating func update(_ key: Key, _ change: (inout Value) -> Void) {
-        guard self[key] != nil, let own = takeRoot() else { return }
+        guard contains(key), let own = takeRoot() else { return }
         own.update(key, change)
         root = own
     }
@@ -106,7 +118,7 @@ extension TreeMap: Equatable where Value: Equatable {
 /// `isKnownUniquelyReferenced` from the root down, to the node; all others only read it.
 @usableFromInline final class TreeNode<Key: Comparable & Sendable, Value: Sendable>: @unchecked Sendable {
     /// Keys of a node; one more and it is split. Fewer where they and their values are large, since a change copies some nodes.
-    @usableFromInline static var limit: Int {
+    @inlinable static var limit: Int {
         max(8, min(32, 1_024 / (MemoryLayout<Key>.stride + MemoryLayout<Value>.stride)))
     }
 
@@ -147,6 +159,12 @@ extension TreeMap: Equatable where Value: Equatable {
             if key < keys[middle] { high = middle } else { low = middle + 1 }
         }
         return low - 1
+    }
+
+    @inlinable func contains(_ key: Key) -> Bool {
+        guard isLeaf else { return children[child(for: key)].contains(key) }
+        let index = keys.insertionIndex(of: key)
+        return index < keys.count && keys[index] == key
     }
 
     @inlinable func value(of key: Key) -> Value? {
