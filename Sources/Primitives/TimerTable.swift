@@ -23,7 +23,9 @@ public struct TimerTable<Key: Comparable & Sendable>: Sendable, Equatable {
     @inlinable public var earliest: Instant? { entries.first?.due }
 
     @inlinable public mutating func set(_ key: Key, due: Instant) {
-        if let old = dues.set(key, due) { entries.remove(Entry(due: old, key: key)) }
+        let old = dues.set(key, due)
+        guard old != due else { return }
+        if let old { entries.remove(Entry(due: old, key: key)) }
         entries.insert(Entry(due: due, key: key))
     }
 
