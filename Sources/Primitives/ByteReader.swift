@@ -28,7 +28,7 @@ public struct ByteReader: Sendable {
     @usableFromInline var position: Int
     @usableFromInline let end: Int
 
-    public init(_ bytes: [UInt8]) {
+    @inlinable public init(_ bytes: [UInt8]) {
         self.bytes = bytes
         position = 0
         end = bytes.count
@@ -49,7 +49,7 @@ public struct ByteReader: Sendable {
 
     @inlinable public var remaining: Int { end - position }
 
-    @inlinable public mutating func read<Number: FixedWidthInteger>(
+    @inlinable @inline(__always) public mutating func read<Number: FixedWidthInteger>(
         _ type: Number.Type = Number.self
     ) throws(WireError) -> Number {
         let size = MemoryLayout<Number>.size
@@ -67,7 +67,9 @@ public struct ByteReader: Sendable {
         }
     }
 
-    public mutating func readDouble() throws(WireError) -> Double { Double(bitPattern: try read(UInt64.self)) }
+    @inlinable public mutating func readDouble() throws(WireError) -> Double {
+        Double(bitPattern: try read(UInt64.self))
+    }
 
     @inlinable public mutating func readVariable() throws(WireError) -> UInt64 {
         var number: UInt64 = 0
@@ -93,6 +95,7 @@ public struct ByteReader: Sendable {
 
     public mutating func readString() throws(WireError) -> String {
         let count = try readCount()
+        guard count > 0 else { return "" }
         let start = position
         position += count
         let text = bytes.withUnsafeBufferPointer { all in
@@ -123,7 +126,9 @@ public struct ByteReader: Sendable {
         return rest
     }
 
-    public mutating func readInstant() throws(WireError) -> Instant { Instant(microseconds: try read(Int64.self)) }
+    @inlinable public mutating func readInstant() throws(WireError) -> Instant {
+        Instant(microseconds: try read(Int64.self))
+    }
 
     @inlinable public mutating func read<Value: WireValue>(_ type: Value.Type = Value.self) throws(WireError) -> Value {
         try Value(from: &self)
@@ -135,7 +140,7 @@ public struct ByteReader: Sendable {
         try readFlag() ? try Value(from: &self) : nil
     }
 
-    public mutating func readOptionalNumber() throws(WireError) -> UInt64? {
+    @inlinable public mutating func readOptionalNumber() throws(WireError) -> UInt64? {
         try readFlag() ? try read(UInt64.self) : nil
     }
 
@@ -143,6 +148,7 @@ public struct ByteReader: Sendable {
         _ type: Value.Type = Value.self, limit: Int = .max
     ) throws(WireError) -> [Value] {
         let count = try readCount(limit: limit)
+        guard count > 0 else { return [] }
         var values: [Value] = []
         values.reserveCapacity(count)
         for _ in 0..<count { values.append(try Value(from: &self)) }
@@ -150,7 +156,7 @@ public struct ByteReader: Sendable {
     }
 
     /// Says that the value must end here.
-    public func finish() throws(WireError) {
+    @inlinable public func finish() throws(WireError) {
         guard remaining == 0 else { throw .trailingBytes(remaining) }
     }
 }

@@ -9,7 +9,7 @@ public struct ByteWriter: Sendable {
 
     public init(reserving capacity: Int = 128) { buffer.reserveCapacity(capacity) }
 
-    public var count: Int { buffer.count }
+    @inlinable public var count: Int { buffer.count }
 
     @inlinable public mutating func write<Number: FixedWidthInteger>(_ number: Number) {
         // Tags are most of what is written, and need no call of memmove.
@@ -52,7 +52,7 @@ public struct ByteWriter: Sendable {
     public mutating func write(raw other: [UInt8]) { buffer.append(contentsOf: other) }
     public mutating func write(raw other: ArraySlice<UInt8>) { buffer.append(contentsOf: other) }
 
-    public mutating func write(_ instant: Instant) { write(instant.microseconds) }
+    @inlinable public mutating func write(_ instant: Instant) { write(instant.microseconds) }
 
     @inlinable public mutating func write<Value: WireValue>(_ value: Value) { value.encode(into: &self) }
 

@@ -19,6 +19,6 @@ extension Shared: Equatable where Value: Equatable {
 }
 
 extension Shared: WireValue where Value: WireValue {
-    public func encode(into writer: inout ByteWriter) { writer.write(value) }
-    public init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.read()) }
+    @inlinable public func encode(into writer: inout ByteWriter) { writer.write(value) }
+    @inlinable public init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.read()) }
 }
