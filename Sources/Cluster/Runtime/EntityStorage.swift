@@ -2,9 +2,10 @@ public import Primitives
 
 /// The state of one activated entity: what is committed, and ahead of it what is only logged.
 @usableFromInline final class EntityStorage<E: Entity> {
-    @usableFromInline var state: E
-    /// The overlay: the state with events that are logged but not committed; nil while there are none.
-    @usableFromInline var ahead: E?
+    /// The state with all events that are logged, committed or not.
+    @usableFromInline var newest: E
+    /// The committed state while there are events that are not; else nil.
+    @usableFromInline var behind: E?
     @usableFromInline var soft = E.freshSoft()
     @usableFromInline var staged: [E.Event] = []
     /// The state with the staged events, where the decision made it.
@@ -14,14 +15,24 @@ public import Primitives
     @usableFromInline var softTerm: UInt64 = 0
     @usableFromInline var isBorn = false
 
-    @inlinable init(key: String) { state = E(key: key) }
+    @inlinable init(key: String) { newest = E(key: key) }
+
+    /// What is committed.
+    @inlinable var state: E { behind ?? newest }
 
     @inlinable var hasHistory: Bool { isBorn || !uncommitted.isEmpty }
 
     /// Something is decided or logged that is not committed yet.
     @inlinable var isUnderWay: Bool { !uncommitted.isEmpty || !staged.isEmpty }
 
-    @inlinable var nextDue: Instant? { (ahead ?? state).nextDue(soft: soft) }
+    @inlinable var nextDue: Instant? { Self.lend(&newest, &soft) { $0.nextDue(soft: $1) } }
+
+    /// Gives both where they are: a plain read of a class's property copies it, with every reference in it.
+    @inlinable @inline(__always) static func lend<Answer>(
+        _ state: inout E, _ soft: inout E.Soft, to body: (inout E, inout E.Soft) -> Answer
+    ) -> Answer {
+        body(&state, &soft)
+    }
 
     @inlinable func decide(
         _ input: CommandInput, _ term: UInt64, _ context: inout DecisionContext
@@ -41,9 +52,9 @@ public import Primitives
             soft = E.freshSoft()
             softTerm = term
         }
-        let decision = (ahead ?? state).decide(command, soft: &soft, in: &context)
+        var decision = Self.lend(&newest, &soft) { $0.decide(command, soft: &$1, in: &context) }
         staged = decision.events
-        stagedState = decision.after
+        swap(&stagedState, &decision.after)
         var bytes: [UInt8] = []
         if !staged.isEmpty {
             var writer = ByteWriter()
@@ -56,39 +67,35 @@ public import Primitives
     }
 
     @inlinable func logged(as number: UInt64, time: Instant) {
-        defer { (staged, stagedState) = ([], nil) }
-        guard !staged.isEmpty else { return }
-        var next = ahead ?? state
-        ahead = nil
-        apply(staged, at: time, to: &next)
-        ahead = next
+        guard !staged.isEmpty else { return stagedState = nil }
+        if uncommitted.isEmpty { behind = newest }
+        if let next = stagedState.take() {
+            newest = next
+        } else {
+            for event in staged { newest.apply(event, at: time) }
+        }
         uncommitted.append((number, time, staged))
-    }
-
-    @inlinable func apply(_ staged: [E.Event], at time: Instant, to state: inout E) {
-        if let stagedState { return state = stagedState }
-        for event in staged { state.apply(event, at: time) }
+        staged = []
     }
 
     @inlinable func commit(upTo number: UInt64) {
         guard let first = uncommitted.first, first.number <= number else { return }
-        defer { isBorn = !state.isGone }
-        if let last = uncommitted.last, last.number <= number, let ahead {
-            state = ahead
+        defer { isBorn = !(behind?.isGone ?? newest.isGone) }
+        if let last = uncommitted.last, last.number <= number {
             uncommitted = []
-            return self.ahead = nil
+            return behind = nil
         }
         var count = 0
         for entry in uncommitted {
             guard entry.number <= number else { break }
-            for event in entry.events { state.apply(event, at: entry.time) }
+            for event in entry.events { behind?.apply(event, at: entry.time) }
             count += 1
         }
         uncommitted.removeFirst(count)
     }
 
     @inlinable func discard() {
-        ahead = nil
+        if let committed = behind.take() { newest = committed }
         uncommitted = []
         (staged, stagedState) = ([], nil)
         soft = E.freshSoft()
@@ -102,16 +109,18 @@ public import Primitives
 
     @inlinable func restore(_ bytes: [UInt8], key: String) throws(WireError) {
         var reader = ByteReader(bytes)
-        state = try E(key: key, decodingState: &reader)
+        newest = try E(key: key, decodingState: &reader)
+        behind = nil
         try reader.finish()
         discard()
         isBorn = true
     }
 
+    /// - Precondition: all that was logged here is committed or taken back.
     @inlinable func replay(_ bytes: [UInt8], at time: Instant) throws(WireError) {
-        defer { isBorn = !state.isGone }
+        defer { isBorn = !newest.isGone }
         var reader = ByteReader(bytes)
-        for event in try reader.readList(E.Event.self) { state.apply(event, at: time) }
+        for event in try reader.readList(E.Event.self) { newest.apply(event, at: time) }
         try reader.finish()
     }
 }
