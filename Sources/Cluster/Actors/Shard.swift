@@ -64,9 +64,8 @@ actor Shard {
         // What is done may bring a further input: its effects follow after these, in order.
         if isPerforming { return }
         isPerforming = true
-        while true {
+        while !core.effects.isEmpty {
             let effects = core.takeEffects()
-            if effects.isEmpty { break }
             for effect in effects { node.perform(effect, of: id, epoch: core.epoch) }
             core.giveBack(effects)
         }
