@@ -8,9 +8,10 @@ final class ShardExecutor: SerialExecutor, JobRunning {
     /// How deep the loop is inside this shard's work; written on the loop only.
     private let entered = Atomic<Int>(0)
 
-    var loop: any EntityLoop { jobs.loop }
+    let loop: any EntityLoop
 
     init(loop: any EntityLoop) {
+        self.loop = loop
         jobs = JobQueue(loop: loop)
         callers = CallerExecutor(loop: loop)
     }
@@ -18,19 +19,22 @@ final class ShardExecutor: SerialExecutor, JobRunning {
     func enqueue(_ job: consuming ExecutorJob) { jobs.enqueue(UnownedJob(job), for: self) }
 
     func run(_ job: UnownedJob) {
-        entered.add(1, ordering: .relaxed)
+        deepen(by: 1)
         job.runSynchronously(on: asUnownedSerialExecutor())
-        entered.subtract(1, ordering: .relaxed)
+        deepen(by: -1)
     }
 
     /// Begins a piece of this shard's work that is not a job; false, and nothing begun, off the loop.
     func enters() -> Bool {
         guard loop.isCurrent else { return false }
-        entered.add(1, ordering: .relaxed)
+        deepen(by: 1)
         return true
     }
 
-    func leaves() { entered.subtract(1, ordering: .relaxed) }
+    func leaves() { deepen(by: -1) }
+
+    /// With one writer, no locked addition is needed.
+    private func deepen(by step: Int) { entered.store(entered.load(ordering: .relaxed) + step, ordering: .relaxed) }
 
     func asUnownedSerialExecutor() -> UnownedSerialExecutor { UnownedSerialExecutor(ordinary: self) }
 
