@@ -177,7 +177,7 @@ extension ClusterNode {
         currentMap.withLock { $0 = change.map }
         for group in change.closed {
             shard(group)?.enter { $0.close() }
-            shards.withLock { $0[Int(group.number)] = nil }
+            shards.withLock { $0[group] = nil }
         }
         open(change.opened)
         membership.admit(change.map.nodes)
@@ -201,7 +201,7 @@ extension ClusterNode {
         for group in groups {
             let executor = ShardExecutor(loop: world.loops[Int(group.number) % world.loops.count])
             let shard = Shard(group, executor: executor, node: self, clock: world.clock)
-            shards.withLock { $0[Int(group.number)] = shard }
+            shards.withLock { $0[group] = shard }
             let core = ShardCore.Settings(
                 id: group, map: settings.map, table: settings.table, newEpoch: settings.incarnation,
                 planted: settings.planted, archivePartBytes: settings.archivePartBytes,

@@ -67,8 +67,7 @@ public final class ClusterNode: Sendable {
     /// Who answers, in this node's view.
     public let membership: GossipDriver
     let calls: PendingCalls
-    /// By number; nil for shards that this node does not keep.
-    let shards: Mutex<[Shard?]> = Mutex([])
+    let shards: Mutex<KeptShards>
     /// Where shards are, as far as this node has heard.
     let currentMap: Mutex<ShardMap>
     let registry = RegistryAsking()
@@ -91,6 +90,7 @@ public final class ClusterNode: Sendable {
         self.settings = settings
         self.world = world
         calls = PendingCalls(from: StableHash.combine(world.seed, StableHash.of("calls")))
+        shards = Mutex(KeptShards(groupCount: settings.map.groupCount))
         currentMap = Mutex(settings.map)
         events = EventHub(node: settings.node, map: settings.map)
         membership = Self.gossip(settings, world) { [port] frame, peer in _ = port.send(frame, to: peer, on: .control) }
@@ -118,7 +118,6 @@ public final class ClusterNode: Sendable {
     /// Opens the shards that this node keeps. Call once, before the transport delivers.
     public func start(transport: any Transport) {
         port.open(transport)
-        shards.withLock { $0 = [Shard?](repeating: nil, count: settings.map.groupCount) }
         open(settings.map.groups(on: id))
         world.log.start(
             send: { [weak self] frame, peer in
@@ -175,11 +174,9 @@ public final class ClusterNode: Sendable {
         }
     }
 
-    var shardsInOrder: [Shard] { shards.withLock { $0.compactMap(\.self) } }
+    var shardsInOrder: [Shard] { shards.withLock { $0.inOrder } }
 
-    func shard(_ id: ShardID) -> Shard? {
-        shards.withLock { id.number < $0.count ? $0[Int(id.number)] : nil }
-    }
+    func shard(_ id: ShardID) -> Shard? { shards.withLock { $0[id] } }
 
     /// The executor to prefer in tasks that call an entity of this node; nil when this node does not keep it.
     public func executor(of entity: EntityID) -> CallerExecutor? {
