@@ -26,6 +26,7 @@ extension ShardCore {
 
     /// Tells other shards what of theirs has been taken in since the last time: they can forget it.
     func acknowledge() {
+        guard !unmarked.isEmpty else { return }
         for source in unmarked.keys.sorted() {
             // Nobody waits for it: an open record keeps its time (``Entity/companyTime``).
             if draft == nil {

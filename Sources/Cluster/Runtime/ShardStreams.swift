@@ -110,9 +110,11 @@ struct ShardStreams {
 
     /// Targets whose sent messages were not acknowledged in time.
     func stalled(at now: Instant) -> [ShardID] {
-        outboxes.filter { !$0.value.messages.isEmpty && now - $0.value.lastProgress > Self.resendAfter }
-            .filter { $0.value.last > $0.value.acknowledged }
-            .map(\.key).sorted()
+        var targets: [ShardID] = []
+        for (target, box) in outboxes where !box.messages.isEmpty && box.last > box.acknowledged {
+            if now - box.lastProgress > Self.resendAfter { targets.append(target) }
+        }
+        return targets.count > 1 ? targets.sorted() : targets
     }
 
     /// The last message to each shard that there ever was.
