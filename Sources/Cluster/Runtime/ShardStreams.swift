@@ -15,6 +15,38 @@ struct ShardStreams {
         var lastProgress = Instant.zero
 
         var last: UInt64 { first + UInt64(messages.count) - 1 }
+
+        mutating func drop(upTo: UInt64) {
+            guard upTo >= first else { return }
+            let count = min(Int(upTo - first + 1), messages.count)
+            messages.removeFirst(count)
+            first += UInt64(count)
+        }
+
+        mutating func rewind(forgetting: Bool) {
+            if forgetting { acknowledged = first - 1 }
+            sent = max(acknowledged, first - 1)
+        }
+
+        mutating func acknowledge(upTo mark: UInt64, at now: Instant) -> Bool {
+            guard mark > acknowledged, mark <= last else { return false }
+            acknowledged = mark
+            sent = max(sent, mark)
+            lastProgress = now
+            return true
+        }
+
+        /// The messages of the next frame, which count as sent from now on.
+        mutating func send(at now: Instant) -> (first: UInt64, messages: [StreamMessage])? {
+            let from = max(sent + 1, first)
+            let window = max(acknowledged, first - 1) + UInt64(ShardStreams.windowLimit)
+            let until = min(last, window, from + UInt64(ShardStreams.frameLimit) - 1)
+            guard from <= until else { return nil }
+            let start = messages.startIndex + Int(from - first)
+            if sent == acknowledged { lastProgress = now }
+            sent = until
+            return (from, Array(messages[start...(start + Int(until - from))]))
+        }
     }
 
     /// Messages in one frame, and sent without acknowledgement.
@@ -45,26 +77,16 @@ struct ShardStreams {
         case .genesis, .work: break
         }
         if planted != .markNotInEntry { for mark in record.marks { marks[mark.shard] = mark.sequence } }
-        for trim in record.trims { drop(trim.shard, upTo: trim.sequence) }
+        for trim in record.trims { outboxes[trim.shard]?.drop(upTo: trim.sequence) }
         for message in record.outgoing {
             outboxes[map.shard(of: message.target), default: Outbox()].messages.append(message)
         }
     }
 
-    private mutating func drop(_ target: ShardID, upTo: UInt64) {
-        guard var box = outboxes[target], upTo >= box.first else { return }
-        let count = min(Int(upTo - box.first + 1), box.messages.count)
-        box.messages.removeFirst(count)
-        box.first += UInt64(count)
-        outboxes[target] = box
-    }
-
     /// Sent messages count as lost from here on, so that they are sent again.
     /// - Parameter forgetting: a new leader knows no acknowledgement but those that the log has.
     mutating func rewind(_ target: ShardID, forgetting: Bool = false) {
-        guard let box = outboxes[target] else { return }
-        if forgetting { outboxes[target]?.acknowledged = box.first - 1 }
-        outboxes[target]?.sent = max(forgetting ? 0 : box.acknowledged, box.first - 1)
+        outboxes[target]?.rewind(forgetting: forgetting)
     }
 
     /// What is sent from here on may reach a node that will lead the target and does not yet, and drops it. When it
@@ -82,28 +104,14 @@ struct ShardStreams {
     /// A cumulative acknowledgement.
     /// - Returns: whether that is new; then the next record lets go what is acknowledged.
     mutating func acknowledge(_ target: ShardID, upTo mark: UInt64, at now: Instant) -> Bool {
-        guard var box = outboxes[target], mark > box.acknowledged, mark <= box.last else { return false }
-        box.acknowledged = mark
-        box.sent = max(box.sent, mark)
-        box.lastProgress = now
-        outboxes[target] = box
-        return true
+        outboxes[target]?.acknowledge(upTo: mark, at: now) ?? false
     }
 
     /// The next frame for a target, or nil when everything is sent or the window is full.
     mutating func nextFrame(
         to target: ShardID, from source: ShardID, epoch: UInt64, at now: Instant
     ) -> StreamPayload? {
-        guard var box = outboxes[target] else { return nil }
-        let from = max(box.sent + 1, box.first)
-        let window = max(box.acknowledged, box.first - 1) + UInt64(Self.windowLimit)
-        let until = min(box.last, window, from + UInt64(Self.frameLimit) - 1)
-        guard from <= until else { return nil }
-        let start = box.messages.startIndex + Int(from - box.first)
-        let messages = Array(box.messages[start...(start + Int(until - from))])
-        if box.sent == box.acknowledged { box.lastProgress = now }
-        box.sent = until
-        outboxes[target] = box
+        guard let (from, messages) = outboxes[target]?.send(at: now) else { return nil }
         return StreamPayload(
             source: source, sourceEpoch: epoch, targetEpoch: epochs[target] ?? 0, first: from, messages: messages)
     }
