@@ -22,7 +22,7 @@ extension ShardCore {
         overlay.note(decided, number: number)
         for change in decided.changes { awake(change.entity)?.logged(as: number, time: change.time) }
         pending[place].record.join(decided)
-        pending[place].releases += releases
+        pending[place].releases.join(releases)
         self.draft = draft
         if decided.cause != .work { return seal() }
         // Messages and answers leave with the commit.
@@ -50,9 +50,11 @@ extension ShardCore {
         guard draft != nil, let term else { return }
         draft = nil
         let place = pending.endIndex - 1
-        pending[place].record.trims = overlay.trims.sorted { $0.key < $1.key }
-            .map { .init(shard: $0.key, sequence: $0.value) }
-        overlay.trims.removeAll(keepingCapacity: true)
+        if !overlay.trims.isEmpty {
+            pending[place].record.trims = overlay.trims.sorted { $0.key < $1.key }
+                .map { .init(shard: $0.key, sequence: $0.value) }
+            overlay.trims.removeAll(keepingCapacity: true)
+        }
         pending[place].record.check = untold
         untold = nil
         let record = pending[place].record
@@ -181,8 +183,13 @@ extension ShardCore {
     }
 
     func targets(of record: ShardRecord) -> [ShardID] {
-        if record.outgoing.isEmpty { return [] }
-        return Set(record.outgoing.map { settings.map.shard(of: $0.target) }).sorted()
+        var targets: [ShardID] = []
+        for message in record.outgoing {
+            let target = settings.map.shard(of: message.target)
+            let place = targets.insertionIndex(of: target)
+            if place == targets.count || targets[place] != target { targets.insert(target, at: place) }
+        }
+        return targets
     }
 
     private func resolveOrphans(_ entry: CommittedRecord, _ number: UInt64?) {

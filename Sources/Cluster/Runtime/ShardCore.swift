@@ -298,7 +298,8 @@ final class ShardCore {
             !record.changes.isEmpty || !record.outgoing.isEmpty || !record.notices.isEmpty
             || !record.archived.isEmpty
         if isNews || !record.marks.isEmpty || !record.kept.isEmpty {
-            append(record, releases: releases + confirmed, within: cell.kind.companyTime)
+            releases.join(confirmed)
+            append(record, releases: releases, within: cell.kind.companyTime)
         } else {
             for item in releases { if case .reply = item { answer(item) } else { release(item) } }
             for item in confirmed { answer(item) }
@@ -335,8 +336,8 @@ final class ShardCore {
             case .confirmed: confirmed.append(.soft(message))
             }
         }
-        record.notices += decision.notices
-        record.archived += decision.archived.map { .init(entity: entity, content: $0) }
+        record.notices.join(decision.notices)
+        for content in decision.archived { record.archived.append(.init(entity: entity, content: content)) }
         if decision.forgetsAnswers { record.forgotten.append(RequestTable.owner(entity)) }
     }
 

@@ -73,12 +73,12 @@ struct ShardRecord: WireValue, Equatable {
                 marks.append(mark)
             }
         }
-        changes += later.changes
-        outgoing += later.outgoing
-        kept += later.kept
-        notices += later.notices
-        archived += later.archived
-        forgotten += later.forgotten
+        changes.join(later.changes)
+        outgoing.join(later.outgoing)
+        kept.join(later.kept)
+        notices.join(later.notices)
+        archived.join(later.archived)
+        forgotten.join(later.forgotten)
     }
 
     /// About how many bytes it takes.
@@ -189,5 +189,13 @@ extension ShardRecord.KeptReply {
         key = try reader.read()
         reply = try reader.readBytes()
         owner = try reader.read(UInt64.self)
+    }
+}
+
+extension Array {
+    /// Appends; where one of the two is empty, as with most lists of a record, nothing is copied.
+    @inline(__always) mutating func join(_ later: [Element]) {
+        guard !later.isEmpty else { return }
+        if isEmpty { self = later } else { self += later }
     }
 }
