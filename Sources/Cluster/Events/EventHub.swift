@@ -32,13 +32,14 @@ public final class EventHub: Sendable {
 
         init(_ batch: EventBatch) {
             index = batch.index
-            let open = batch.notices.filter { $0.audience == .topic }
-            guard !open.isEmpty else {
+            let count = batch.notices.count { $0.audience == .topic }
+            guard count > 0 else {
                 notices = []
                 return
             }
-            var writer = ByteWriter(reserving: 128 * open.count)
-            writer.write(open)
+            var writer = ByteWriter(reserving: 128 * count)
+            writer.writeCount(count)
+            for notice in batch.notices where notice.audience == .topic { writer.write(notice) }
             notices = writer.bytes
         }
 
@@ -112,7 +113,8 @@ public final class EventHub: Sendable {
 
     private struct State {
         var lines: [ShardID: Line] = [:]
-        var fed: Set<NodeID> = []
+        /// In order.
+        var fed: [NodeID] = []
         var gaps: [ShardID: Gap] = [:]
         var readers = EventReaders()
 
@@ -146,9 +148,11 @@ public final class EventHub: Sendable {
         // One lock for both: a subscription comes before this batch, and gets it, or after, and finds it.
         let (previous, fed, receivers) = state.withLock { state -> (UInt64, [NodeID], [Receiver]) in
             let previous = state.lines[batch.shard].map { $0.epoch == batch.epoch ? $0.last : 0 } ?? 0
-            return (previous, state.fed.sorted(), Self.take(batch, into: &state))
+            return (previous, state.fed, Self.take(batch, into: &state))
         }
-        let peers = fed.filter { feeds($0, batch.shard) }
+        let peers = place.withLock { map in
+            map.preferredLeader(of: batch.shard) == node ? fed.filter { !map.hosts($0, batch.shard) } : []
+        }
         if !peers.isEmpty {
             let encoded = batch.encoded
             for peer in peers { send(peer, frame(encoded, of: batch.shard, after: previous)) }
@@ -194,7 +198,7 @@ public final class EventHub: Sendable {
     /// The link is gone, and with it what was under way on it.
     func unsubscribe(_ peer: NodeID) {
         state.withLock { state in
-            state.fed.remove(peer)
+            state.fed.removeAll { $0 == peer }
             state.gaps = state.gaps.filter { feeder(of: $0.key) != peer }
         }
     }
@@ -233,7 +237,7 @@ public final class EventHub: Sendable {
 
     private func feed(_ peer: NodeID, after position: EventPosition, send: (NodeID, Frame) -> Void) {
         let missed = state.withLock { state in
-            state.fed.insert(peer)
+            if !state.fed.contains(peer) { state.fed.insert(peer, at: state.fed.insertionIndex(of: peer)) }
             return state.lines.filter { feeds(peer, $0.key) }.sorted { $0.key < $1.key }.map { shard, line in
                 let place = position.places[shard]
                 return (shard, line.epoch, line.news(after: place?.epoch == line.epoch ? place?.index : nil))
