@@ -78,6 +78,11 @@ public struct ShardMap: Sendable, Equatable {
     public func member(_ node: NodeID) -> ClusterMember? { members.first { $0.node == node } }
     func member(number: UInt32) -> ClusterMember? { members.first { $0.number == number } }
 
+    /// Without a copy of the whole member.
+    private func node(number: UInt32) -> NodeID? {
+        members.indices.first { members[$0].number == number }.map { members[$0].node }
+    }
+
     // MARK: replicas
 
     package func place(of group: ShardID) -> ShardPlace { places[Int(group.number)] }
@@ -90,14 +95,15 @@ public struct ShardMap: Sendable, Equatable {
         has(group) ? place(of: group).target.map { nodes($0) } : nil
     }
 
-    func nodes(_ names: [ReplicaName]) -> [NodeID] { names.compactMap { member(number: $0.number)?.node } }
+    func nodes(_ names: [ReplicaName]) -> [NodeID] { names.compactMap { node(number: $0.number) } }
 
     /// Whether a node keeps a group, is to, or may still be counted on.
     public func hosts(_ node: NodeID, _ group: ShardID) -> Bool { replica(of: node, in: group) != nil }
 
     /// The replica of a node in a group, which it keeps or is to keep.
     package func replica(of node: NodeID, in group: ShardID) -> ReplicaName? {
-        guard has(group), let number = member(node)?.number else { return nil }
+        guard has(group), let index = members.indices.first(where: { members[$0].node == node }) else { return nil }
+        let number = members[index].number
         let place = places[Int(group.number)]
         return place.replicas.first { $0.number == number } ?? place.target?.first { $0.number == number }
             ?? place.leaving.first { $0.number == number }
@@ -115,7 +121,14 @@ public struct ShardMap: Sendable, Equatable {
     }
 
     /// The node that leads a shard when all is well.
-    public func preferredLeader(of group: ShardID) -> NodeID? { replicas(of: group).first }
+    public func preferredLeader(of group: ShardID) -> NodeID? {
+        guard has(group) else { return nil }
+        for replica in places[Int(group.number)].replicas {
+            if let node = node(number: replica.number) { return node }
+        }
+        return nil
+    }
+
     public func preferredLeader(of entity: EntityID) -> NodeID? { preferredLeader(of: shard(of: entity)) }
 
     /// The groups that a node keeps or is to keep, the meta group among them.
