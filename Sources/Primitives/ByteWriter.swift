@@ -12,10 +12,10 @@ public struct ByteWriter: Sendable {
     @inlinable public var count: Int { buffer.count }
 
     @inlinable public mutating func write<Number: FixedWidthInteger>(_ number: Number) {
-        // Tags are most of what is written, and need no call of memmove.
         if MemoryLayout<Number>.size == 1 { return buffer.append(UInt8(truncatingIfNeeded: number)) }
-        var little = number.littleEndian
-        withUnsafeBytes(of: &little) { buffer.append(contentsOf: $0) }
+        buffer.append(addingCapacity: MemoryLayout<Number>.size) { room in
+            for place in 0..<MemoryLayout<Number>.size { room.append(UInt8(truncatingIfNeeded: number >> (8 * place))) }
+        }
     }
 
     @inlinable public mutating func write(_ flag: Bool) { buffer.append(flag ? 1 : 0) }
