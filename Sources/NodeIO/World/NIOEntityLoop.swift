@@ -13,6 +13,16 @@ public final class NIOEntityLoop: EntityLoop {
     public func execute(_ work: @escaping @Sendable () -> Void) { eventLoop.execute(work) }
 
     public func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
-        eventLoop.scheduleTask(in: .microseconds(max(0, delay.microseconds)), work)
+        // Refused only by a loop that has shut down, where no work runs any more.
+        _ = try? eventLoop.scheduleCallback(in: .microseconds(max(0, delay.microseconds)), handler: Alarm(work: work))
+    }
+
+    /// Nobody waits for a timer or cancels it, so it needs none of the promise and closures of a scheduled task.
+    private final class Alarm: NIOScheduledCallbackHandler, Sendable {
+        private let work: @Sendable () -> Void
+
+        init(work: @escaping @Sendable () -> Void) { self.work = work }
+
+        func handleScheduledCallback(eventLoop: some EventLoop) { work() }
     }
 }
