@@ -9,10 +9,26 @@ enum Timestamp {
         let milliseconds = instant.milliseconds
         let rest = (milliseconds % dayLength + dayLength) % dayLength
         let date = CivilTime(day: (milliseconds - rest) / dayLength).date
-        let clock = [rest / 3_600_000, rest / 60_000 % 60, rest / 1_000 % 60].map { padded($0, 2) }
-        return "\(padded(date.year, 4))-\(padded(date.month, 2))-\(padded(date.day, 2))"
-            + "T\(clock.joined(separator: ":")).\(padded(rest % 1_000, 3))Z"
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(24)
+        bytes.append(contentsOf: padded(date.year, 4).utf8)
+        func put(_ separator: Unicode.Scalar, _ twoDigits: Int64) {
+            bytes.append(UInt8(ascii: separator))
+            bytes.append(digit(twoDigits / 10))
+            bytes.append(digit(twoDigits % 10))
+        }
+        put("-", date.month)
+        put("-", date.day)
+        put("T", rest / 3_600_000)
+        put(":", rest / 60_000 % 60)
+        put(":", rest / 1_000 % 60)
+        put(".", rest % 1_000 / 10)
+        bytes.append(digit(rest % 10))
+        bytes.append(UInt8(ascii: "Z"))
+        return String(decoding: bytes, as: UTF8.self)
     }
+
+    private static func digit(_ number: Int64) -> UInt8 { UInt8(ascii: "0") + UInt8(number) }
 
     /// Reads `2026-01-31T12:00:00Z` or `2026-01-31T14:00:00.5+02:00` (RFC 3339 section 5.6); nil for anything else.
     /// What is smaller than a microsecond is left out, and a leap second is the first one behind it.
@@ -68,7 +84,7 @@ enum Timestamp {
 
     private static func padded(_ number: Int64, _ width: Int) -> String {
         let text = "\(number)"
-        return String(repeating: "0", count: max(0, width - text.count)) + text
+        return text.utf8.count >= width ? text : String(repeating: "0", count: width - text.utf8.count) + text
     }
 }
 
