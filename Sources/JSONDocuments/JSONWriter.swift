@@ -3,6 +3,9 @@ struct JSONWriter {
     private(set) var bytes: [UInt8] = []
     private static let digits = Array("0123456789abcdef".utf8)
 
+    /// Begins with room for a usual answer or event.
+    init() { bytes.reserveCapacity(960) }
+
     mutating func write(_ value: JSONValue) {
         switch value {
         case .null: write(raw: "null")
@@ -29,7 +32,10 @@ struct JSONWriter {
         }
     }
 
-    private mutating func write(raw text: String) { bytes.append(contentsOf: text.utf8) }
+    private mutating func write(raw text: String) {
+        var text = text
+        text.withUTF8 { bytes.append(contentsOf: $0) }
+    }
 
     /// JSON has no infinities: they become null.
     private mutating func write(_ number: Double) {
@@ -39,6 +45,15 @@ struct JSONWriter {
 
     private mutating func write(_ text: String) {
         bytes.append(UInt8(ascii: "\""))
+        if text.utf8.allSatisfy(Self.isPlain) { write(raw: text) } else { write(escaping: text) }
+        bytes.append(UInt8(ascii: "\""))
+    }
+
+    private static func isPlain(_ byte: UInt8) -> Bool {
+        byte >= 0x20 && byte != 0x7F && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
+    }
+
+    private mutating func write(escaping text: String) {
         for byte in text.utf8 {
             switch byte {
             case UInt8(ascii: "\""), UInt8(ascii: "\\"): bytes += [UInt8(ascii: "\\"), byte]
@@ -50,7 +65,6 @@ struct JSONWriter {
             default: bytes.append(byte)
             }
         }
-        bytes.append(UInt8(ascii: "\""))
     }
 }
 
