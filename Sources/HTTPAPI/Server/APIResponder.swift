@@ -14,6 +14,10 @@ struct APIResponder: HTTPResponder {
     typealias Context = APIContext
     /// Bytes of a request body.
     static let bodyLimit = 1 << 20
+    private static let traceField = HTTPFields.Key(RequestTrace.header)
+    private static let keyField = HTTPFields.Key("Idempotency-Key")
+    private static let lastEventField = HTTPFields.Key("Last-Event-ID")
+    private static let positionField = HTTPFields.Key(WritePositions.header)
 
     private let table: RouteTable
     private let services: APIServices
@@ -25,7 +29,7 @@ struct APIResponder: HTTPResponder {
 
     func respond(to request: Request, context: APIContext) async throws -> Response {
         let isHead = request.head.method == .head
-        let trace = RequestTrace(continuing: request.head.headerFields.value(RequestTrace.header))
+        let trace = RequestTrace(continuing: request.head.headerFields.value(Self.traceField))
         let began = services.now
         // Who may not ask has no line of the trace, or anybody could fill the log.
         var isAdmitted = false
@@ -69,7 +73,10 @@ struct APIResponder: HTTPResponder {
         services.logger.info("traced request", metadata: metadata)
     }
 
-    private func path(_ request: Request) -> Substring { (request.head.path ?? "").prefix { $0 != "?" } }
+    private func path(_ request: Request) -> Substring {
+        let target = request.head.path ?? ""
+        return target.utf8.contains(UInt8(ascii: "?")) ? target.prefix { $0 != "?" } : target[...]
+    }
 
     private func problem(_ error: any Error, _ request: Request, _ trace: RequestTrace) -> Problem {
         let problem = Problem(any: error)
@@ -113,18 +120,18 @@ struct APIResponder: HTTPResponder {
             throw Problem.notAcceptable(route.contentTypes.joined(separator: ", "))
         }
         let query = try check(admitted.target.query, route)
-        let key = try RequestHeaders.idempotencyKey(route.isKeyed ? headers.value("Idempotency-Key") : nil)
+        let key = try RequestHeaders.idempotencyKey(route.isKeyed ? headers.value(Self.keyField) : nil)
         let (body, hash) = try await body(request, route)
         let channel = context.channel
         let asked = APIRequest(
             method: route.method, path: String(path(request)), parameters: admitted.parameters, query: query,
             principal: admitted.principal, body: body, bodyHash: hash, idempotencyKey: key, ifMatch: headers[.ifMatch],
-            ifNoneMatch: headers[.ifNoneMatch], lastEventID: headers.value("Last-Event-ID"),
+            ifNoneMatch: headers[.ifNoneMatch], lastEventID: headers.value(Self.lastEventField),
             trace: trace.ofCalls,
             connection: .init(
                 requestBody: request.body, close: { channel.close(promise: nil) },
                 onClose: { done in channel.closeFuture.whenComplete { _ in done() } }))
-        let position = headers.value(WritePositions.header)
+        let position = headers.value(Self.positionField)
         guard trace.isSampled else {
             return try await services.positions.answer(asked, by: route, after: position, services)
         }
@@ -248,8 +255,9 @@ struct APIResponder: HTTPResponder {
 
     private func headers(_ list: [(name: String, value: String)], _ trace: RequestTrace) -> HTTPFields {
         var fields = HTTPFields()
+        fields.reserveCapacity(list.count + 6)
         fields[.cacheControl] = "no-store"
-        if let name = HTTPFields.Key(RequestTrace.header) { fields[name] = trace.text }
+        if let name = Self.traceField { fields[name] = trace.text }
         // The next request goes to another node.
         if services.node.drains { fields[.connection] = "close" }
         for (name, value) in list {
@@ -261,5 +269,5 @@ struct APIResponder: HTTPResponder {
 
 extension HTTPFields {
     /// A field by its name, in any case of letters.
-    fileprivate func value(_ name: String) -> String? { Key(name).flatMap { self[$0] } }
+    fileprivate func value(_ name: Key?) -> String? { name.flatMap { self[$0] } }
 }

@@ -27,6 +27,9 @@ struct RequestTarget {
     static let limit = 128 << 10
 
     private static func decode(_ text: Substring, plusIsSpace: Bool) throws(Problem) -> String {
+        guard text.utf8.contains(where: { $0 == UInt8(ascii: "%") || $0 == UInt8(ascii: "+") }) else {
+            return String(text)
+        }
         var bytes: [UInt8] = []
         var rest = text.utf8[...]
         while let byte = rest.popFirst() {
