@@ -143,6 +143,8 @@ final class TLSSession {
                 return result == 1 ? count : 0
             }
             if result != 1 { return progress(after: result) }
+            // With nothing left on either side of OpenSSL, another call could only say so.
+            if BIO_ctrl_pending(input) == 0, SSL_has_pending(ssl) == 0 { return .waiting }
         }
     }
 
