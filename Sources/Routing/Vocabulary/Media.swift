@@ -77,23 +77,31 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
 
 /// A number for each medium, small and without hashing.
 public struct PerMedia: Sendable, Equatable, WireValue {
-    private var counts: [UInt8]
+    /// A byte for each medium, the first lowest: there is room for eight.
+    private var counts: UInt64 = 0
 
     public init(_ count: (MediaType) -> Int = { _ in 0 }) {
-        counts = MediaType.allCases.map { UInt8(clamping: count($0)) }
+        for media in MediaType.allCases { self[media] = count(media) }
     }
 
     public subscript(media: MediaType) -> Int {
-        get { Int(counts[Int(media.rawValue)]) }
-        set { counts[Int(media.rawValue)] = UInt8(clamping: newValue) }
+        get { Int((counts >> (8 * UInt64(media.rawValue))) & 0xFF) }
+        set {
+            let shift = 8 * UInt64(media.rawValue)
+            counts &= ~(0xFF << shift)
+            counts |= UInt64(UInt8(clamping: newValue)) << shift
+        }
     }
 
-    public var isZero: Bool { counts.allSatisfy { $0 == 0 } }
+    public var isZero: Bool { counts == 0 }
     public static let none = PerMedia()
 
-    public func encode(into writer: inout ByteWriter) { writer.write(raw: counts) }
+    public func encode(into writer: inout ByteWriter) {
+        for media in MediaType.allCases { writer.write(UInt8(self[media])) }
+    }
+
     public init(from reader: inout ByteReader) throws(WireError) {
-        counts = try reader.readRaw(MediaType.allCases.count)
+        for media in MediaType.allCases { self[media] = Int(try reader.read(UInt8.self)) }
     }
 }
 
