@@ -3,8 +3,8 @@ public import Primitives
 /// Everything that an agent is asked or told. Names are those of the offer protocol, section 3.
 public enum AgentCommand: EntityCommand, Equatable {
     // From the queue, logged.
-    case reserve(OfferedWork)
-    case granted(OfferedWork, reservation: UInt64)
+    indirect case reserve(OfferedWork)
+    indirect case granted(OfferedWork, reservation: UInt64)
     case gone(reservation: UInt64, queue: QueueID, next: Bid?)
     case connected(Ticket, attempt: UInt32)
     case free(Ticket, attempt: UInt32, FreeReason)
@@ -132,7 +132,7 @@ public enum AgentReply: EntityMessage, Equatable {
     case unknown
     /// On queue needs presence `available`.
     case presenceNotAvailable
-    case view(AgentView)
+    indirect case view(AgentView)
     case figures(AgentFigures)
 }
 

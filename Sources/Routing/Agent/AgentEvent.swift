@@ -9,7 +9,7 @@ public enum AgentEvent: WireValue, Equatable {
     /// An ungranted award is given up.
     case awardDropped(reservation: UInt64)
     /// `reserved(n, k)`: rings. `replacing` names the award whose slot it takes.
-    case reserved(OfferedWork, replacing: UInt64?)
+    indirect case reserved(OfferedWork, replacing: UInt64?)
     case connected(Ticket, attempt: UInt32)
     /// Connected work is held, parked or taken up again.
     case handled(Ticket, Handling)

@@ -15,11 +15,11 @@ public enum ConversationCommand: EntityCommand, Equatable {
     /// Also from the agent, logged: it has been away for too long.
     case agentLost(Ticket, attempt: UInt32, OnAgentLost)
     // Requests.
-    case create(NewConversation)
+    indirect case create(NewConversation)
     /// The customer of a thread has written. Creates it where it is not there yet; within this time of its end a new interaction
     /// begins. Then, and while it is open, it says where its ticket stands: a whole view would be kept for each message. Later, and
     /// for another customer, ``ConversationReply/alreadyEnded``.
-    case follow(NewConversation, within: Span)
+    indirect case follow(NewConversation, within: Span)
     /// Changes nothing: makes this id's shard keep the key that the request carries, with the hash of its body.
     case claimKey
     /// Says whose it is, where nobody could tell; answered with what is there then.
@@ -33,7 +33,7 @@ public enum ConversationCommand: EntityCommand, Equatable {
     /// Of a work item: how it ends, whoever has it.
     case finish(EndReason, by: AgentID?)
     case abandon
-    case change(ConversationChange)
+    indirect case change(ConversationChange)
     case transfer(Transfer)
     /// The customer is held while the owner asks somebody.
     case consult(Transfer)
@@ -273,9 +273,9 @@ public enum ConversationReply: EntityMessage, Equatable {
     case done
     case unknown
     /// `isNew` is false where an earlier request had created it: that one's stays, and nothing changed.
-    case created(ConversationView, isNew: Bool)
+    indirect case created(ConversationView, isNew: Bool)
     case located(Ticket, QueueID)
-    case view(ConversationView)
+    indirect case view(ConversationView)
     /// An agent is connected: too late for what was asked; nothing changed.
     case alreadyConnected
     /// It has ended already; nothing changed.

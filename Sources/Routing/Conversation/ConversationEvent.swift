@@ -2,7 +2,7 @@ public import Primitives
 
 /// What happened to a conversation: the only way in which its state changes.
 public enum ConversationEvent: WireValue, Equatable {
-    case created(NewConversation)
+    indirect case created(NewConversation)
     /// Ticket n stands in this line from now on.
     case ticketIssued(UInt32, QueueID)
     case connected(Ticket, Connection, attempts: [FinishedAttempt])
@@ -14,7 +14,7 @@ public enum ConversationEvent: WireValue, Equatable {
     case withdrawn(Ticket, triedDirect: Bool, attempts: [FinishedAttempt])
     case ended(EndReason)
     /// It asks something else from now on.
-    case rerouted(RoutingRequest)
+    indirect case rerouted(RoutingRequest)
     case attributesSet([Attribute])
     /// The connected contact is held, parked or taken up again.
     case handled(Handling)
@@ -42,9 +42,9 @@ public enum ConversationEvent: WireValue, Equatable {
     /// Whose it was, and what was said, is forgotten.
     case erased
     /// Its customer has written again: a new interaction, made from this.
-    case reopened(NewConversation)
+    indirect case reopened(NewConversation)
     /// Its customer has written while it was on its way out: it is reopened once it has ended.
-    case followed(NewConversation)
+    indirect case followed(NewConversation)
     /// It is what it was when a backup was taken.
     case restored([UInt8])
     /// Its owner has begun this interaction in a second medium.

@@ -12,7 +12,7 @@ extension ConversationState {
         turn.tellAdded(since: self)
         return Decision(
             reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
-            forgetsAnswers: turn.events.contains(.erased))
+            forgetsAnswers: turn.events.contains { if case .erased = $0 { true } else { false } })
     }
 }
 

@@ -3,7 +3,7 @@ public import Primitives
 /// Everything that a queue is asked or told. Names are those of the offer protocol, section 3.
 public enum QueueCommand: EntityCommand, Equatable {
     // From the conversation, logged.
-    case enqueue(Enqueue)
+    indirect case enqueue(Enqueue)
     case withdraw(Ticket, WithdrawKind)
     /// What it asks from now on, and the number at which its customer is to be called back; an offer that rings is not
     /// disturbed.
@@ -245,13 +245,13 @@ public enum QueueReply: EntityMessage, Equatable {
     case openTickets(UInt32)
     /// Behind `next` come more.
     case interactions([QueuedTicketView], next: ConversationID?)
-    case ticket(QueuedTicketView?)
+    indirect case ticket(QueuedTicketView?)
     /// nil: it does not wait here.
-    case reason(WhyWaiting?)
+    indirect case reason(WhyWaiting?)
     /// nil: nobody can tell. With how good such words of the queue have been.
     case wait(ExpectedWait?, ToldWaits?)
     /// With how many wait now.
-    case figures(QueueFigures, waiting: UInt32)
+    indirect case figures(QueueFigures, waiting: UInt32)
     /// Another callback has the number.
     case taken(ConversationID)
 }

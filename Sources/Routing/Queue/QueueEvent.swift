@@ -4,7 +4,7 @@ public import Primitives
 public enum QueueEvent: WireValue, Equatable {
     indirect case configured(QueueSettings)
     /// `waiting`.
-    case enqueued(Enqueue, waitingSince: Instant, sequence: UInt64)
+    indirect case enqueued(Enqueue, waitingSince: Instant, sequence: UInt64)
     /// `waiting → held(agent, k)`.
     case held(
         Ticket, AgentID, attempt: UInt32, nonce: UInt64, answerBy: Instant, receipt: Shared<Receipt>,
@@ -23,7 +23,7 @@ public enum QueueEvent: WireValue, Equatable {
     /// A waiting ticket comes to a stage.
     case staged(Ticket, StageProgress)
     /// It asks something else, or is a callback from now on.
-    case changed(Ticket, RoutingRequest, callsBack: Bool = false)
+    indirect case changed(Ticket, RoutingRequest, callsBack: Bool = false)
     /// `connected → scheduled`: nobody was reached, and it comes back to the line later.
     case postponed(Ticket, until: Instant)
     case numberClaimed(String, ConversationID)
