@@ -42,7 +42,11 @@ public struct ConversationState: Entity, Equatable {
 
     public let id: ConversationID
     /// As it was created, with all changes since then; its queue is the line of the live ticket.
-    public internal(set) var work: NewConversation?
+    public internal(set) var work: NewConversation? {
+        _read { yield sharedWork.value }
+        set { sharedWork = Shared(newValue) }
+    }
+    private var sharedWork = Shared<NewConversation?>(nil)
     public internal(set) var created = Instant.zero
     /// When the interaction began that it is in, or was in last.
     var began = Instant.zero
@@ -63,7 +67,11 @@ public struct ConversationState: Entity, Equatable {
     var pending: Pending?
     var wish: EndReason?
     /// What its customer has written since the end was wished for.
-    var next: NewConversation?
+    var next: NewConversation? {
+        get { sharedNext?.value }
+        set { sharedNext = newValue.map { Shared($0) } }
+    }
+    private var sharedNext: Shared<NewConversation>?
     /// Who gave it away a moment ago, and is not asked at once.
     var leavers: [Leaver] = []
     /// Since when it waits; a move and a lost queue keep it, a transfer begins anew unless it says otherwise.
@@ -108,7 +116,7 @@ public struct ConversationState: Entity, Equatable {
             leavers = leavers.suffix(Self.leaverLimit - 1).filter { $0.since + Exclusions.length > time }
             if let agent = pending?.destination?.leaver { leavers.append(Leaver(agent: agent, since: time)) }
             (ticketNumber, lastTicket) = (number, number)
-            work?.queue = queue
+            if work?.queue != queue { work?.queue = queue }
             pending = nil
             owner = nil
             endListening(at: time)

@@ -62,7 +62,7 @@ struct CandidatePool: Sendable, Equatable {
     private(set) var agents: [AgentID: AgentSnapshot] = [:]
     private var lists: [Listed: TreeSet<Place>] = [:]
     /// All who ever had room, until they are forgotten.
-    private var seated = Crew()
+    @Boxed private var seated = Crew()
 
     subscript(agent: AgentID) -> AgentSnapshot? { agents[agent] }
 

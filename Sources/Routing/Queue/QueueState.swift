@@ -28,11 +28,12 @@ public struct QueueState: Entity, Equatable {
     private var shared = Shared(QueueSettings())
     /// Those in force: their rules of rank are the earlier ones until all tickets are ranked by the new.
     public var settings: QueueSettings { _read { yield shared.value } }
-    public internal(set) var figures = QueueFigures()
+    @Boxed public internal(set) var figures = QueueFigures()
     public private(set) var tickets = TicketTable()
     private(set) var numbers = NumberClaims()
     private(set) var line = WaitingLine()
-    private(set) var roster = Roster()
+    private var sharedRoster = Shared(Roster())
+    var roster: Roster { _read { yield sharedRoster.value } }
     private var timers = TimerTable<TicketKey>()
     private(set) var lastSequence: UInt64 = 0
     private(set) var reranking: Shared<Reranking>?
@@ -46,13 +47,13 @@ public struct QueueState: Entity, Equatable {
         figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?
     ) {
         self.reranking = reranking.map { Shared($0) }
-        self.figures = figures
+        _figures = Boxed(wrappedValue: figures)
         self.numbers = numbers
         id = QueueID(key)
         shared = Shared(settings)
         self.tickets = tickets
         self.lastSequence = lastSequence
-        roster = Roster(settings)
+        sharedRoster = Shared(Roster(settings))
         for queued in tickets.values {
             if queued.isInLine { line.enter(queued) }
             if let due = queued.timer { timers.set(queued.key, due: due) }
@@ -247,7 +248,7 @@ public struct QueueState: Entity, Equatable {
     private mutating func configure(_ settings: QueueSettings) {
         let (before, known) = (self.settings, roster)
         shared = Shared(settings)
-        roster = Roster(settings)
+        sharedRoster = Shared(Roster(settings))
         if settings.rank != before.rank { changeReranking { $0.turn(to: settings.rank) } }
         let isForAll =
             settings.rank != before.rank || settings.routing != before.routing || settings.overflow != before.overflow

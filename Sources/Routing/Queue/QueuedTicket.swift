@@ -42,7 +42,11 @@ public struct QueuedTicket: Sendable, Equatable {
     public let role: SegmentRole
     /// To whom alone it is given; nil: it stands in the line.
     public private(set) var assignment: Assignment?
-    public internal(set) var routing: RoutingRequest
+    private var sharedRouting: Shared<RoutingRequest>
+    public internal(set) var routing: RoutingRequest {
+        _read { yield sharedRouting.value }
+        set { sharedRouting = Shared(newValue) }
+    }
     public private(set) var waitingSince: Instant
     /// When it came into this queue.
     var entered: Instant
@@ -79,7 +83,7 @@ public struct QueuedTicket: Sendable, Equatable {
         _ entry: Enqueue, waitingSince: Instant, sequence: UInt64, in queue: QueueID, at time: Instant,
         _ settings: QueueSettings, _ roster: Roster
     ) {
-        routing = entry.routing
+        sharedRouting = Shared(entry.routing)
         exclusions = entry.exclusions
         self.waitingSince = waitingSince
         entered = time
