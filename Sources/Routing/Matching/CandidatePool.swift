@@ -99,19 +99,24 @@ struct CandidatePool: Sendable, Equatable {
 
     private mutating func enlist(_ snapshot: AgentSnapshot) {
         let seat = seated.enter(snapshot.agent, snapshot.skills)
-        for (listed, place) in places(of: snapshot, seat: seat) { lists[listed, default: TreeSet()].insert(place) }
+        for media in media {
+            let amongAll = place(of: snapshot, media, seat: seat)
+            lists[Listed(media: media, skill: nil), default: TreeSet()].insert(amongAll)
+            for held in snapshot.skills {
+                let place = place(of: snapshot, media, in: held, seat: seat)
+                lists[Listed(media: media, skill: held.skill), default: TreeSet()].insert(place)
+            }
+        }
     }
 
     private mutating func unlist(_ snapshot: AgentSnapshot) {
-        for (listed, place) in places(of: snapshot) { lists[listed]?.remove(place) }
-    }
-
-    private func places(of snapshot: AgentSnapshot, seat: Int = 0) -> [(Listed, Place)] {
-        media.flatMap { media in
-            [(Listed(media: media, skill: nil), place(of: snapshot, media, seat: seat))]
-                + snapshot.skills.map { held in
-                    (Listed(media: media, skill: held.skill), place(of: snapshot, media, in: held, seat: seat))
-                }
+        for media in media {
+            let amongAll = place(of: snapshot, media)
+            lists[Listed(media: media, skill: nil)]?.remove(amongAll)
+            for held in snapshot.skills {
+                let place = place(of: snapshot, media, in: held)
+                lists[Listed(media: media, skill: held.skill)]?.remove(place)
+            }
         }
     }
 

@@ -20,16 +20,15 @@ extension QueueTurn {
     private mutating func bestAgent(for queued: QueuedTicket) -> AgentSnapshot? {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
-        let (view, roster, now) = (view, state.roster, context.now)
+        let (roster, now) = (state.roster, context.now)
         var retryAt = view.retryAt
-        let isAsked = { (snapshot: AgentSnapshot) -> Bool in
+        let best = choose(for: queued) { snapshot in
             if queued.excludes(snapshot.agent) || !queued.admits(snapshot.agent, roster) { return false }
             guard let until = view.freshUntil(snapshot.agent, at: now) else { return true }
             retryAt = min(until, retryAt ?? until)
             return false
         }
-        let best = choose(for: queued, where: isAsked)
-        if best == nil { self.view.retryAt = retryAt }
+        if best == nil { view.retryAt = retryAt }
         return best
     }
 
@@ -47,6 +46,7 @@ extension QueueTurn {
 
     /// The highest-ranked waiting ticket that this agent may take; of one medium, where it has kept room for that.
     func bestWaiting(for snapshot: AgentSnapshot, media: MediaType?) -> QueuedTicket? {
+        guard state.waitingCount > 0 else { return nil }
         let found = state.line.first(for: snapshot) { requirement in
             let isMeant = media.map { $0 == requirement.media } ?? true
             return isMeant && snapshot.room.free(requirement.media, requirement.label) > 0
@@ -102,6 +102,7 @@ extension QueueTurn {
     /// What this agent would be given were it free of other media (``MediumReservation``).
     /// - Parameter again: also what it was told before.
     mutating func tellProspect(to agent: AgentID, again: Bool) {
+        if view.reserving.isEmpty && view.prospects.isEmpty { return }
         let told = view.prospects[agent]
         let best = view.reserving[agent].flatMap { keptWaiting(for: $0) ?? bestWaiting(for: $0, media: nil) }
         let prospect = best.map { Prospect(bid($0, for: agent), waitingSince: $0.waitingSince) }

@@ -9,7 +9,7 @@ extension QueueTurn {
 
     /// Where an agent was sought for this ticket, and this one was chosen.
     func receipt(for queued: QueuedTicket, to chosen: AgentSnapshot) -> Receipt {
-        let (now, roster, view) = (context.now, state.roster, view)
+        let (now, roster) = (context.now, state.roster)
         let others = others(than: chosen, for: queued) { snapshot in
             !queued.excludes(snapshot.agent) && queued.admits(snapshot.agent, roster)
                 && view.freshUntil(snapshot.agent, at: now) == nil

@@ -52,7 +52,7 @@ public struct QueueView: Sendable, Equatable {
         heard[snapshot.agent] = snapshot.sequence
         hearReservation(snapshot)
         if snapshot.isAvailable {
-            away.remove(snapshot.agent)
+            if !away.isEmpty { away.remove(snapshot.agent) }
             crew[snapshot.agent] = snapshot.skills
             if snapshot.timeShare != share(of: snapshot.agent) {
                 shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
@@ -78,7 +78,7 @@ public struct QueueView: Sendable, Equatable {
 
     private mutating func hearReservation(_ snapshot: AgentSnapshot) {
         guard let alone = snapshot.roomAlone else {
-            reserving[snapshot.agent] = nil
+            if !reserving.isEmpty { reserving[snapshot.agent] = nil }
             return
         }
         var free = snapshot
