@@ -77,7 +77,12 @@ extension TreeMap: Emptying {}
 extension TreeMap where Value: Emptying {
     /// Changes the value of a key: an empty one where there is none, and none is left where it is empty afterwards.
     mutating func change(_ key: Key, _ body: (inout Value) -> Void) {
-        if self[key] == nil { set(key, Value()) }
+        guard self[key] != nil else {
+            var value = Value()
+            body(&value)
+            if !value.isEmpty { set(key, value) }
+            return
+        }
         var isEmpty = false
         update(key) { value in
             body(&value)

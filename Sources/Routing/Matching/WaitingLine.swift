@@ -64,6 +64,18 @@ struct WaitingLine: Sendable, Equatable {
         change(queued) { $0.remove(queued.lineKey) }
     }
 
+    /// A ticket has changed, which may stand in the line before, afterwards, or both.
+    mutating func replace(_ before: QueuedTicket, by after: QueuedTicket) {
+        if before.isInLine, after.isInLine, before.lineKey == after.lineKey, before.requirement == after.requirement,
+            before.aims == after.aims, before.excludesAny == after.excludesAny,
+            before.isOutOfHours == after.isOutOfHours
+        {
+            return
+        }
+        if before.isInLine { leave(before) }
+        if after.isInLine { enter(after) }
+    }
+
     private mutating func change(_ queued: QueuedTicket, _ body: (inout Part) -> Void) {
         let requirement = queued.requirement
         if requirement.openings != nil { return open.change(requirement, body) }

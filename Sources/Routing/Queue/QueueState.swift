@@ -215,8 +215,7 @@ public struct QueueState: Entity, Equatable {
         body(&after)
         tickets.set(after)
         changeReranking { $0.follow(after.key, after) }
-        if before.isInLine { line.leave(before) }
-        if after.isInLine { line.enter(after) }
+        line.replace(before, by: after)
         if let due = after.timer {
             timers.set(after.key, due: due)
         } else {
