@@ -89,13 +89,12 @@ public struct AgentState: Entity, Equatable {
     }
 
     public func nextDue(soft: AgentSoft) -> Instant? {
-        var due = slots.compactMap { slot -> Instant? in
-            if case .wrapUp(_, let until) = slot.state { until } else { nil }
+        var due = Instant.earlier(soft.windowEnds, soft.patience.values.min())
+        for slot in slots {
+            if case .wrapUp(_, let until) = slot.state { due = Instant.earlier(due, until) }
         }
-        due += [soft.windowEnds].compactMap { $0 } + soft.patience.values
-        if soft.announces(self) { due.append(soft.announceAt) }
-        due += [reachDue(soft), soft.reservation.next].compactMap(\.self)
-        return due.min()
+        if soft.announces(self) { due = Instant.earlier(due, soft.announceAt) }
+        return Instant.earlier(due, Instant.earlier(reachDue(soft), soft.reservation.next))
     }
 
     public mutating func apply(_ event: AgentEvent, at time: Instant) {

@@ -61,7 +61,8 @@ public struct QueueState: Entity, Equatable {
     }
 
     public func nextDue(soft: QueueView) -> Instant? {
-        [timers.earliest, soft.retryAt, soft.askAt, reranking?.value.due].compactMap(\.self).min()
+        Instant.earlier(
+            Instant.earlier(timers.earliest, soft.retryAt), Instant.earlier(soft.askAt, reranking?.value.due))
     }
 
     /// What this conversation has here, oldest first: its own ticket, and those for whom else it wants.

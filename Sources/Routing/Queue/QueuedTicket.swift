@@ -183,7 +183,7 @@ public struct QueuedTicket: Sendable, Equatable {
     /// When something is to be decided about this ticket though nobody asks.
     var timer: Instant? {
         switch state {
-        case .waiting: [exclusions.nextEnd, nextRule].compactMap(\.self).min()
+        case .waiting: Instant.earlier(exclusions.nextEnd, nextRule)
         case .held(_, let answerBy): answerBy
         case .alerting(_, let until): until
         case .connected: nil

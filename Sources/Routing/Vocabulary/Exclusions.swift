@@ -43,8 +43,7 @@ public struct Exclusions: Sendable, Equatable, WireValue {
 
     /// When one of them is over.
     var nextEnd: Instant? {
-        let ends = agents.values.filter { $0 < .distantFuture }
-        return (ends + [retryAt].compactMap(\.self)).min()
+        Instant.earlier(agents.values.lazy.filter { $0 < .distantFuture }.min(), retryAt)
     }
 
     /// Forgets those that are over.
