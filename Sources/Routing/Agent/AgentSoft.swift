@@ -77,7 +77,8 @@ public struct AgentSoft: Sendable, Equatable {
 
     /// Those who are told of every change.
     func audience(_ state: AgentState, at now: Instant) -> [QueueID] {
-        state.settings.queues + listeners.filter { $0.value > now }.keys.sorted()
+        if listeners.isEmpty { return state.settings.queues }
+        return state.settings.queues + listeners.filter { $0.value > now }.keys.sorted()
     }
 
     /// A queue that aims at this agent has asked. Those beyond the limit hear only the answer to their question.
@@ -88,7 +89,7 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     func announces(_ state: AgentState) -> Bool {
-        !state.room.isZero || state.slots.contains { $0.isReserved || $0.isConnected || unwatched($0) }
+        state.slots.contains { $0.isReserved || $0.isConnected || unwatched($0) } || !state.room.isZero
     }
 
     /// An award whose patience a failover forgot: it is counted afresh.

@@ -7,13 +7,14 @@ extension AgentState {
     ) -> Decision<AgentState> {
         var turn = AgentTurn(self, soft: soft, context: context)
         let reply = turn.take(command)
-        if turn.state.roomAlone != roomAlone { turn.soft.reservation.forgetProspects(in: context) }
+        if !turn.events.isEmpty, turn.state.roomAlone != roomAlone {
+            turn.soft.reservation.forgetProspects(in: context)
+        }
         turn.soft.reservation.follow(turn.state.utilization, in: context)
         turn.announceIfChanged(since: self, reservation: soft.reservation)
         soft = turn.soft
         context = turn.context
-        return Decision(
-            reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices)
+        return Decision(reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices)
     }
 }
 
@@ -160,11 +161,12 @@ struct AgentTurn {
     /// The bids in hand that rank higher than `work` and fit, the best first, and whether `work` can ring beside them. It
     /// cannot where they claim every slot that it could take, or where it would keep away one of them that may come before it.
     private func higherBids(than work: OfferedWork) -> (bids: [Bid], leaveRoom: Bool) {
+        // Within its queue the push is the best there is.
+        let claims = ranked(soft.claims(at: context.now)).filter { $0.queue != work.queue }
+        if claims.isEmpty { return ([], true) }
         var (claimed, taken) = (capacity, capacity)
         taken.add(AgentSlot(reserved: work, since: context.now))
         var higher: [Bid] = []
-        // Within its queue the push is the best there is.
-        let claims = ranked(soft.claims(at: context.now)).filter { $0.queue != work.queue }
         for bid in claims where (bid.rank, bid.ticket) < (work.rank, work.ticket) {
             guard claimed.free(bid.media, bid.label) > 0 else { continue }
             let slot = AgentSlot(award: bid, reservation: 0)
