@@ -97,6 +97,7 @@ public struct Replay {
         case conversation(ConversationID, ConversationCommand)
 
         var agent: AgentID? { if case .agent(let agent, _) = self { agent } else { nil } }
+        var isOffer: Bool { if case .agent(_, .reserve) = self { true } else { false } }
         var offer: OfferedWork? { if case .agent(_, .reserve(let work)) = self { work } else { nil } }
     }
 
@@ -113,7 +114,7 @@ public struct Replay {
         mutating func say(_ word: Word, by speaker: EntityID, isWithin: Bool) {
             if case .conversation(_, .agentLost) = word { return losses.append(word) }
             let isBehind = offers.contains { $0.speaker == speaker && $0.word.agent == word.agent }
-            if word.offer != nil || isBehind {
+            if word.isOffer || isBehind {
                 offers.append((speaker, word))
             } else if isWithin {
                 within.append(word)
@@ -181,9 +182,9 @@ public struct Replay {
 
     mutating func give(_ id: QueueID, _ command: QueueCommand) -> QueueReply {
         let cell = Self.cell(id, named: id.key, in: &queues)
-        let decision = decide(command, cell, on: node(of: cell.entity))
+        var decision = decide(command, cell, on: node(of: cell.entity))
         // The states between the events are made a second time only where one is looked at.
-        if decision.events.count > 1, !decision.events.contains(where: Self.observes), let after = decision.after {
+        if !decision.events.contains(where: Self.observes), let after = decision.after.take() {
             cell.state = after
         } else {
             for (index, event) in decision.events.enumerated() {
@@ -221,7 +222,7 @@ public struct Replay {
     ) -> Decision<E> {
         var context = DecisionContext(
             now: now, random: random, shardCount: Self.shardCount, wordsAreInstant: true)
-        let decision = cell.state.decide(command, soft: &cell.soft, in: &context)
+        let decision = cell.state.decideInPlace(command, soft: &cell.soft, in: &context)
         random = context.random
         for outgoing in decision.outgoing {
             guard let word = Word(outgoing) else { continue }
@@ -239,7 +240,7 @@ public struct Replay {
     }
 
     private mutating func arm<E>(_ cell: Cell<E>) {
-        let due = cell.state.nextDue(soft: cell.soft)
+        let due = cell.state.nextDueInPlace(soft: &cell.soft)
         guard due != cell.due else { return }
         cell.due = due
         if let due, due < .distantFuture {
@@ -248,6 +249,18 @@ public struct Replay {
             timers.clear(cell.entity)
         }
     }
+}
+
+/// What is read from a class is copied first, with each of its references; what might be changed is lent. Neither of
+/// these changes the state.
+extension Entity {
+    @inline(never) fileprivate mutating func decideInPlace(
+        _ command: Command, soft: inout Soft, in context: inout DecisionContext
+    ) -> Decision<Self> {
+        decide(command, soft: &soft, in: &context)
+    }
+
+    @inline(never) fileprivate mutating func nextDueInPlace(soft: inout Soft) -> Instant? { nextDue(soft: soft) }
 }
 
 extension Replay.Word {
