@@ -88,17 +88,14 @@ extension AgentTurn {
 
     /// - Parameter reservation: for what the agent was kept before.
     mutating func announceIfChanged(since before: AgentState, reservation: MediumReservation) {
-        let sharesChanged = renewShares()
-        let settledChanged = soft.reservation.settled?.ticket != reservation.settled?.ticket
-        // Without an event the state is what it was.
-        if events.isEmpty, !settledChanged, soft.reservation.kept == reservation.kept { return }
         let queuesChanged = state.settings.queues != before.settings.queues
         let skillsChanged = state.settings.skills != before.settings.skills
+        let sharesChanged = renewShares()
         let (room, last) = (state.room(keptFor: soft.reservation.kept), before.room(keptFor: reservation.kept))
         guard
             room != last || state.roomAlone != before.roomAlone || queuesChanged || skillsChanged || sharesChanged
                 || state.idleSince != before.idleSince || state.isAvailable != before.isAvailable
-                || settledChanged
+                || soft.reservation.settled?.ticket != reservation.settled?.ticket
         else { return askForMore(room) }
         // Every queue bids anew to who can take more; what is in hand from before may long be with somebody else.
         if room.isMore(than: last) { soft.forgetBids() }
