@@ -7,6 +7,7 @@
   python3 offer-model.py walk SECS   random walks over 2 queues, 2 agents, 3 conversations with every event
 
 Forced recovery (an entity loses its log) is in offer_recovery.py; its rules are on the page recovery.md.
+Exclusions (after a decline, a failed contact or a transfer) are in offer_exclusion.py.
 Changes of what a conversation asks are in offer_change.py, consults and conferences in offer_consult.py, both with agents left out.
 
 Every transition is one committed entry of one entity.  Logged messages are FIFO per (source, target) pair, delivered once,
@@ -21,26 +22,28 @@ from collections import deque
 sys.dont_write_bytecode = True
 from offer_change import Change
 from offer_consult import Consult
+from offer_exclusion import Exclusion
 from offer_park import Park
 from offer_recovery import A, AW, Bad, C, CN, H, MARK, RG, Recovery, W, WR
 
 FIXED = dict(subst=1, tie=1, ringack=1, cond=1, status=1, cmp=1,
              bug_agentclock=0, bug_unseen=0, bug_freeoff=0, bug_late=0, bug_nofifo=0, bug_release=0, bug_nextearly=0, bug_againearly=0,
              strict=0, bug_oldepoch=0, bug_oldsource=0, bug_keepslots=0, bug_keepaward=0, bug_keeptickets=0, bug_keepunknown=0, bug_noreissue=0, bug_nolost=0, bug_marklate=0,
-             bug_sameticket=0, bug_zero=0)
+             bug_sameticket=0, bug_zero=0, bug_blocks=0, bug_substexcluded=0)
 
 
-class Model(Recovery):
+class Model(Recovery, Exclusion):
     def __init__(s, Q=2, Ag=2, start=(0, 1), cap=1, N=1, L=2, members=None, down=None, downq=None, rec=None, ev=(), **v):
         s.Q, s.Ag, s.start, s.cap, s.N, s.L = Q, Ag, start, cap, N, L
         s.Cn = len(start)
         s.members = members or [tuple(range(Ag))] * Q
         s.ev = set(ev)
         s.soft = 'soft' in s.ev
+        s.excl = 'exclude' in s.ev
         s.down, s.downq = down, downq                      # an agent, a queue whose shard has no leader for ever
         s.v = dict(FIXED, **v)
         s.rec = rec                                        # how often queues, agents, conversations may lose their log; None: never
-        if rec and (s.soft or down is not None or downq is not None): raise ValueError('recovery is not modelled together with soft or leaderless runs')
+        if rec and (s.soft or s.excl or down is not None or downq is not None): raise ValueError('recovery is not modelled together with soft or leaderless runs or exclusions')
         s.QA, s.AQ = 0, Q * Ag
         s.CQ, s.QC = 2 * Q * Ag, 2 * Q * Ag + Q * s.Cn
         s.nch = 2 * Q * Ag + 2 * Q * s.Cn
@@ -60,7 +63,8 @@ class Model(Recovery):
                 tuple((None,) * s.Cn for _ in range(s.Q)),           # queue: per conversation None | (n, st, agent, k, rung)
                 tuple((onq, 0, ()) for _ in range(s.Ag)),            # agent: onQueue, notResponding, ((c, n, st, id), ...)
                 ((),) * s.nch,
-                ((0, 0, None),) * (s.Q * s.Ag) if s.soft else s.rec or ())  # recoveries left; or soft, per (queue, agent): available under way, queue's view, bids in hand
+                (((0, 0, None),) * (s.Q * s.Ag) if s.soft else s.rec or ())  # recoveries left; or soft, per (queue, agent): available under way, queue's view, bids in hand
+                + (((),) if s.excl else ()))                         # then the running exclusions
 
     # canonical form: dense attempt numbers per ticket, dense reservation numbers per agent
     def canon(s, st):
@@ -131,9 +135,9 @@ class Model(Recovery):
         return (convs, qs, ags, tuple(nch), sf)
 
     # ---------------------------------------------------------------- helpers on mutable copies
-    def best(s, qrow):                                     # highest rank = lowest conversation index
+    def best(s, qrow, barred=()):                          # highest rank = lowest conversation index
         for c in range(s.Cn):
-            if qrow[c] and qrow[c][1] == W: return c
+            if qrow[c] and qrow[c][1] == W and c not in barred: return c
         return -1
 
     def left(s, bids, awarded, used):                      # bids in hand after an award: none when nothing is free any more
@@ -157,12 +161,13 @@ class Model(Recovery):
         out = []
         ev, v, L = s.ev, s.v, s.L
 
-        def emit(label, coop, cv=None, q=None, ag=None, sends=(), pop=-1, popi=0, soft=None):
+        def emit(label, coop, cv=None, q=None, ag=None, sends=(), pop=-1, popi=0, soft=None, ex=None):
             nc = convs; nq = qs; na = ags; nch = ch; ns = sf
             if soft and s.soft:
                 ns = list(sf)
                 for (i, x) in soft: ns[i] = x
                 ns = tuple(ns)
+            if ex is not None: ns = ns[:-1] + (ex,)
             if cv: nc = convs[:cv[0]] + (cv[1],) + convs[cv[0] + 1:]
             if q:
                 for (qi, c, e) in q:
@@ -202,10 +207,10 @@ class Model(Recovery):
         # --- queues: soft triggers, timers, desktop requests
         for q in range(s.Q):
             row = qs[q]
-            b = s.best(row)
-            if b >= 0:
-                n, _, _, k, _ = row[b]
-                for a in s.members[q]:
+            for a in s.members[q]:
+                b = s.best_for(st, q, a)
+                if b >= 0:
+                    n, _, _, k, _ = row[b]
                     if s.load(ch, q, a) < L:
                         fresh = s.avail(ags[a]) and len(ags[a][2]) < s.cap
                         x = q * s.Ag + a
@@ -221,7 +226,7 @@ class Model(Recovery):
                         emit(f'a{a} accepts c{c}.{n} (200)', 0, q=[(q, c, (n, C, a, k, rung))],
                              sends=[(s.qa(q, a), ('connected', c, n, k)), (s.qc(q, c), ('connected', n, a))])
                         if 'decline' in ev:
-                            emit(f'a{a} declines c{c}.{n}', 0, q=[(q, c, (n, W, -1, k, 0))], sends=[(s.qa(q, a), ('free', c, n, k, 'off'))])
+                            emit(f'a{a} declines c{c}.{n}', 0, q=[(q, c, (n, W, -1, k, 0))], sends=[(s.qa(q, a), ('free', c, n, k, 'off'))], ex=s.excluding(st, c, a))
                 if stt == H and 'giveup' in ev:
                     emit(f'q{q} gives up on unanswered c{c}.{n} at a{a}', int(a == s.down), q=[(q, c, (n, W, -1, k, 0))], sends=[(s.qa(q, a), ('free', c, n, k, 'off'))])
                 if stt == A and 'timeout' in ev:
@@ -238,7 +243,7 @@ class Model(Recovery):
                     bestbid = min([b for b in bids if b not in have], default=None)
                 for q in range(s.Q) if not s.soft else ():
                     if a in s.members[q] and q != s.downq:
-                        b = s.best(qs[q])
+                        b = s.best_for(st, q, a)
                         if b >= 0 and (bestbid is None or b < bestbid[0]): bestbid = (b, qs[q][b][0])
                 r = s.next_r(st, a)
                 for c, (ph, n, *_x) in enumerate(convs):
@@ -284,11 +289,11 @@ class Model(Recovery):
         # --- explicit soft state (small configurations): announcements, bids, loss, duplication, failover
         if s.soft:
             for q in range(s.Q):
-                bid = tuple((b, e[0]) for b, e in enumerate(qs[q]) if e and e[1] == W)[:s.cap] or None   # as many as the agent may hold
                 if 'fail' in ev and any(x[1] for x in sf[q * s.Ag:(q + 1) * s.Ag]):
                     emit(f'failover of q{q}: view forgotten', 0, soft=[(q * s.Ag + a, (sf[q * s.Ag + a][0], 0, sf[q * s.Ag + a][2])) for a in range(s.Ag)])
                 for a in s.members[q]:
                     x = q * s.Ag + a; av, view, ob = sf[x]
+                    bid = tuple((b, e[0]) for b, e in enumerate(qs[q]) if e and e[1] == W and b not in s.barred(st, a))[:s.cap] or None   # as many as the agent may hold
                     if not av and not view and s.avail(ags[a]) and len(ags[a][2]) < s.cap: emit(f'a{a} announces available to q{q}', 1, soft=[(x, (1, 0, ob))])
                     if av:
                         emit(f'q{q} gets available(a{a}), bids {bid or ()}', 1, soft=[(x, (0, 1, bid or ob))])
@@ -296,6 +301,8 @@ class Model(Recovery):
                             emit(f'q{q} gets available(a{a}) (and again later), bids {bid or ()}', 0, soft=[(x, (1, 1, bid or ob))])
                             emit(f'available(a{a}) to q{q} lost', 0, soft=[(x, (0, view, ob))])
                     if ob and 'fail' in ev: emit(f'bid of q{q} to a{a} lost, or failover of a{a}', 0, soft=[(x, (av, view, None))])
+        # --- exclusions end, contacts fail
+        if s.excl: s.exclusion_steps(st, emit)
         # --- forced recovery
         if s.rec:
             s.recoveries(st, out)
@@ -400,11 +407,12 @@ class Model(Recovery):
         elif o == 'decline' and cur and e[1] in (H, A):
             emit(lab, 1, q=[(q, c, (n, W, -1, x, 0))], pop=i, sends=[(out, ('free', c, n, x, 'off'))])
         elif o == 'award':
-            b = s.best(qs[q])
-            good = e and e[0] == n and e[1] == W
+            b = s.best_for(st, q, a)                       # where c excludes a, this is another ticket, even a lower one, or none
+            good = e and e[0] == n and e[1] == W and b >= 0
+            if good and s.v['bug_substexcluded'] and c not in s.barred(st, a): b = s.best(qs[q])
             if good or (s.v['bug_late'] and e and e[0] == n and e[1] in (H, A)):
                 if b != c and b >= 0:
-                    if not s.v['subst']: raise Bad(f'I7: {lab}: grants c{c} while the higher c{b} waits in the same queue')
+                    if not s.v['subst'] and b < c: raise Bad(f'I7: {lab}: grants c{c} while the higher c{b} waits in the same queue')
                     c2 = b
                 else: c2 = c
                 n2, _, _, k2, _ = qs[q][c2]
@@ -421,6 +429,7 @@ class Model(Recovery):
         if m[0] == 'enqueue':
             if e: raise Bad(f'I1: q{q} enqueues c{c}.{m[1]} while c{c}.{e[0]} is live')
             emit(f'q{q} enqueues c{c}.{m[1]}', 1, q=[(q, c, (m[1], W, -1, 0, 0))], pop=i)
+        elif m[0] == 'failed': s.failed(st, q, c, m, i, emit)
         else:
             n, kind = m[1], m[2]
             lab = f'q{q} gets withdraw(c{c}.{n},{kind})'
@@ -444,10 +453,11 @@ class Model(Recovery):
             emit(lab, 1, cv=(c, (ph, n, pend, want, m[2] if m[1] == n else own)), pop=i)
         elif o == 'withdrawn':
             if m[1] != n: emit(lab, 1, pop=i)
-            elif want: emit(lab + ': ended', 1, cv=(c, (2, n, 0, 1, -1)), pop=i)
+            elif want: emit(lab + ': ended', 1, cv=(c, (2, n, 0, 1, -1)), pop=i, ex=s.without(st, c))
             else:
                 n2 = s.next_ticket(n, pend)
-                emit(lab + ': next ticket', 1, cv=(c, (1, n2, 0, 0, -1)), pop=i, sends=[(s.cq(c, s.queue_of(c, n2)), ('enqueue', n2))])
+                emit(lab + ': next ticket', 1, cv=(c, (1, n2, 0, 0, -1)), pop=i, sends=[(s.cq(c, s.queue_of(c, n2)), ('enqueue', n2))],
+                     ex=s.excluding(st, c, own) if pend == 'T' else None)
         elif want:
             emit(lab + ': then end', 1, cv=(c, (1, n, 'E', 1, own)), pop=i, sends=[(s.cq(c, q), ('withdraw', n, 'E'))])
         else:
@@ -491,7 +501,7 @@ class Model(Recovery):
                 if ph >= 2 and live: return f'I4: c{c} {"ended" if ph == 2 else "is unknown"} but stands in a line'
                 if ph == 1 and pend: return f'I4: c{c} waits for a reply that never comes'
                 if ph == 1 and live[0][1][1] == C and own != live[0][1][2]: return f'I4: c{c} does not know its owner'
-        return s.reused(st) if s.rec else None
+        return s.reused(st) if s.rec else s.offered_though_excluded(st)
 
     def good(s, st):
         convs, qs, ags, ch, sf = st
@@ -501,8 +511,8 @@ class Model(Recovery):
         for q in range(s.Q):
             if q == s.downq: continue
             if any(e and e[1] == H for e in qs[q]): return False
-            if s.best(qs[q]) >= 0 and any(
-                    s.avail(ags[a]) and sum(1 for x in ags[a][2] if x[2] != AW or s.queue_of(x[0], x[1]) != s.downq) < s.cap for a in s.members[q] if a != s.down): return False
+            if any(s.owed(st, q, a) and
+                   s.avail(ags[a]) and sum(1 for x in ags[a][2] if x[2] != AW or s.queue_of(x[0], x[1]) != s.downq) < s.cap for a in s.members[q] if a != s.down): return False
         return True
 
 
@@ -569,6 +579,7 @@ ALL = ('end', 'giveup', 'timeout', 'decline', 'presence', 'stale', 'wrap', 'drop
 MOVE = ('move',)
 BASIC = ('end', 'giveup', 'timeout', 'decline')
 CORE = BASIC + ('dropaward', 'direct')
+EXCLUDE = ('exclude', 'decline', 'failed')
 
 
 def K(Q, Ag, *start, ev=(), **kw): return dict(Q=Q, Ag=Ag, start=start, ev=ev, **kw)
@@ -636,6 +647,12 @@ SUITE = {
     'bug: queue keeps tickets of an unknown conversation': ('I4', K(1, 1, 0, ev=ALL, rec=(0, 0, 1), bug_keepunknown=1)),
     'bug: conversation does not re-issue': ('I4', K(1, 1, 0, ev=ALL, rec=(1, 0, 0), bug_noreissue=1)),
     'bug: attempts count from 0 after an agent recovered': ('I8', K(1, 2, 0, L=2, ev=('giveup',), rec=(0, 1, 0), bug_zero=1)),
+    # exclusions: with 'expire' they must end, without it they may last for ever
+    'exclusions: 1/1/2 stale bids, none need end': ('ok', K(1, 1, 0, 0, ev=EXCLUDE + ('end', 'giveup', 'stale', 'dropaward'))),
+    'exclusions: 2/2/1 transfers, stale bids, all end': ('ok', K(2, 2, 0, N=2, L=1, ev=EXCLUDE + ('expire', 'end', 'stale') + MOVE)),
+    'exclusions: soft explicit 2/1/2, all end': ('ok', K(2, 1, 0, 1, ev=EXCLUDE + ('expire', 'soft'))),
+    'bug: a grant substitutes an excluded ticket': ('I13', K(1, 1, 0, 0, ev=EXCLUDE, bug_substexcluded=1)),
+    'bug: an excluded ticket blocks those behind it': ('dead end', K(1, 1, 0, 0, ev=EXCLUDE, bug_blocks=1)),
     # change(ticket): what the conversation asks and what its line knows
     'changes, moves, transfers, failed contacts, ends': ('ok', dict(model=Change)),
     'bug: a ticket that comes back asks what it asked': ('I9', dict(model=Change, bug_stale=1)),
@@ -655,6 +672,7 @@ SUITE = {
     'bug: work that is taken up again takes no room': ('I2', dict(model=Park, bug_resumed=1)),
     'bug: words about parking overtake each other': ('I12', dict(model=Park, bug_nofifo=1, L=2)),
 }
+SUITE_STATES = 2_000_000
 CONFIGS = {
     'N3': K(2, 1, 0, N=3, ev=ALL + MOVE),
     'ALL12': K(1, 2, 0, ev=ALL),
@@ -710,9 +728,9 @@ def walk(seconds, seed=1):
 
 
 def run(item):
-    name, want, k, tmax = item
+    name, want, k, bound = item
     k = dict(k)
-    r = explore(k.pop('model', Model)(**k), tmax=tmax)
+    r = explore(k.pop('model', Model)(**k), **bound)
     bad, live = r['bad'], r['live']
     if bad: got = bad[0].split(':')[0]
     elif not r['complete']: got = 'incomplete'
@@ -723,7 +741,7 @@ def run(item):
 
 
 def show(name, want, got, r, verbose):
-    v = {'ok': 'holds: safety, progress inevitable', 'incomplete': 'no violation found, NOT exhaustive'}.get(got, 'violated: ' + (r['bad'][0] if r['bad'] else 'I5: ' + r['live'][0]))
+    v = {'ok': 'holds: safety, progress inevitable', 'incomplete': 'no violation found, NOT exhaustive'}.get(got) or 'violated: ' + (r['bad'][0] if r['bad'] else 'I5: ' + r['live'][0])
     mark = '' if want is None else 'as expected ' if want == got else 'UNEXPECTED  '
     print(f"{mark}{name:56s} {r['states']:8d} states {r['transitions']:9d} steps {r['secs']:6.1f} s  {v}  (rings {r['rings']}, owner views {r['owners']})", flush=True)
     if verbose or want not in (None, got):
@@ -732,13 +750,14 @@ def show(name, want, got, r, verbose):
 
 def main(argv):
     if argv[:1] == ['big']:
-        for n in argv[1:] or CONFIGS: show(*run((n, None, CONFIGS[n], 900)), True)
+        for n in argv[1:] or CONFIGS: show(*run((n, None, CONFIGS[n], dict(tmax=900))), True)
         return 0
     if argv[:1] == ['walk']: return walk(float(argv[1]) if argv[1:] else 60, int(argv[2]) if argv[2:] else 1)
     from concurrent.futures import ProcessPoolExecutor
     t0 = time.time()
+    # The suite is bounded by states, not by time: its verdicts are the same on a busy machine.
     with ProcessPoolExecutor() as ex:
-        res = list(ex.map(run, [(n, w, k, 100) for n, (w, k) in SUITE.items()]))
+        res = list(ex.map(run, [(n, w, k, dict(limit=SUITE_STATES)) for n, (w, k) in SUITE.items()]))
     for x in res: show(*x, '-v' in argv)
     odd = [x[0] for x in res if x[1] != x[2]]
     print(f"{sum(x[3]['states'] for x in res)} states, {sum(x[3]['transitions'] for x in res)} steps, {time.time() - t0:.0f} s; unexpected verdicts: {odd or 'none'}")
