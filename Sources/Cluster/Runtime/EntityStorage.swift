@@ -2,11 +2,26 @@ public import Primitives
 
 /// The state of one activated entity: what is committed, and ahead of it what is only logged.
 @usableFromInline final class EntityStorage<E: Entity> {
-    /// The state with all events that are logged, committed or not.
-    @usableFromInline var newest: E
+    /// What decisions are made against. It is one property, lent as a whole: two that both take no room have one address, and
+    /// the runtime ends a program that lends them at once.
+    @usableFromInline struct Newest {
+        /// With all events that are logged, committed or not.
+        @usableFromInline var state: E
+        @usableFromInline var soft: E.Soft
+
+        @inlinable init(key: String) { (state, soft) = (E(key: key), E.freshSoft()) }
+
+        /// Mutating, though it changes nothing: a plain read of a class's property copies it, with every reference in it.
+        @inlinable mutating func nextDue() -> Instant? { state.nextDue(soft: soft) }
+
+        @inlinable mutating func decide(_ command: E.Command, in context: inout DecisionContext) -> Decision<E> {
+            state.decide(command, soft: &soft, in: &context)
+        }
+    }
+
+    @usableFromInline var newest: Newest
     /// The committed state while there are events that are not; else nil.
     @usableFromInline var behind: E?
-    @usableFromInline var soft = E.freshSoft()
     @usableFromInline var staged: [E.Event] = []
     /// The state with the staged events, where the decision made it.
     @usableFromInline var stagedState: E?
@@ -15,24 +30,17 @@ public import Primitives
     @usableFromInline var softTerm: UInt64 = 0
     @usableFromInline var isBorn = false
 
-    @inlinable init(key: String) { newest = E(key: key) }
+    @inlinable init(key: String) { newest = Newest(key: key) }
 
     /// What is committed.
-    @inlinable var state: E { behind ?? newest }
+    @inlinable var state: E { behind ?? newest.state }
 
     @inlinable var hasHistory: Bool { isBorn || !uncommitted.isEmpty }
 
     /// Something is decided or logged that is not committed yet.
     @inlinable var isUnderWay: Bool { !uncommitted.isEmpty || !staged.isEmpty }
 
-    @inlinable var nextDue: Instant? { Self.lend(&newest, &soft) { $0.nextDue(soft: $1) } }
-
-    /// Gives both where they are: a plain read of a class's property copies it, with every reference in it.
-    @inlinable @inline(__always) static func lend<Answer>(
-        _ state: inout E, _ soft: inout E.Soft, to body: (inout E, inout E.Soft) -> Answer
-    ) -> Answer {
-        body(&state, &soft)
-    }
+    @inlinable var nextDue: Instant? { newest.nextDue() }
 
     @inlinable func decide(
         _ input: CommandInput, _ term: UInt64, _ context: inout DecisionContext
@@ -49,10 +57,10 @@ public import Primitives
 
     @inlinable func decide(_ command: E.Command, _ term: UInt64, _ context: inout DecisionContext) -> CellDecision {
         if term != softTerm {
-            soft = E.freshSoft()
+            newest.soft = E.freshSoft()
             softTerm = term
         }
-        var decision = Self.lend(&newest, &soft) { $0.decide(command, soft: &$1, in: &context) }
+        var decision = newest.decide(command, in: &context)
         staged = decision.events
         swap(&stagedState, &decision.after)
         var bytes: [UInt8] = []
@@ -68,11 +76,11 @@ public import Primitives
 
     @inlinable func logged(as number: UInt64, time: Instant) {
         guard !staged.isEmpty else { return stagedState = nil }
-        if uncommitted.isEmpty { behind = newest }
+        if uncommitted.isEmpty { behind = newest.state }
         if let next = stagedState.take() {
-            newest = next
+            newest.state = next
         } else {
-            for event in staged { newest.apply(event, at: time) }
+            for event in staged { newest.state.apply(event, at: time) }
         }
         uncommitted.append((number, time, staged))
         staged = []
@@ -80,7 +88,7 @@ public import Primitives
 
     @inlinable func commit(upTo number: UInt64) {
         guard let first = uncommitted.first, first.number <= number else { return }
-        defer { isBorn = !(behind?.isGone ?? newest.isGone) }
+        defer { isBorn = !(behind?.isGone ?? newest.state.isGone) }
         if let last = uncommitted.last, last.number <= number {
             uncommitted = []
             return behind = nil
@@ -95,10 +103,10 @@ public import Primitives
     }
 
     @inlinable func discard() {
-        if let committed = behind.take() { newest = committed }
+        if let committed = behind.take() { newest.state = committed }
         uncommitted = []
         (staged, stagedState) = ([], nil)
-        soft = E.freshSoft()
+        newest.soft = E.freshSoft()
     }
 
     @inlinable var encoded: [UInt8] {
@@ -109,7 +117,7 @@ public import Primitives
 
     @inlinable func restore(_ bytes: [UInt8], key: String) throws(WireError) {
         var reader = ByteReader(bytes)
-        newest = try E(key: key, decodingState: &reader)
+        newest.state = try E(key: key, decodingState: &reader)
         behind = nil
         try reader.finish()
         discard()
@@ -118,9 +126,9 @@ public import Primitives
 
     /// - Precondition: all that was logged here is committed or taken back.
     @inlinable func replay(_ bytes: [UInt8], at time: Instant) throws(WireError) {
-        defer { isBorn = !newest.isGone }
+        defer { isBorn = !newest.state.isGone }
         var reader = ByteReader(bytes)
-        for event in try reader.readList(E.Event.self) { newest.apply(event, at: time) }
+        for event in try reader.readList(E.Event.self) { newest.state.apply(event, at: time) }
         try reader.finish()
     }
 }
