@@ -160,7 +160,7 @@ extension RaftGroup {
         case .intact: return true
         case .tailUncertain(let lost?): return candidate >= lost
         case .tailUncertain(nil): return candidate.term > restoredTerm
-        case .repairing: return false
+        case .repairing: return fault == .voteAfterLoss
         }
     }
 

@@ -51,7 +51,7 @@ extension RaftGroup {
         // What is committed agrees with every later leader, so only the rest needs a look.
         let skipped = commit > previous.index ? commit - previous.index : 0
         let start = skipped == 0 ? previous : LogPosition(index: commit, term: log.term(at: commit) ?? 0)
-        guard log.term(at: start.index) == start.term else {
+        guard let own = log.term(at: start.index), own == start.term || fault == .dropTermCheck else {
             reject(replica, previous)
             return
         }

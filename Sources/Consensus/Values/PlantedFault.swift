@@ -3,6 +3,10 @@
 public enum PlantedFault: String, Sendable, CaseIterable {
     /// A leader commits entries of earlier terms by counting replicas (Raft paper, figure 8).
     case countOldTerms
+    /// A follower appends behind an entry of any term (Raft paper, 5.3).
+    case dropTermCheck
+    /// A replica that has lost entries votes under its old name, as if it had them.
+    case voteAfterLoss
     /// A replica votes for every candidate of a term.
     case voteTwice
     /// Votes and acknowledgements leave before what they promise is durable.

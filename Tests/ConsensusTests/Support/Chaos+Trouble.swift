@@ -19,7 +19,7 @@ extension Chaos {
         guard !waiting.isEmpty else { return }
         let id = waiting[Int(random.pick(0...Int64(waiting.count - 1)))]
         guard var disk = down.removeValue(forKey: id) else { return }
-        if random.chance(150), fault == nil { damage(&disk) }
+        if random.chance(150), fault == nil || fault == .voteAfterLoss { damage(&disk) }
         try start(id, disk)
         for other in ids where other != id && !cuts.contains([id, other]) { input(other) { $0.peerFound(id) } }
     }
