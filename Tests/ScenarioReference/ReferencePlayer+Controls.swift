@@ -62,7 +62,7 @@ extension ReferencePlayer {
         guard let place = place(of: agent) else { return }
         let before = agents[place].skills
         agents[place].skills = skills
-        withdrawOffers(of: place) { before.satisfies($0.asked) && !skills.satisfies($0.asked) }
+        withdrawOffers(of: place) { Self.holds($0.asked, before) && !Self.holds($0.asked, skills) }
     }
 
     private mutating func lose(_ agent: AgentID) {

@@ -124,7 +124,17 @@ extension ReferencePlayer {
         let isFree = items[item].excludedUntil[id].map { $0 <= ruleTime(of: item) } ?? true
         return items[item].retryAt <= ruleTime(of: item) && agent.isOnQueue && !agent.isNotResponding && !agent.isLost
             && isFree
-            && !items[item].plan.excluded.contains(id) && agent.skills.satisfies(asked)
+            && !items[item].plan.excluded.contains(id) && Self.holds(asked, agent.skills)
+    }
+
+    /// Section 2: each skill is held, within its bounds.
+    static func holds(_ asked: [SkillRequest], _ skills: [HeldSkill]) -> Bool {
+        for request in asked {
+            guard let level = skills.first(where: { $0.skill == request.skill })?.level else { return false }
+            if let minimum = request.minimum, level < minimum { return false }
+            if let maximum = request.maximum, level > maximum { return false }
+        }
+        return true
     }
 
     /// Section 6.
