@@ -50,6 +50,7 @@ struct Simulate: ParsableCommand {
             // Whoever reads it from a file sees it now, too.
             fflush(nil)
         }
+        if !json { print("wall time \(began.duration(to: .now).components.seconds) s") }
         print(json ? total.json : total.text)
         if total.violations > 0 { throw ExitCode(1) }
     }
