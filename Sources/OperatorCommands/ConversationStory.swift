@@ -44,7 +44,7 @@ package struct ConversationStory {
         default: line += "offered to \(agent) after \(waited)"
         }
         return ["\(line): \(outcome(offer))"]
-            + [place(offer), rules(offer), choice(offer)].compactMap(\.self).map { "  " + $0 }
+            + [place(offer), beaten(offer), rules(offer), choice(offer)].compactMap(\.self).map { "  " + $0 }
     }
 
     private func outcome(_ offer: JSONValue) -> String {
@@ -60,11 +60,21 @@ package struct ConversationStory {
         guard let position = offer["position"]?.number, let waiting = offer["waiting"]?.number else { return nil }
         let before = Int(position) - 1
         var text = "It stood at place \(Int(position)) of \(Int(waiting)) in \(word(offer, "queue"))"
+        text += Self.moment(" from", offer["firstSince"], of: offer)
         if let rank = offer["rank"]?.number { text += ", rank \(Self.rounded(rank))" }
         if let next = offer["nextRank"]?.number { text += " (next: \(Self.rounded(next)))" }
         guard before > 0 else { return text + "." }
         return text
             + "; \(before == 1 ? "the one" : "the \(before)") before it could not go to \(word(offer, "agent"))."
+    }
+
+    private func beaten(_ offer: JSONValue) -> String? {
+        let bids = (offer["beaten"]?.items ?? []).map { bid in
+            let unit = bid["ordering"]?.text == "priority" ? "priority" : "rank"
+            let order = count(bid, "queueOrder") == 0 ? "" : ", queue order \(count(bid, "queueOrder"))"
+            return "\(word(bid, "queue")) (\(unit) \(Self.rounded(bid["rank"]?.number ?? 0))\(order))"
+        }
+        return bids.isEmpty ? nil : "It went before the best of \(bids.joined(separator: ", "))."
     }
 
     private func rules(_ answer: JSONValue) -> String? {
@@ -77,9 +87,15 @@ package struct ConversationStory {
             parts.append("It was for preferred agents\(names.isEmpty ? "" : ": " + names.joined(separator: ", "))")
         default: break
         }
-        if let ring = answer["ring"]?.number { parts.append("ring \(Int(ring)) was open") }
+        if let ring = answer["ring"]?.number {
+            let since = Self.moment(" at", answer["ringSince"], of: answer)
+            parts.append("ring \(Int(ring)) \(since.isEmpty ? "was open" : "opened" + since)")
+        }
         if let groups = answer["groups"]?.items, !groups.isEmpty {
             parts.append("opened to \(groups.map(\.text).joined(separator: ", "))")
+        }
+        if let dropped = answer["droppedSkills"]?.items, !dropped.isEmpty {
+            parts.append("dropped \(dropped.map(\.text).joined(separator: " and "))")
         }
         if let skills = Self.skills(answer) { parts.append("asked for \(skills)") }
         guard let first = parts.first else { return nil }
@@ -96,7 +112,7 @@ package struct ConversationStory {
         }
         let candidates = offer["candidates"]?.items ?? []
         if offer["soughtFor"]?.text == "agent" {
-            return "The agent had got free, and this was the first that it could take."
+            return "The agent had got free, and this was the first that it could take\(crew(offer))."
         }
         let names = candidates.map { candidate in
             var merits = [Self.span(candidate["idleSince"], offer["offeredAt"]) + " idle"]
@@ -106,12 +122,19 @@ package struct ConversationStory {
             return "\(word(candidate, "agent")) (\(merits.joined(separator: ", ")))"
         }
         let chosen = names.count > 1 ? "First of \(names.joined(separator: ", "))" : "The only one free for it"
-        guard let agents = offer["agents"] else { return chosen + "." }
-        var text =
-            "\(chosen); \(count(agents, "total")) agents, \(count(agents, "onQueue")) on queue, \(count(agents, "free")) free"
-        let lacking = Self.lacking(agents["lacking"])
-        if !lacking.isEmpty { text += ", \(lacking)" }
-        return text + "."
+        return chosen + crew(offer) + "."
+    }
+
+    /// Whom the queue knew of, to stand at the end of a sentence.
+    private func crew(_ offer: JSONValue) -> String {
+        guard let agents = offer["agents"] else { return "" }
+        let (onQueue, free) = (count(agents, "onQueue"), count(agents, "free"))
+        let reasons = [
+            (onQueue - free, "busy"), (count(agents, "inLaterRings"), "in later rings"),
+            (count(agents, "excluded"), "excluded"),
+        ].filter { $0.0 > 0 }.map { "\($0) \($1)" }
+        let parts = ["\(count(agents, "total")) agents", "\(onQueue) on queue"] + reasons
+        return "; " + (parts + [Self.lacking(agents["lacking"])]).filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
     // MARK: the wait
@@ -125,7 +148,8 @@ package struct ConversationStory {
         var lines: [String] = []
         if let position = now["position"]?.number {
             let waited = Self.span(now["waitingSince"], now["asOf"])
-            lines.append("Waiting for \(waited), at place \(Int(position)) of \(count(now, "waiting")).")
+            let since = Self.moment(" from", now["firstSince"], of: now)
+            lines.append("Waiting for \(waited), at place \(Int(position)) of \(count(now, "waiting"))\(since).")
         }
         if let rules = rules(now) { lines.append("  " + rules) }
         let counts = Self.obstacles.compactMap { name, text in
@@ -170,6 +194,13 @@ package struct ConversationStory {
     private static func rounded(_ number: Double) -> String {
         let tenths = (number * 10).rounded() / 10
         return Int64(exactly: tenths).map(String.init) ?? String(tenths)
+    }
+
+    /// ` at 25 s`: so long after the wait began; nothing for its beginning.
+    private static func moment(_ word: String, _ time: JSONValue?, of answer: JSONValue) -> String {
+        guard let start = answer["waitingSince"]?.time, let end = time?.time, end.timeIntervalSince(start) >= 0.5
+        else { return "" }
+        return "\(word) \(span(answer["waitingSince"], time))"
     }
 
     /// `41 s`, `2 min 5 s`, `3 h 10 min`.

@@ -101,7 +101,7 @@ extension MalformedRequestTests {
                 type: "conflict"),
             Case(
                 name: "heartbeat of nobody", method: "PUT", path: "/api/v1/agents/nobody/heartbeat", status: 404),
-            transferred("transfer outside", #"{"external":"+49"}"#, ["/external"], detail: "not yet supported"),
+            transferred("transfer outside to no number", #"{"external":"+49"}"#, ["/external"]),
         ]
     }
 }

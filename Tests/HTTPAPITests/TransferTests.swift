@@ -35,6 +35,34 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(5)))
+    func `a call that goes outside ends here, says where it went, and counts as a transfer`() async throws {
+        try await TestServer.run { server in
+            let centre = try await SampleCentre.ofTwo(server)
+            let id = try await centre.create(["mediaType": "voice", "queue": "service"])
+            let (ana, path) = (try server.agent("ana"), "\(SampleCentre.address(id))/transfer")
+            #expect(try await centre.accept("ana") == id)
+            let wrong: [(JSONValue, JSONValue)] = [
+                (["external": "030 123456"], "/external"), (["external": "+4930123456", "queue": "second"], "/queue"),
+            ]
+            for (body, pointer) in wrong {
+                let refused = try await ana.send("POST", path, json: body)
+                #expect(try refused.status == 422 && refused.body["errors"]?.list?.map { $0["pointer"] } == [pointer])
+            }
+            for _ in 1...2 {
+                let moved = try await ana.send(
+                    "POST", path, json: ["external": "+49 30 123456"], headers: [("Idempotency-Key", "out")])
+                #expect(moved.status == 200, "\(moved)")
+                #expect(try moved.body["endReason"] == "transferredOut" && moved.body["transferredTo"] == "+4930123456")
+                #expect(try moved.body["segments"]?.list?.map { $0["state"] } == ["wrapUp"])
+            }
+            #expect(try await ana.send("POST", path, json: ["external": "+4930123456"]).status == 409)
+            _ = try await SampleCentre.wait("it is counted", centre.admin, "/api/v1/statistics?groupBy=queue") {
+                $0["items"]?.list?.first { $0["queue"] == "service" }?["transfers"] == 1
+            }
+        }
+    }
+
+    @Test(.timeLimit(.minutes(5)))
     func `a transfer to an agent rings there, unless that agent is off queue`() async throws {
         try await TestServer.run { server in
             let centre = try await SampleCentre.ofTwo(server)

@@ -135,7 +135,7 @@ import Testing
         agent.wait(.seconds(5))
         let said = agent.give(.wrappedUp(Ticket("c1"), attempt: 1, code: "sold"))
         let times = said.toQueues.compactMap { word -> ContactTimes? in
-            if case .worked(let work) = word.command { work.times } else { nil }
+            if case .worked(let work, _, _) = word.command { work.times } else { nil }
         }
         #expect(
             times.map(\.talk) == [.zero] && times.first.map { $0.afterContactWork >= .seconds(5) } == true, "\(times)")

@@ -62,7 +62,7 @@ import Testing
             (said, late) = (said + passed.toQueues, late + passed.toConversations)
         }
         #expect(agent.now - begin >= .seconds(10) && agent.now - begin < .milliseconds(10_100))
-        let told = said.compactMap { if case .worked(let work) = $0.command { work } else { nil } }
+        let told = said.compactMap { if case .worked(let work, _, _) = $0.command { work } else { nil } }
         #expect(told.map(\.code) == ["sold"], "the queue counts it once")
         #expect(told.first.map { $0.times.afterContactWork >= .milliseconds(9_900) } == true)
         #expect(late.isEmpty, "the code that was given stays")

@@ -66,7 +66,7 @@ extension Said<AgentState> {
     /// The awards that the agent asks for.
     var awards: [(queue: String, ticket: Ticket, reservation: UInt64, snapshot: AgentSnapshot)] {
         toQueues.compactMap { word in
-            guard case .award(let ticket, let reservation, _, let snapshot) = word.command else { return nil }
+            guard case .award(let ticket, let reservation, _, let snapshot, _) = word.command else { return nil }
             return (word.key, ticket, reservation, snapshot)
         }
     }

@@ -24,9 +24,9 @@ import Testing
     @Test func `a code that comes later, or is changed, takes the place of the one before`() {
         var queue = Bench.queue("ann")
         let talk = ContactTimes(talk: .seconds(60))
-        queue.give(.worked(HandledWork(.chat, talk, code: "lost")))
+        queue.give(.worked(HandledWork(.chat, talk, code: "lost"), Ticket("c0"), ann))
         queue.wait(HalfHour.length)
-        queue.give(.worked(HandledWork(.chat, talk)))
+        queue.give(.worked(HandledWork(.chat, talk), Ticket("c0"), ann))
         queue.give(.coded(HandledWork(.chat, talk, code: "sold"), insteadOf: nil))
         queue.give(.coded(HandledWork(.chat, .init(talk: .zero), code: "sold"), insteadOf: "lost"))
         queue.give(.coded(HandledWork(.chat, .init(talk: .zero), code: "sold"), insteadOf: "nothing"))
@@ -49,7 +49,7 @@ import Testing
         let said = agent.give(.over(Ticket("c1")))
         #expect(
             said.toQueues.contains {
-                if case .worked(let done) = $0.command { done.skills == ["french"] } else { false }
+                if case .worked(let done, _, _) = $0.command { done.skills == ["french"] } else { false }
             })
     }
 

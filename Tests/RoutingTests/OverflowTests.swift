@@ -199,7 +199,7 @@ import Testing
         for agent in ["ann", "ben"] { bench.give(.available(bench.snapshot(agent, free: [:]), awards: 0)) }
         for key in ["c1", "c2", "c3"] { bench.enqueue(key) }
         #expect(bench.ticket("c3")?.expectedWait?.seconds == 150)
-        for _ in 1...5 { bench.give(.worked(HandledWork(.chat, ContactTimes(talk: .seconds(20))))) }
+        for _ in 1...5 { bench.give(.worked(HandledWork(.chat, ContactTimes(talk: .seconds(20))), Ticket("c0"), ann)) }
         let wait = try #require(bench.ticket("c3")?.expectedWait)
         #expect(wait.seconds == 30 && wait.low < 30 && wait.high > 30)
         bench.wait(.seconds(2_000))

@@ -51,9 +51,64 @@ import Testing
         bench.available("ann")
         bench.give(.award(Ticket("c2"), reservation: 1, media: .chat, bench.snapshot("ann")))
         let receipt = try receipt(bench, "c2")
-        #expect(receipt.cause == .agent && receipt.candidates.map(\.agent) == [ann] && receipt.crew == nil)
+        #expect(receipt.cause == .agent && receipt.candidates.map(\.agent) == [ann] && receipt.firstSince == nil)
+        #expect(receipt.crew == .init(agents: 1, onQueue: 1, free: 1))
         #expect((receipt.position, receipt.waiting) == (2, 3))
         #expect(receipt.nextKey.map { $0 - receipt.key } == 1_000)
+    }
+
+    @Test func `a receipt tells since when it was first, when its ring opened, and what that dropped`() throws {
+        var bench = Bench<QueueState>("sales")
+        var settings = QueueSettings(version: 1, members: [ann, ben, AgentID("cat")].map { Membership($0) })
+        settings.members[2].ring = 3
+        settings.routing.method = .bullseye([
+            Ring(wait: .seconds(25), dropSkills: ["french"]), Ring(wait: .seconds(60)), Ring(wait: .seconds(60)),
+        ])
+        bench.give(.configure(settings))
+        bench.enqueue("c0", skills: [billing])
+        let asked = RoutingRequest(skills: [SkillRequest(skill: "french")])
+        bench.give(
+            .enqueue(Enqueue(ticket: Ticket("c1"), media: .chat, routing: asked, exclusions: Exclusions(never: [ben]))))
+        let start = bench.now
+        bench.wait(.seconds(12))
+        #expect(try why(bench, "c1").firstSince == nil)
+        bench.give(.withdraw(Ticket("c0"), .abandon))
+        let first = bench.now
+        bench.wait(.seconds(29))
+        bench.give(.due)
+        let why = try why(bench, "c1")
+        #expect(why.firstSince == first && why.ringSince == start + .seconds(25))
+        #expect(why.dropped == ["french"])
+        bench.available("ben")
+        bench.available("ann")
+        bench.give(.award(Ticket("c1"), reservation: 1, media: .chat, bench.snapshot("ann")))
+        let receipt = try receipt(bench, "c1")
+        #expect(receipt.firstSince == why.firstSince && receipt.ringSince == why.ringSince && receipt.ring == 2)
+        #expect(receipt.dropped == ["french"] && receipt.skills.isEmpty)
+        #expect(receipt.crew == .init(agents: 3, onQueue: 2, free: 2, excluded: 1, inLaterRings: 1))
+        #expect(try bench.audited().flaws.isEmpty)
+    }
+
+    @Test func `an award names the best of each other queue that it beat, and the receipt keeps them`() throws {
+        var agent = Bench<AgentState>.agent()
+        let bids = [("c1", "sales", 1), ("c2", "help", 4), ("c3", "mail", 2)].map {
+            agent.bid($0, queue: $1, place: Int64($2))
+        }
+        agent.give(.bids([bids[0], agent.bid("c4", place: 3)]))
+        agent.give(.bids([bids[1], agent.bid("c5", queue: "help", place: 6)]))
+        agent.give(.bids([bids[2]]))
+        guard case .award(let ticket, _, _, _, let beaten) = try #require(agent.passTime().toQueues.first).command
+        else {
+            Issue.record("nothing is awarded")
+            return
+        }
+        #expect(ticket == Ticket("c1") && beaten == [bids[2].rank, bids[1].rank])
+
+        var queue = bench("ann")
+        queue.enqueue("c1")
+        let (lower, higher) = (Rank(1 << 40, of: "help"), Rank(-1 << 40, of: "mail"))
+        queue.give(.award(ticket, reservation: 1, media: .chat, queue.snapshot("ann"), beaten: [higher, lower]))
+        #expect(try receipt(queue, "c1").beaten == [lower])
     }
 
     @Test func `by skill level the receipt holds the levels, and an altered one shows`() throws {
@@ -78,6 +133,8 @@ import Testing
             ("priority", { $0.priority = 1 }), ("position", { $0.position += 1 }), ("waiting", { $0.waiting += 1 }),
             ("nextKey", { $0.nextKey = 1 }), ("skills", { $0.skills = [SkillRequest(skill: "french")] }),
             ("version", { $0.version = 8 }), ("ring", { $0.ring = 2 }),
+            ("firstSince", { $0.firstSince = .zero }), ("ringSince", { $0.ringSince = .zero }),
+            ("dropped", { $0.dropped = ["french"] }), ("ranks higher", { $0.beaten = [Rank(-1 << 40, of: "help")] }),
             ("as chosen", { $0.candidates = [.init(AgentID("eve"), idleSince: .zero)] }),
         ]
         for (name, change) in changes {

@@ -42,13 +42,19 @@ enum Samples {
     static let attempt = FinishedAttempt(
         attempt: 3, agent: ann, offered: time, connected: time + .microseconds(1), ended: time + .microseconds(2),
         outcome: .completed, receipt: Shared(receipt))
-    static let receipt = Receipt(
+    static var receipt: Receipt {
+        var receipt = plainReceipt
+        (receipt.firstSince, receipt.ringSince) = (time + .seconds(12), time + .seconds(25))
+        (receipt.beaten, receipt.dropped) = ([Rank(4, of: "help")], ["french"])
+        return receipt
+    }
+    private static let plainReceipt = Receipt(
         .interaction, settings: queueSettings, priority: -2, waitingSince: time, key: time.milliseconds - 9,
         nextKey: time.milliseconds, position: 2, waiting: 9, stage: .own, ring: 3,
         preferred: [PreferredAgent(ben, score: 7)], groups: ["help"],
         skills: [SkillRequest(skill: "english", minimum: 20)],
         candidates: [.init(ann, merit: 30, idleSince: time), .init(ben, merit: 20, idleSince: .zero)],
-        crew: .init(agents: 12, onQueue: 9, free: 4, lacking: ["english": 2]))
+        crew: .init(agents: 12, onQueue: 9, free: 4, lacking: ["english": 2], excluded: 1, inLaterRings: 3))
     private static var reason: QueueReply {
         var queue = Bench<QueueState>.queue("ann", "ben")
         queue.available("ann")
@@ -160,12 +166,13 @@ enum Samples {
     static let queueCommands: [QueueCommand] = [
         .enqueue(enqueue), .enqueue(asked), .withdraw(ticket, .end), .withdraw(ticket, .move),
         .withdraw(ticket, .transfer), .withdraw(ticket, .callOff),
-        .withdraw(ticket, .abandon), .worked(handled), .measure(for: sales), .measured(sales, metrics),
+        .withdraw(ticket, .abandon), .worked(handled, ticket, ann), .measure(for: sales), .measured(sales, metrics),
         .expectedWait(.voice, [SkillRequest(skill: "x")]), .figures, .failed(ticket, attempt: 3),
         .failed(ticket, attempt: 3, retryAt: time), .claim(number: "+49", Samples.ticket.conversation),
         .change(ticket, routing), .change(ticket, routing, callsBack: "+49"),
         .ringing(ticket, attempt: 3, ann), .refused(ticket, attempt: 3, snapshot),
-        .award(ticket, reservation: 4, media: .social, snapshot), .release(ticket, attempt: 3, ann),
+        .award(ticket, reservation: 4, media: .social, snapshot, beaten: [Rank(4, of: "help")]),
+        .release(ticket, attempt: 3, ann),
         .decline(ticket, attempt: 3, ann, why: .disconnected), .available(snapshot, awards: 2),
         .available(weighed, awards: 0),
         .status(ticket, attempt: 3, ann),
@@ -259,7 +266,7 @@ enum Samples {
         .wrapUpTimedOut(ticket, attempt: 3, code: "lost"), .create(conversation), .claimKey, .identify(zoe),
         .erase(zoe),
         .add(ConversationID("c3"), .voice, sales, after: ConversationID("c2"), by: ann), .refer(ConversationID("c2")),
-        .giveReason(Attribute("r-1", "stuck")),
+        .giveReason(Attribute("r-1", "stuck")), .transferOut("+4930123456", by: ann),
         .end(by: ann),
         .end(by: nil), .finish(.completed, by: ann), .abandon,
         .change(change), .change(ConversationChange()), .transfer(Transfer(to: .queue(sales), by: ann, keepsAge: true)),
@@ -275,7 +282,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
-        .reasonGiven(Attribute("r-1", "stuck")),
+        .reasonGiven(Attribute("r-1", "stuck")), .transferredOut("+4930123456"),
         .created(conversation), .ticketIssued(2, sales),
         .connected(ticket, connection, attempts: []),
         .withdrawalAsked(.move, Destination(sales, keepsAge: false, leaver: ben)), .withdrawalAsked(.end, nil),

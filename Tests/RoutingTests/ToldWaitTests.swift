@@ -25,7 +25,7 @@ import Testing
     @Test func `a wait that was told counts when an agent ends it, and when its customer does`() throws {
         var bench = Bench.queue("ann")
         let work = try bench.connected("c0")
-        bench.give(.worked(HandledWork(.chat, ContactTimes(talk: .seconds(60)))))
+        bench.give(.worked(HandledWork(.chat, ContactTimes(talk: .seconds(60))), Ticket("c0"), ann))
         #expect(bench.state.figures.told.isEmpty, "who does not wait is told nothing")
         bench.enqueue("c1")
         bench.enqueue("c2")

@@ -104,7 +104,7 @@ struct ConversationBody {
         let position = (live?.position).flatMap { $0 > 0 && isWaiting ? JSONValue.integer(Int64($0)) : nil }
         return JSONValue.fields([
             "state": .text(state), "endReason": view.endReason.map { .text($0.description) },
-            "mediaType": .text(view.work.media.description),
+            "transferredTo": view.transferredTo.map { .text($0) }, "mediaType": .text(view.work.media.description),
             "direction": view.work.outboundBy == nil ? "inbound" : "outbound",
             "queue": .text(view.work.queue.key),
             "waitingSince": ["ended", "scheduled"].contains(state) || view.owner != nil

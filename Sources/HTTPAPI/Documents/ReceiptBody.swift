@@ -13,11 +13,15 @@ struct ReceiptBody {
     }
 
     var members: [JSONValue.Member] {
-        let isInLine = receipt.position > 0
+        let (isInLine, isStrict) = (receipt.position > 0, receipt.ordering == .priority)
         return JSONValue.fields([
             "soughtFor": .text(receipt.cause.rawValue),
             "waitingSince": .time(receipt.waitingSince), "priority": .integer(Int64(receipt.priority)),
-            "rank": isInLine ? rank(receipt.key) : nil, "nextRank": receipt.nextKey.map(rank),
+            "rank": isInLine ? rank(receipt.key, isStrict) : nil,
+            "nextRank": receipt.nextKey.map { rank($0, isStrict) },
+            "beaten": receipt.beaten.isEmpty ? nil : .list(receipt.beaten.map(beaten)),
+            "firstSince": .time(receipt.firstSince), "ringSince": .time(receipt.ringSince),
+            "droppedSkills": Self.names(receipt.dropped),
             "position": isInLine ? .integer(Int64(receipt.position)) : nil,
             "waiting": isInLine ? .integer(Int64(receipt.waiting)) : nil,
             "stage": .text(receipt.stage.name), "ring": receipt.ring.map { .integer(Int64($0)) },
@@ -30,12 +34,19 @@ struct ReceiptBody {
     }
 
     /// Seconds waited with what priority adds to them; the priority alone where the queue orders by that.
-    private func rank(_ key: Int64) -> JSONValue {
-        switch receipt.ordering {
-        case .priority: .integer(0 &- key)
-        case .priorityAndAge: .number((Double(offered.milliseconds) - Double(key)) / 1_000)
-        }
+    private func rank(_ key: Int64, _ isStrict: Bool) -> JSONValue {
+        isStrict ? .integer(0 &- key) : .number((Double(offered.milliseconds) - Double(key)) / 1_000)
     }
+
+    private func beaten(_ bid: Rank) -> JSONValue {
+        let ordering: Ordering = bid.isStrict ? .priority : .priorityAndAge
+        return [
+            "queue": .text(bid.queue.key), "rank": rank(bid.key, bid.isStrict), "ordering": .text(ordering.rawValue),
+            "queueOrder": .integer(Int64(bid.queueOrder)),
+        ]
+    }
+
+    static func names(_ names: [String]) -> JSONValue? { names.isEmpty ? nil : .list(names.map { .text($0) }) }
 
     private static func preferred(_ preferred: PreferredAgent) -> JSONValue {
         ["agent": .text(preferred.agent.key), "score": .integer(Int64(preferred.score))]
@@ -57,6 +68,7 @@ struct ReceiptBody {
         [
             "total": .integer(Int64(crew.agents)), "onQueue": .integer(Int64(crew.onQueue)),
             "free": .integer(Int64(crew.free)), "lacking": ReceiptBody.counts(crew.lacking),
+            "excluded": .integer(Int64(crew.excluded)), "inLaterRings": .integer(Int64(crew.inLaterRings)),
         ]
     }
 
@@ -75,6 +87,8 @@ struct WhyWaitingBody {
             "position": why.position > 0 ? .integer(Int64(why.position)) : nil,
             "waiting": .integer(Int64(why.waiting)), "stage": .text(why.stage.name),
             "stageSince": .time(why.stageSince), "ring": why.ring.map { .integer(Int64($0)) },
+            "firstSince": .time(why.firstSince), "ringSince": .time(why.ringSince),
+            "droppedSkills": ReceiptBody.names(why.dropped),
             "groups": .list(why.groups.map { .text($0) }),
             "skills": .list(why.skills.map(ConversationBody.skill)),
             "agents": ReceiptBody.counts(obstacles), "lacking": ReceiptBody.counts(why.lacking),

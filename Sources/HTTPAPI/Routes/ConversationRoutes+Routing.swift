@@ -18,10 +18,11 @@ extension ConversationRoutes {
                 ], handler: change),
             Route(
                 method: "POST", template: "\(Route.base)/conversations/{id}/transfer",
-                summary: "Give a connected conversation to a queue or an agent",
+                summary: "Give a connected conversation to a queue, an agent, or a number outside",
                 roles: [.admin, .supervisor, .agent], body: .json(.transfer),
                 answers: [
-                    .init(status: 200, note: "It waits for the next agent.", schema: .conversation),
+                    .init(
+                        status: 200, note: "It waits for the next agent, or has gone outside.", schema: .conversation),
                     .init(status: 202, note: "The transfer is certain and under way.", schema: .conversation),
                 ], handler: transfer),
             Route(
@@ -94,13 +95,35 @@ extension ConversationRoutes {
         try await awaitConnection(of: agent, id, request, services, watch)
         let before = try await body(text, request, services).view
         var asked = RoutingRequestBody(request.body, try await configuration(for: request.body, services))
-        let target = try await target(&asked, before, request) { try await services.live($0)?.onQueue ?? false }
-        let transfer = Transfer(
-            to: target, by: agent, keepsAge: request.body["keepAge"]?.flag ?? false, priority: asked.priority,
-            skills: asked.skills())
+        let command: ConversationCommand
+        if let text = request.body["external"]?.text {
+            command = .transferOut(try outside(text, &asked, before, request, services), by: agent)
+        } else {
+            let target = try await target(&asked, before, request) { try await services.live($0)?.onQueue ?? false }
+            let keepsAge = request.body["keepAge"]?.flag ?? false
+            command = .transfer(
+                Transfer(to: target, by: agent, keepsAge: keepsAge, priority: asked.priority, skills: asked.skills()))
+        }
         try asked.check()
-        try await perform(.transfer(transfer), on: id, request, services)
+        try await perform(command, on: id, request, services)
         return try await leave(id, watch, request, services) { _ in }
+    }
+
+    /// The number in international form: one of those that the queue may call back, since the centre pays for both.
+    private static func outside(
+        _ text: String, _ asked: inout RoutingRequestBody, _ view: ConversationView, _ request: APIRequest,
+        _ services: APIServices
+    ) throws(Problem) -> String {
+        for name in ["queue", "agent", "priority", "skills"] where request.body[name] != nil {
+            asked.note("/\(name)", "means nothing to a number outside")
+        }
+        if view.work.media != .voice, view.work.media != .callback { asked.note("/external", "is for calls alone") }
+        try asked.check()
+        guard let queue = asked.centre.queues[view.work.queue]?.document else {
+            throw Problem.conflict("Its queue is not there any more, which says what numbers may be called")
+        }
+        return CallbackBody(request.body, at: services.now, services.zones).number(text, "/external", in: queue, &asked)
+            ?? text
     }
 
     static func target(

@@ -140,7 +140,10 @@ extension Schema {
         .optional("agent", .identifier, "Asked for a minute before the queue's backup is; on queue."),
         .optional(
             "keepAge", .flag, standard: false, "With a queue: it stands there where it would after its whole wait."),
-        .optional("priority", priority), .optional("skills", asked, "In place of those before."), .later("external"),
+        .optional("priority", priority), .optional("skills", asked, "In place of those before."),
+        .optional(
+            "external", .text(1...64),
+            "A number outside that the queue may call, for a call; nothing else is said then. Here it ends."),
     ])
 
     static let assignment = Schema.object([

@@ -138,7 +138,10 @@ extension Schema {
 
     private static let interaction: [Field] = [
         .required("state", .choice(conversationStates)),
-        .optional("endReason", .choice(["completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted"])),
+        .optional(
+            "endReason",
+            .choice(["completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted", "transferredOut"])),
+        .optional("transferredTo", anyText, "The number outside to which whoever carries the call is to take it."),
         .required("mediaType", anyText), .required("direction", anyText), .required("queue", anyText),
         .optional("waitingSince", .time), .optional("position", count),
         .optional("ewt", wait, "From now on."),

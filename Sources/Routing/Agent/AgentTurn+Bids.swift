@@ -41,13 +41,26 @@ extension AgentTurn {
 
     mutating func award(_ bid: Bid) {
         // As it was before this award: the queue may offer something else on the same slot.
-        let word = word(to: bid.queue)
+        let (word, beaten) = (word(to: bid.queue), beaten(by: bid))
         let reservation = state.lastReservation + 1
         log(.awarded(bid, reservation: reservation))
         soft.patience[reservation] = context.now + AgentState.awardPatience
         tell(
             bid.queue,
-            .award(bid.ticket, reservation: reservation, media: bid.media, word))
+            .award(bid.ticket, reservation: reservation, media: bid.media, word, beaten: beaten))
+    }
+
+    /// The best of each other queue that would have fitted, and ranks lower.
+    private func beaten(by bid: Bid) -> [Rank] {
+        let lower = soft.bids.filter { $0.queue != bid.queue && bid.rank < $0.rank }
+        if lower.isEmpty { return [] }
+        let capacity = capacity
+        var best: [Rank] = []
+        for other in ranked(lower) where best.count < Receipt.othersListed {
+            let isNew = !best.contains { $0.queue == other.queue }
+            if isNew, capacity.free(other.media, other.label) > 0 { best.append(other.rank) }
+        }
+        return best
     }
 
     mutating func due() {

@@ -70,6 +70,6 @@ extension AgentTurn {
             .worked(
                 HandledWork(
                     work.media, times, skills: work.skills.map(\.skill) + work.droppedSkills,
-                    code: work.afterContactWork.owesCode ? code : nil)))
+                    code: work.afterContactWork.owesCode ? code : nil), work.ticket, state.id))
     }
 }

@@ -116,6 +116,10 @@ extension ConversationCommand {
         case .giveReason(let reason):
             writer.write(UInt8(35))
             writer.write(reason)
+        case .transferOut(let number, let agent):
+            writer.write(UInt8(36))
+            writer.write(number)
+            writer.write(agent)
         case .refer(let id):
             writer.write(UInt8(34))
             writer.write(id)
@@ -173,6 +177,7 @@ extension ConversationCommand {
                 by: try reader.readOptional())
         case 34: self = .refer(try reader.readOptional())
         case 35: self = .giveReason(try reader.read())
+        case 36: self = .transferOut(try reader.readString(), by: try reader.readOptional())
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
         case let tag: throw .unknownTag("conversation command", Int(tag))

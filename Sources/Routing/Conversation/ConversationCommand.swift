@@ -35,6 +35,8 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case abandon
     indirect case change(ConversationChange)
     case transfer(Transfer)
+    /// The owner lets go, and the call goes to this number outside; here it ends.
+    case transferOut(String, by: AgentID?)
     /// The customer is held while the owner asks somebody.
     case consult(Transfer)
     /// The consulted agent takes over, or leaves.
@@ -323,6 +325,8 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {
     case flowOut = 4
     /// A callback that reached nobody, as often as its queue tries.
     case exhausted = 5
+    /// Its owner gave it to a number outside.
+    case transferredOut = 6
 
     public var description: String {
         switch self {
@@ -332,6 +336,7 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {
         case .failed: "failed"
         case .flowOut: "flowOut"
         case .exhausted: "exhausted"
+        case .transferredOut: "transferredOut"
         }
     }
 

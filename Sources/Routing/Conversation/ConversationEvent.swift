@@ -50,6 +50,8 @@ public enum ConversationEvent: WireValue, Equatable {
     /// Its owner has begun this interaction in a second medium.
     case added(ConversationID)
     case reasonGiven(Attribute)
+    /// It goes to this number outside, and ends when its queue has let go.
+    case transferredOut(String)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -141,6 +143,9 @@ public enum ConversationEvent: WireValue, Equatable {
         case .reasonGiven(let reason):
             writer.write(UInt8(29))
             writer.write(reason)
+        case .transferredOut(let number):
+            writer.write(UInt8(30))
+            writer.write(number)
         case .added(let id):
             writer.write(UInt8(28))
             writer.write(id)
@@ -184,6 +189,7 @@ public enum ConversationEvent: WireValue, Equatable {
         case 27: self = .restored(try reader.readBytes())
         case 28: self = .added(try reader.read())
         case 29: self = .reasonGiven(try reader.read())
+        case 30: self = .transferredOut(try reader.readString())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -45,6 +45,7 @@ struct ConversationTurn {
         case .finish(let reason, let agent): return end(by: agent, as: reason)
         case .change(let change): return self.change(change)
         case .transfer(let transfer): return self.transfer(transfer)
+        case .transferOut(let number, let agent): return transferOut(to: number, by: agent)
         case .consult(let transfer): return consult(transfer)
         case .changeConsult(let change, let agent): return changeConsult(change, by: agent)
         case .join(let participation, let agent): return join(participation, by: agent)
@@ -193,14 +194,29 @@ struct ConversationTurn {
         return .done
     }
 
-    private mutating func transfer(_ transfer: Transfer) -> ConversationReply {
-        guard let work = state.work else { return .unknown }
+    /// What keeps the owner from giving the customer away, or from putting it aside; nil: nothing.
+    private func hindrance(for agent: AgentID?) -> ConversationReply? {
+        guard state.work != nil else { return .unknown }
         guard state.isOpen, state.wish == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
-        if let agent = transfer.by, agent != owner.agent { return .notOwner }
+        if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
         guard state.isAlone else { return .consulting }
-        guard !state.isDialing else { return .dialing }
+        return state.isDialing ? .dialing : nil
+    }
+
+    /// Whoever carries the call takes it there; its queue counts a transfer.
+    private mutating func transferOut(to number: String, by agent: AgentID?) -> ConversationReply {
+        if let hindrance = hindrance(for: agent) { return hindrance }
+        log(.transferredOut(number))
+        withdraw(.transfer, to: nil)
+        notice("conversation.transferred", [.init("external", .flag(true))])
+        return .done
+    }
+
+    private mutating func transfer(_ transfer: Transfer) -> ConversationReply {
+        if let hindrance = hindrance(for: transfer.by) { return hindrance }
+        guard let work = state.work, let owner = state.owner else { return .notConnected }
         if case .agent(let agent, let isOnQueue) = transfer.target {
             guard agent != owner.agent else { return .alreadyConnected }
             guard isOnQueue else { return .agentOffQueue }
@@ -218,13 +234,8 @@ struct ConversationTurn {
     }
 
     private mutating func handle(_ change: HandlingChange, by agent: AgentID?) -> ConversationReply {
-        guard state.work != nil else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        if let hindrance = hindrance(for: agent) { return hindrance }
         guard let owner = state.owner else { return .notConnected }
-        if let agent, agent != owner.agent { return .notOwner }
-        guard !state.isLeaving else { return .leaving }
-        guard state.isAlone else { return .consulting }
-        guard !state.isDialing else { return .dialing }
         guard let handling = change.applied(to: owner.handling) else { return .handledOtherwise(owner.handling) }
         handle(owner, handling)
         return .done
@@ -271,8 +282,8 @@ struct ConversationTurn {
         let isOutbound = state.work?.outboundBy != nil && ticket.number == 1
         let wish = state.wish ?? (isOutbound && !wasConnected ? .failed : nil)
         guard let wish else { return state.successor != nil ? handOver() : goOn() }
-        // A contact that took place is complete; a work item is what somebody says.
-        let isAsSaid = state.work?.media == .workitem
+        // A contact that took place is complete; a work item, and a call that goes outside, is what somebody says.
+        let isAsSaid = state.work?.media == .workitem || wish == .transferredOut
         let reason = isAsSaid ? wish : hasTalked ? .completed : (wish == .completed ? .cancelled : wish)
         log(.ended(reason))
         notice("conversation.ended", [.init("endReason", .text(reason.description))])

@@ -55,6 +55,7 @@ extension ConversationState {
         if let pending { writer.write(pending.kind) }
         if let destination = pending?.destination { writer.write(destination) }
         if let wish { writer.write(wish) }
+        if wish == .transferredOut { writer.write(transferredTo) }
         if !participants.isEmpty { writer.write(participants) }
         writer.writeCount(segments.count)
         for segment in segments { segment.encodeState(into: &writer, since: created, in: line) }
@@ -88,6 +89,7 @@ extension ConversationState {
                 destination: parts.contains(.destination) ? try reader.read(Destination.self) : nil)
         }
         if parts.contains(.wish) { wish = try reader.read(EndReason.self) }
+        if wish == .transferredOut { transferredTo = try reader.readOptional() }
         if parts.contains(.participants) { participants = try reader.readList(limit: Self.participantLimit) }
         for _ in 0..<(try reader.readCount(each: 5, limit: Self.segmentLimit)) {
             segments.append(try Segment(decodingState: &reader, of: id, since: created, in: line))

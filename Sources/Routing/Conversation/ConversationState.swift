@@ -58,6 +58,8 @@ public struct ConversationState: Entity, Equatable {
     public internal(set) var participants: [Participant] = []
     public internal(set) var ended: Instant?
     public internal(set) var endReason: EndReason?
+    /// The number outside to which it was transferred.
+    var transferredTo: String?
     public internal(set) var segments: [Segment] = []
     /// Interactions in a second medium, the oldest first; all but the last are over.
     public internal(set) var added: [AddedInteraction] = []
@@ -108,7 +110,7 @@ public struct ConversationState: Entity, Equatable {
         case .restored(let state): self = restored(from: state) ?? self
         case .reopened(let work):
             self.work = work
-            (ended, endReason, wish, next) = (nil, nil, nil, nil)
+            (ended, endReason, wish, next, transferredTo) = (nil, nil, nil, nil, nil)
             (began, waitingSince) = (time, time)
         case .ticketIssued(let number, let queue):
             if ticketNumber == 0 { waitingSince = max(time, work?.callback?.due ?? time) }
@@ -142,6 +144,7 @@ public struct ConversationState: Entity, Equatable {
             // Another time was agreed while an agent took it.
             waitingSince = min(waitingSince, time)
         case .endWished(let reason): wish = wish ?? reason
+        case .transferredOut(let number): (wish, transferredTo) = (.transferredOut, number)
         case .withdrawn(let ticket, let triedDirect, let attempts):
             for attempt in attempts { finish(ticket, attempt) }
             closeOpenSegments(of: ticket, at: time)
@@ -220,7 +223,7 @@ public struct ConversationState: Entity, Equatable {
 
     private mutating func erase() {
         work?.erase()
-        reasons = []
+        (reasons, transferredTo) = ([], nil)
         for index in segments.indices { segments[index].notes = nil }
     }
 

@@ -12,6 +12,8 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     public var ticket: UInt32
     public var ended: Instant?
     public var endReason: EndReason?
+    /// The number outside to which it was transferred.
+    public var transferredTo: String?
     public var owner: AgentID?
     /// Of the owner.
     public var handling: Handling
@@ -40,6 +42,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         writer.write(ticket)
         writer.write(ended)
         writer.write(endReason)
+        writer.write(transferredTo)
         writer.write(owner)
         writer.write(handling)
         writer.write(isLeaving)
@@ -58,6 +61,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         ticket = try reader.read(UInt32.self)
         ended = try reader.readOptional()
         endReason = try reader.readOptional()
+        transferredTo = try reader.readOptional()
         owner = try reader.readOptional()
         handling = try reader.read()
         isLeaving = try reader.readFlag()
@@ -74,7 +78,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         waitingSince = state.waitingSince
         ticket = state.ticketNumber
         ended = state.ended
-        endReason = state.endReason
+        (endReason, transferredTo) = (state.endReason, state.transferredTo)
         owner = state.owner?.agent
         handling = state.owner?.handling ?? .active
         isLeaving = state.isLeaving

@@ -16,12 +16,13 @@ extension QueueCommand {
             writer.write(ticket)
             writer.write(attempt)
             writer.write(snapshot)
-        case .award(let ticket, let reservation, let media, let snapshot):
+        case .award(let ticket, let reservation, let media, let snapshot, let beaten):
             writer.write(UInt8(5))
             writer.write(ticket)
             writer.write(reservation)
             writer.write(media)
             writer.write(snapshot)
+            writer.write(beaten)
         case .release(let ticket, let attempt, let agent): write(6, ticket, attempt, agent, into: &writer)
         case .decline(let ticket, let attempt, let agent, let why):
             write(7, ticket, attempt, agent, into: &writer)
@@ -62,9 +63,11 @@ extension QueueCommand {
             writer.write(ticket)
             writer.write(attempt)
             writer.write(retryAt)
-        case .worked(let work):
+        case .worked(let work, let ticket, let agent):
             writer.write(UInt8(19))
             writer.write(work)
+            writer.write(ticket)
+            writer.write(agent)
         case .measure(let queue):
             writer.write(UInt8(20))
             writer.write(queue)
@@ -119,7 +122,7 @@ extension QueueCommand {
         case 5:
             self = .award(
                 try reader.read(), reservation: try reader.read(UInt64.self), media: try reader.read(),
-                try reader.read())
+                try reader.read(), beaten: try reader.readList(limit: Receipt.othersListed))
         case 6: self = .release(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 7:
             self = .decline(
@@ -137,7 +140,7 @@ extension QueueCommand {
         case 18:
             self = .failed(
                 try reader.read(), attempt: try reader.read(UInt32.self), retryAt: try reader.readOptional())
-        case 19: self = .worked(try reader.read())
+        case 19: self = .worked(try reader.read(), try reader.read(), try reader.read())
         case 20: self = .measure(for: try reader.read())
         case 21: self = .measured(try reader.read(), try reader.read())
         case 22: self = .expectedWait(try reader.read(), try reader.readList(limit: RoutingRequest.skillLimit))

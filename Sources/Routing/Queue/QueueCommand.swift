@@ -15,11 +15,12 @@ public enum QueueCommand: EntityCommand, Equatable {
     // From the agent, logged.
     case ringing(Ticket, attempt: UInt32, AgentID)
     case refused(Ticket, attempt: UInt32, AgentSnapshot)
-    case award(Ticket, reservation: UInt64, media: MediaType, AgentSnapshot)
+    /// `beaten`: the best bids of other queues that the agent has passed over, for the receipt.
+    case award(Ticket, reservation: UInt64, media: MediaType, AgentSnapshot, beaten: [Rank] = [])
     case release(Ticket, attempt: UInt32, AgentID)
     case decline(Ticket, attempt: UInt32, AgentID, why: DeclineReason)
     /// The agent is done with an interaction.
-    case worked(HandledWork)
+    case worked(HandledWork, Ticket, AgentID)
     // From the agent, soft.
     /// `awards` are under way and may be for what waits here: so many more of the best are bid.
     case available(AgentSnapshot, awards: Int)

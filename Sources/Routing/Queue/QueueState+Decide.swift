@@ -57,8 +57,8 @@ struct QueueTurn {
         case .failed(let ticket, let attempt, let retryAt): failed(ticket, attempt, retryAt)
         case .ringing(let ticket, let attempt, let agent): ringing(ticket, attempt, agent)
         case .refused(let ticket, let attempt, let snapshot): refused(ticket, attempt, snapshot)
-        case .award(let ticket, let reservation, let media, let snapshot):
-            award(ticket, reservation, media, snapshot)
+        case .award(let ticket, let reservation, let media, let snapshot, let beaten):
+            award(ticket, reservation, media, snapshot, over: beaten)
         case .release(let ticket, let attempt, let agent):
             if isOffered(ticket, attempt, agent) { putBack(ticket, .withdrawn) }
         case .decline(let ticket, let attempt, let agent, let why):
@@ -68,8 +68,8 @@ struct QueueTurn {
         case .assign(let ticket, let agent, let approach): return assign(ticket, to: agent, approach)
         case .acceptOffer(let offer, let agent): return accept(offer, agent)
         case .declineOffer(let offer, let agent): return decline(offer, agent)
-        case .worked(let work): log(.handled(work))
-        case .coded(let work, let before): log(.coded(work, insteadOf: before))
+        case .worked(let work, let ticket, let agent): worked(work, ticket, agent)
+        case .coded(let work, let before): coded(work, insteadOf: before)
         case .measure(let queue):
             outgoing.append(.soft(QueueCommand.measured(state.id, metrics()), to: queue.key))
         case .measured(let queue, let metrics):
@@ -106,7 +106,7 @@ struct QueueTurn {
             return notice("queue.scheduled", entry.ticket)
         }
         if let assignment = entry.assignment {
-            notice("queue.waiting", entry.ticket)
+            noticeWaiting(entry.ticket)
             return tell(
                 assignment.agent, .reserve(hold(queued, for: assignment.agent, receipt(.assignment, for: queued))))
         }
@@ -114,7 +114,7 @@ struct QueueTurn {
     }
 
     private mutating func comeIn(_ ticket: Ticket) {
-        notice("queue.waiting", ticket)
+        noticeWaiting(ticket)
         advance(ticket)
         push(ticket)
         flowOutIfTooMany(ticket)
@@ -226,12 +226,12 @@ struct QueueTurn {
     }
 
     private mutating func award(
-        _ ticket: Ticket, _ reservation: UInt64, _ media: MediaType, _ snapshot: AgentSnapshot
+        _ ticket: Ticket, _ reservation: UInt64, _ media: MediaType, _ snapshot: AgentSnapshot, over beaten: [Rank]
     ) {
         if let queued = state.tickets[ticket], mayBeAwarded(queued),
             let best = context.planted == .late ? queued : bestWaiting(for: snapshot, media: media)
         {
-            let work = hold(best, for: snapshot.agent, receipt(.agent, for: best, to: snapshot))
+            let work = hold(best, for: snapshot.agent, receipt(for: best, takenBy: snapshot, over: beaten))
             return tell(snapshot.agent, .granted(work, reservation: reservation))
         }
         let next = bestWaiting(for: snapshot, media: nil)
@@ -351,17 +351,5 @@ struct QueueTurn {
 
     mutating func tell(_ conversation: ConversationID, _ command: ConversationCommand) {
         outgoing.append(.logged(command, to: conversation.key))
-    }
-
-    mutating func notice(
-        _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered
-    ) {
-        var fields: [Notice.Pair] = [.init("conversation", .text(ticket.conversation.key))]
-        if let agent { fields.append(.init("agent", .text(agent.key))) }
-        if let attempt { fields.append(.init("attempt", .number(Double(attempt)))) }
-        // Promise 3: what may take an agent over its capacity says so.
-        if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
-        notices.append(
-            Notice(name, of: state.id.entity, division: state.settings.division, at: context.now, fields))
     }
 }

@@ -4,9 +4,9 @@ extension QueueState {
     /// The newest version of the state's form.
     static let stateVersion: UInt8 = 1
 
-    /// Version 1: the settings, the last sequence number, the tickets in order, a reranking under way, the figures,
-    /// the numbers to call. Ranks follow from the settings, and the line and the timers from the tickets;
-    /// none of them is written.
+    /// Version 1: the settings, the last sequence number, the tickets in order, a reranking under way, since when
+    /// the first is first, the figures, the numbers to call. Ranks follow from the settings, and the line and the timers from the
+    /// tickets; none of them is written.
     public func encodeState(into writer: inout ByteWriter) {
         writer.write(Self.stateVersion)
         writer.write(settings)
@@ -15,6 +15,7 @@ extension QueueState {
         for queued in tickets.values { queued.encodeState(into: &writer) }
         writer.write(reranking != nil)
         reranking?.value.encodeState(into: &writer)
+        writer.write(firstSince)
         writer.write(figures)
         writer.write(numbers)
     }
@@ -31,8 +32,9 @@ extension QueueState {
         }
         let reranking = try reader.readFlag() ? try Reranking(decodingState: &reader, of: tickets) : nil
         self.init(
-            key: key, settings: settings, tickets: tickets, lastSequence: lastSequence, figures: try reader.read(),
-            numbers: try reader.read(), reranking: reranking)
+            key: key, settings: settings, tickets: tickets, lastSequence: lastSequence,
+            firstSince: try reader.readInstant(), figures: try reader.read(), numbers: try reader.read(),
+            reranking: reranking)
     }
 }
 

@@ -32,6 +32,10 @@ public struct QueueState: Entity, Equatable {
     public private(set) var tickets = TicketTable()
     private(set) var numbers = NumberClaims()
     private(set) var line = WaitingLine()
+    /// Who stands first in the line.
+    private var first: TicketKey?
+    /// Since when that is so.
+    private(set) var firstSince = Instant.zero
     private var sharedRoster = Shared(Roster())
     var roster: Roster { _read { yield sharedRoster.value } }
     private var timers = TimerTable<TicketKey>()
@@ -44,7 +48,7 @@ public struct QueueState: Entity, Equatable {
     /// behind, since a timer is always the end of what its ticket stands in.
     init(
         key: String, settings: QueueSettings, tickets: TicketTable, lastSequence: UInt64,
-        figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?
+        firstSince: Instant, figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?
     ) {
         self.reranking = reranking.map { Shared($0) }
         _figures = Boxed(wrappedValue: figures)
@@ -58,6 +62,7 @@ public struct QueueState: Entity, Equatable {
             if queued.isInLine { line.enter(queued) }
             if let due = queued.timer { timers.set(queued.key, due: due) }
         }
+        (first, self.firstSince) = (line.all.first?.value, firstSince)
     }
 
     public func nextDue(soft: QueueView) -> Instant? {
@@ -98,6 +103,12 @@ public struct QueueState: Entity, Equatable {
 
     public mutating func apply(_ event: QueueEvent, at time: Instant) {
         count(event, at: time)
+        follow(event, at: time)
+        let now = line.all.first?.value
+        if now != first { (first, firstSince) = (now, time) }
+    }
+
+    private mutating func follow(_ event: QueueEvent, at time: Instant) {
         switch event {
         case .configured(let settings): configure(settings)
         case .rankWanted(let rules):

@@ -9,7 +9,7 @@ extension QueueTurn {
             guard let agent = bestAgent(for: queued) else { return }
             let best = bestWaiting(for: agent, media: nil) ?? queued
             let receipt =
-                best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(.agent, for: best, to: agent)
+                best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(for: best, takenBy: agent)
             // It may rather have to be kept for another medium, now that this is what its queue has for it.
             if context.wordsAreInstant { tellProspect(to: agent.agent, again: false) }
             tell(agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
@@ -138,10 +138,10 @@ extension QueueTurn {
         notice("queue.offered", queued.ticket, agent: agent, attempt: number)
         let isChosen = queued.assignment != nil || approach != .offered
         let asked = isChosen ? [] : queued.requirement.skills
-        let dropped = queued.routing.skills.map(\.skill).filter { name in !asked.contains { $0.skill == name } }
+        let dropped = isChosen ? queued.routing.skills.map(\.skill) : queued.droppedSkills
         return OfferedWork(
             ticket: queued.ticket, queue: state.id, attempt: number,
-            rank: isChosen ? .first(in: state.id, queued.rank.sequence) : rank(queued, for: agent), nonce: nonce,
+            rank: isChosen ? .first(in: state.id, queued.rank.sequence) : state.rank(queued, for: agent), nonce: nonce,
             media: queued.media, label: queued.label, customer: queued.routing.customer,
             agentMessage: queued.routing.agentMessage, isDegraded: queued.routing.isDegraded, role: queued.role,
             approach: approach,
@@ -179,13 +179,8 @@ extension QueueTurn {
 
     func bid(_ queued: QueuedTicket, for agent: AgentID) -> Bid {
         Bid(
-            queue: state.id, ticket: queued.ticket, rank: rank(queued, for: agent), media: queued.media,
+            queue: state.id, ticket: queued.ticket, rank: state.rank(queued, for: agent), media: queued.media,
             label: queued.label)
-    }
-
-    /// As an agent compares it with what other queues have for it.
-    private func rank(_ queued: QueuedTicket, for agent: AgentID) -> Rank {
-        queued.rank.told(inOrder: state.roster.members[agent]?.queueOrder ?? 0)
     }
 }
 

@@ -2,9 +2,17 @@ internal import Primitives
 
 /// What a queue goes by, written down with each offer (routing-semantics 12).
 extension QueueTurn {
-    /// For what is meant for one agent alone, and where work was sought for an agent.
-    func receipt(_ cause: Receipt.Cause, for queued: QueuedTicket, to agent: AgentSnapshot? = nil) -> Receipt {
-        state.receipt(cause, queued, agent.map { [candidate($0, for: queued)] } ?? [])
+    /// For what is meant for one agent alone.
+    func receipt(_ cause: Receipt.Cause, for queued: QueuedTicket) -> Receipt { state.receipt(cause, queued, []) }
+
+    /// Where work was sought for an agent.
+    /// - Parameter beaten: the bids of other queues that it has passed over for this one.
+    func receipt(for queued: QueuedTicket, takenBy agent: AgentSnapshot, over beaten: [Rank] = []) -> Receipt {
+        var receipt = state.receipt(.agent, queued, [candidate(agent, for: queued)])
+        // What is granted may rank lower than what was bid; the agent chooses anew then.
+        if !beaten.isEmpty { receipt.beaten = beaten.filter { state.rank(queued, for: agent.agent) < $0 } }
+        receipt.crew = crew(for: queued, asking: receipt.skills)
+        return receipt
     }
 
     /// Where an agent was sought for this ticket, and this one was chosen.
@@ -15,13 +23,20 @@ extension QueueTurn {
                 && view.freshUntil(snapshot.agent, at: now) == nil
         }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
+        receipt.crew = crew(for: queued, asking: receipt.skills)
+        return receipt
+    }
+
+    /// From counts that are kept anyway, and a look at those whom the ticket excludes.
+    private func crew(for queued: QueuedTicket, asking skills: [SkillRequest]) -> Receipt.Crew {
         var crew = Receipt.Crew(
-            agents: roster.agents.count, onQueue: view.crew.count, free: view.free.count)
-        for request in receipt.skills {
+            agents: state.roster.agents.count, onQueue: view.crew.count, free: view.free.count,
+            excluded: queued.exclusions.agents.keys.count { queued.excludes($0) && view.pool[$0] != nil },
+            inLaterRings: queued.requirement.openings.map(state.roster.members(beyond:)) ?? 0)
+        for request in skills {
             crew.lacking[request.skill] = UInt32(clamping: view.pool.lack(request.skill, for: queued.media))
         }
-        receipt.crew = crew
-        return receipt
+        return crew
     }
 
     private func others(

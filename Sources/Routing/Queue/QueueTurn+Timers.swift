@@ -26,7 +26,7 @@ extension QueueTurn {
         for ticket in concerned {
             log(.timePassed(ticket))
             guard present == .scheduled else { continue }
-            notice("queue.waiting", ticket)
+            noticeWaiting(ticket)
             view.newcomers.append(ticket)
         }
         for ticket in concerned { advance(ticket) }

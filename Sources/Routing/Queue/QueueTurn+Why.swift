@@ -5,12 +5,12 @@ extension QueueTurn {
     /// Nil unless it waits, or is to be called later.
     func whyWaiting(_ ticket: Ticket) -> WhyWaiting? {
         guard let queued = state.tickets[ticket], queued.isInLine || queued.state == .scheduled else { return nil }
-        let openings = queued.requirement.openings
+        let (openings, position) = (queued.requirement.openings, state.position(of: ticket) ?? 0)
         var why = WhyWaiting(
             stage: queued.progress.stage, stageSince: queued.progress.since,
-            ring: openings?.openRing.map { UInt32(clamping: $0) },
-            groups: openings?.groups ?? [], skills: queued.requirement.skills,
-            position: UInt32(clamping: state.position(of: ticket) ?? 0),
+            ring: openings?.openRing.map { UInt32(clamping: $0) }, ringSince: queued.ringSince(state.settings.routing),
+            groups: openings?.groups ?? [], skills: queued.requirement.skills, dropped: queued.droppedSkills,
+            position: UInt32(clamping: position), firstSince: position == 1 ? state.firstSince : nil,
             waiting: UInt32(clamping: state.waitingCount), obstacles: [:], lacking: [:], nextChange: queued.timer,
             changes: queued.timer.map { state.changes(of: queued, at: $0) } ?? [])
         guard queued.isInLine else { return why }

@@ -125,6 +125,17 @@ extension QueuedTicket {
             })
     }
 
+    /// When the ring opened that it is in; nil where the queue has none, or another stage is in force.
+    func ringSince(_ rules: RoutingRules) -> Instant? {
+        requirement.openings?.openRing == nil ? nil : ringsLeft(rules).reduce(progress.since) { $0 + $1.wait }
+    }
+
+    /// The skills that it came with and that are not asked now.
+    var droppedSkills: [String] {
+        if routing.skills.count == requirement.skills.count { return [] }
+        return routing.skills.map(\.skill).filter { name in !requirement.skills.contains { $0.skill == name } }
+    }
+
     /// What is asked after relaxation; nothing where the stage or the queue does not ask.
     private func asked(_ rules: RoutingRules, _ left: [Ring]) -> [SkillRequest] {
         switch progress.stage {

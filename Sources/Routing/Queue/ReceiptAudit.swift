@@ -8,19 +8,28 @@ extension QueueState {
         // What was declined stands in front of all others, whatever their rank.
         let next = behind.flatMap { $0.key.isFront == queued.isFront ? $0 : nil }
         let openings = queued.requirement.openings
-        return Receipt(
+        var receipt = Receipt(
             cause, settings: settings, priority: queued.routing.priority, waitingSince: queued.waitingSince,
             key: queued.rank.key, nextKey: next?.key.key, position: position, waiting: waitingCount,
             stage: queued.progress.stage, ring: openings?.openRing,
             preferred: queued.preferredSoFar(settings.routing.preferred, roster),
             groups: openings?.groups ?? [], skills: queued.requirement.skills, candidates: candidates)
+        receipt.firstSince = position == 1 ? firstSince : nil
+        receipt.ringSince = queued.ringSince(settings.routing)
+        receipt.dropped = Array(queued.droppedSkills.prefix(Receipt.namesListed))
+        return receipt
+    }
+
+    /// As an agent compares it with what other queues have for it.
+    func rank(_ queued: QueuedTicket, for agent: AgentID) -> Rank {
+        queued.rank.told(inOrder: roster.members[agent]?.queueOrder ?? 0)
     }
 }
 
 /// Recomputes the receipts of a queue from its log (routing-semantics 12).
 ///
 /// The line, the rules and what a ticket asked follow from the events before an offer. How agents stood is no event: of the
-/// candidates only their order is judged.
+/// candidates, and of the bids that were beaten, only their order is judged.
 public struct ReceiptAudit: Sendable {
     /// A receipt that is not what the log comes to.
     public struct Flaw: Sendable, Equatable, CustomStringConvertible {
@@ -60,8 +69,11 @@ public struct ReceiptAudit: Sendable {
             return "it names \(chosen.agent) as chosen, and \(agent) was offered it"
         }
         if receipt.passesSomebody { return "a candidate who was not chosen stands before \(agent)" }
+        if let higher = receipt.beaten.first(where: { $0 < state.rank(queued, for: agent) }) {
+            return "a beaten bid of \(higher.queue) ranks higher"
+        }
         var found = state.receipt(receipt.cause, queued, receipt.candidates)
-        found.crew = receipt.crew
+        (found.crew, found.beaten) = (receipt.crew, receipt.beaten)
         return found == receipt ? nil : found.firstDifference(from: receipt)
     }
 }

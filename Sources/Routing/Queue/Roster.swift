@@ -8,6 +8,8 @@ struct Roster: Sendable, Equatable {
     private(set) var agents: Set<AgentID> = []
     /// The distinct delays of members, ascending; none that is zero.
     private(set) var delays: [Span] = []
+    /// How many members each ring has.
+    private var ringSizes: [Int: Int] = [:]
 
     init() {}
 
@@ -16,6 +18,12 @@ struct Roster: Sendable, Equatable {
         groups = Dictionary(settings.groups.map { ($0.name, Set($0.agents)) }) { first, _ in first }
         agents = groups.values.reduce(into: Set(members.keys)) { $0.formUnion($1) }
         delays = Set(members.values.map(\.delay).filter { $0 > .zero }).sorted()
+        for member in members.values { ringSizes[member.ring, default: 0] += 1 }
+    }
+
+    /// How many members belong to rings that are not open yet.
+    func members(beyond openings: Openings) -> Int {
+        openings.openRing.map { open in ringSizes.reduce(0) { $1.key > open ? $0 + $1.value : $0 } } ?? 0
     }
 
     /// Whether the queue's own stage is open to this agent for an interaction that has waited so long.

@@ -45,10 +45,16 @@ public struct WhyWaiting: Sendable, Equatable {
     public var stageSince: Instant
     /// From 1; nil where the queue has none.
     public var ring: UInt32?
+    /// When that ring opened.
+    public var ringSince: Instant?
     public var groups: [String]
     /// Asked now, after relaxation.
     public var skills: [SkillRequest]
+    /// The skills that it came with and that are not asked any more.
+    public var dropped: [String]
     public var position: UInt32
+    /// Since when it stands first in the line; nil at another place.
+    public var firstSince: Instant?
     public var waiting: UInt32
     /// How many agents have which obstacle; nobody is counted twice.
     public var obstacles: [Obstacle: UInt32]
@@ -63,9 +69,12 @@ extension WhyWaiting: WireValue {
         writer.write(stage.rawValue)
         writer.write(stageSince)
         writer.writeVariable(UInt64(ring ?? 0))
+        writer.write(ringSince)
         writer.write(groups)
         writer.write(skills)
+        writer.write(dropped)
         writer.writeVariable(UInt64(position))
+        writer.write(firstSince)
         writer.writeVariable(UInt64(waiting))
         for obstacle in Obstacle.allCases { writer.writeVariable(UInt64(obstacles[obstacle] ?? 0)) }
         writer.writeCount(lacking.count)
@@ -82,9 +91,12 @@ extension WhyWaiting: WireValue {
         stageSince = try reader.readInstant()
         let ring = try reader.readVariable32()
         self.ring = ring == 0 ? nil : ring
+        ringSince = try reader.readOptional()
         groups = try reader.readList(limit: QueueSettings.groupLimit)
         skills = try reader.readList(limit: RoutingRequest.skillLimit)
+        dropped = try reader.readList(limit: RoutingRequest.skillLimit)
         position = try reader.readVariable32()
+        firstSince = try reader.readOptional()
         waiting = try reader.readVariable32()
         obstacles = [:]
         for obstacle in Obstacle.allCases {

@@ -16,11 +16,15 @@ extension Receipt: WireValue {
         if let nextKey { writer.write(signed: nextKey &- key) }
         writer.writeVariable(UInt64(position))
         writer.writeVariable(UInt64(waiting))
+        write(firstSince, into: &writer)
+        writer.write(beaten)
         writer.write(stage.rawValue)
         writer.writeVariable(UInt64(ring ?? 0))
+        write(ringSince, into: &writer)
         writer.write(preferred)
         writer.write(groups)
         writer.write(skills)
+        writer.write(dropped)
         writer.writeCount(candidates.count)
         for candidate in candidates {
             writer.write(candidate.agent)
@@ -28,6 +32,11 @@ extension Receipt: WireValue {
             writer.write(candidate.idleSince, since: waitingSince)
         }
         writer.write(crew)
+    }
+
+    private func write(_ time: Instant?, into writer: inout ByteWriter) {
+        writer.write(time != nil)
+        if let time { writer.write(time, since: waitingSince) }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -42,12 +51,16 @@ extension Receipt: WireValue {
         nextKey = try reader.readFlag() ? key &+ (try reader.readSigned()) : nil
         position = try reader.readVariable32()
         waiting = try reader.readVariable32()
+        firstSince = try reader.readFlag() ? try reader.readInstant(since: start) : nil
+        beaten = try reader.readList(limit: Self.othersListed)
         stage = try readCase(StageProgress.Stage.self, from: &reader)
         let ring = try reader.readVariable32()
         self.ring = ring == 0 ? nil : ring
+        ringSince = try reader.readFlag() ? try reader.readInstant(since: start) : nil
         preferred = try reader.readList(limit: TargetedAgents.preferredLimit)
         groups = try reader.readList(limit: QueueSettings.groupLimit)
         skills = try reader.readList(limit: RoutingRequest.skillLimit)
+        dropped = try reader.readList(limit: RoutingRequest.skillLimit)
         candidates = []
         for _ in 0..<(try reader.readCount(each: 10, limit: Self.candidateLimit)) {
             let agent = try reader.read(AgentID.self)
@@ -63,6 +76,8 @@ extension Receipt.Crew: WireValue {
         writer.writeVariable(UInt64(agents))
         writer.writeVariable(UInt64(onQueue))
         writer.writeVariable(UInt64(free))
+        writer.writeVariable(UInt64(excluded))
+        writer.writeVariable(UInt64(inLaterRings))
         writer.writeCount(lacking.count)
         for (skill, count) in lacking.sorted(by: { $0.key < $1.key }) {
             writer.write(skill)
@@ -74,6 +89,8 @@ extension Receipt.Crew: WireValue {
         agents = try reader.readVariable32()
         onQueue = try reader.readVariable32()
         free = try reader.readVariable32()
+        excluded = try reader.readVariable32()
+        inLaterRings = try reader.readVariable32()
         lacking = [:]
         for _ in 0..<(try reader.readCount(each: 2, limit: RoutingRequest.skillLimit)) {
             lacking[try reader.readString()] = try reader.readVariable32()

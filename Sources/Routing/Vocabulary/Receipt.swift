@@ -40,8 +40,16 @@ public struct Receipt: Sendable, Equatable {
         public var free: UInt32
         /// How many of the free ones lack a skill that was asked, by its name.
         public var lacking: [String: UInt32]
+        /// How many of the free ones the interaction does not ask: it names them, or they have just declined it.
+        public var excluded: UInt32
+        /// Members of rings that were not open yet, free or not.
+        public var inLaterRings: UInt32
 
-        public init(agents: Int, onQueue: Int, free: Int, lacking: [String: UInt32] = [:]) {
+        public init(
+            agents: Int, onQueue: Int, free: Int, lacking: [String: UInt32] = [:], excluded: Int = 0,
+            inLaterRings: Int = 0
+        ) {
+            (self.excluded, self.inLaterRings) = (UInt32(clamping: excluded), UInt32(clamping: inLaterRings))
             (self.agents, self.onQueue) = (UInt32(clamping: agents), UInt32(clamping: onQueue))
             (self.free, self.lacking) = (UInt32(clamping: free), lacking)
         }
@@ -61,18 +69,26 @@ public struct Receipt: Sendable, Equatable {
     /// In a line of so many; 0 for what stood in no line.
     public var position: UInt32
     public var waiting: UInt32
+    /// Since when it has stood first in the line; nil at another place.
+    public var firstSince: Instant?
+    /// The best that other queues had bid to the agent, who chose this one; the highest first, at most ``othersListed``.
+    public var beaten: [Rank] = []
     public var stage: StageProgress.Stage
     /// From 1; nil where the queue has none.
     public var ring: UInt32?
+    /// When that ring opened.
+    public var ringSince: Instant?
     /// The preferred agents whom it had aimed at by then, free or not; the first ``namesListed``.
     public var preferred: [PreferredAgent]
     /// Opened by rings and rules; the first ``namesListed``.
     public var groups: [String]
     /// Asked after relaxation; the first ``namesListed``.
     public var skills: [SkillRequest]
+    /// The skills that it came with and that were not asked any more; the first ``namesListed``.
+    public var dropped: [String] = []
     /// Who was chosen, then a few of the others.
     public var candidates: [Candidate]
-    /// Where an agent was sought.
+    /// Where the queue chose; nil where somebody else did.
     public var crew: Crew?
 
     public init(

@@ -332,7 +332,7 @@ extension Replay {
             switch reason {
             case .completed: result.completed[id] = clock
             case .abandoned: result.abandoned.append(.init(clock, id))
-            case .cancelled, .failed, .flowOut, .exhausted: break
+            case .cancelled, .failed, .flowOut, .exhausted, .transferredOut: break
             }
             result.ended[id] = .init(clock, ScenarioResult.EndReason(reason))
         default: break
@@ -386,6 +386,7 @@ extension ScenarioResult.EndReason {
         case .failed: self = .failed
         case .flowOut: self = .flowOut
         case .exhausted: self = .exhausted
+        case .transferredOut: self = .transferredOut
         }
     }
 }

@@ -112,6 +112,12 @@ final class Customer: @unchecked Sendable {
     }
 
     private func transfer(to queue: QueueID) {
+        guard !world.chance(150) else {
+            let command = ConversationCommand.transferOut("+4930123456", by: nil)
+            return centre.calls.call(command, on: id.entity, key: "transfer out \(id)") { [self] reply in
+                world.note("\(id) is transferred outside: \(reply.map { "\($0)" } ?? "refused")")
+            }
+        }
         let agent = AgentID("a\(world.random { $0.pick(1...Int64(centre.settings.agents)) })")
         let target: Transfer.Target = world.chance(500) ? .queue(queue) : .agent(agent, isOnQueue: true)
         let transfer = Transfer(to: target, keepsAge: world.chance(500))

@@ -39,7 +39,7 @@ struct OrderCheckedQueue: Entity {
     ) -> Decision<OrderCheckedQueue> {
         var view = soft.free
         var media: MediaType?
-        if case .award(_, _, let awarded, let snapshot) = command {
+        if case .award(_, _, let awarded, let snapshot, _) = command {
             view[snapshot.agent] = snapshot
             media = awarded
         }

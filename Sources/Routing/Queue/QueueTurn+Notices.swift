@@ -1,0 +1,53 @@
+internal import Primitives
+
+/// What a queue tells those who follow it. Its figures can be counted again from these alone (routing-semantics 10).
+extension QueueTurn {
+    mutating func notice(
+        _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered,
+        _ more: [Notice.Pair] = []
+    ) {
+        var fields: [Notice.Pair] = [.init("conversation", .text(ticket.conversation.key))]
+        if let agent { fields.append(.init("agent", .text(agent.key))) }
+        if let attempt { fields.append(.init("attempt", .number(Double(attempt)))) }
+        // Promise 3: what may take an agent over its capacity says so.
+        if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
+        fields += more
+        notice(name, fields)
+    }
+
+    private mutating func notice(_ name: String, _ fields: [Notice.Pair]) {
+        notices.append(Notice(name, of: state.id.entity, division: state.settings.division, at: context.now, fields))
+    }
+
+    mutating func noticeWaiting(_ ticket: Ticket) {
+        guard let queued = state.tickets[ticket] else { return }
+        notice("queue.waiting", ticket, Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill)))
+    }
+
+    /// An agent is done with an interaction, after-contact work included.
+    mutating func worked(_ work: HandledWork, _ ticket: Ticket, _ agent: AgentID) {
+        log(.handled(work))
+        notice("queue.handled", ticket, agent: agent, Self.fields(of: work))
+    }
+
+    /// A code has come later, or in place of another.
+    mutating func coded(_ work: HandledWork, insteadOf before: String?) {
+        log(.coded(work, insteadOf: before))
+        notice("queue.coded", Self.fields(of: work) + (before.map { [.init("insteadOf", .text($0))] } ?? []))
+    }
+
+    private static func fields(_ media: MediaType, _ skills: [String]) -> [Notice.Pair] {
+        let medium = Notice.Pair("mediaType", .text(media.description))
+        return skills.isEmpty ? [medium] : [medium, .init("skills", .list(skills))]
+    }
+
+    private static func fields(of work: HandledWork) -> [Notice.Pair] {
+        var fields = fields(work.media, work.skills)
+        if let code = work.code { fields.append(.init("code", .text(code))) }
+        return fields + [
+            .init("talkSeconds", .number(work.times.talk.seconds)),
+            .init("holdSeconds", .number(work.times.hold.seconds)),
+            .init("afterContactWorkSeconds", .number(work.times.afterContactWork.seconds)),
+        ]
+    }
+}
