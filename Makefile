@@ -2,7 +2,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help setup build run stop test test-planted fuzz soak bench-calls bench-log bench-failover bench-membership bench-match bench-route bench-journey test-theory chaos lint clean
+.PHONY: help setup build run stop test test-planted fuzz soak bench-calls bench-log bench-failover bench-membership bench-match bench-route bench-replay bench-journey test-theory chaos lint clean
 
 help:
 	@echo 'make run           set up, build, start three nodes on this machine, play the demo, leave the nodes running'
@@ -19,6 +19,7 @@ help:
 	@echo 'make bench-match   what it costs to find who goes with whom, in processor time'
 	@echo 'make bench-journey  ten million events of a million customers, on one disk and on three nodes (root)'
 	@echo 'make bench-route   from a customer to an agent on three nodes, beside PostgreSQL and Redis (root)'
+	@echo 'make bench-replay  a day of 500,000 calls and 2,000 agents through tandem-lab replay'
 	@echo 'make chaos         kill all nodes 50 times under load, one at a time, then any nemesis on five nodes (root)'
 	@echo 'make build         optimized build'
 	@echo 'make lint          check the style of all Swift files'
@@ -43,9 +44,11 @@ test: setup
 
 test-planted: setup
 	@echo '== Building optimized'
-	@swift build -c release --product tandem-lab
-	@echo '== Planting each bug and looking whether it is caught'
+	@swift build -c release --build-tests
+	@echo '== Planting each bug in whole nodes and looking whether it is caught within 60 seeds'
 	@.build/release/tandem-lab planted
+	@echo '== The same for faults of Raft alone, within 400 seeds'
+	@swift test -c release --skip-build --disable-xctest --filter 'ConsensusTests.ChaosTests/.*planted'
 
 fuzz: setup
 	@Scripts/fuzz $(or $(SECONDS),60)
@@ -80,6 +83,9 @@ bench-match: setup
 
 bench-journey: build
 	@Benchmarks/bench-journey
+
+bench-replay: build
+	@Benchmarks/bench-replay
 
 bench-route: build
 	@Benchmarks/bench-route
