@@ -3,11 +3,14 @@ import glob
 import http.client
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
 import time
 import urllib.parse
+
+import decay
 
 READY_LIMIT = 60.0
 STOP_LIMIT = 25.0
@@ -45,6 +48,9 @@ class Cluster:
         self.tokens = {}
         # Nodes whose log was damaged on purpose.
         self.spared = []
+        # What is left of a round of `damage`, and the shards whose archive it has hit.
+        self.harms = []
+        self.harmed_archives = set()
         # Nodes that may end by themselves at the moment.
         self.mortal = set()
 
@@ -152,17 +158,14 @@ class Cluster:
         os.rename(self.path("data-before"), self.path("data"))
 
     def damage(self, name, dice):
-        """Overwrites up to 4 KiB in the middle of a segment of a node that does not run; says what it did."""
-        folder = self.path("data", name, "log")
-        segment = dice.choice(sorted(entry for entry in os.listdir(folder) if entry.endswith(".wal")))
-        path = os.path.join(folder, segment)
-        with open(path, "r+b") as file:
-            written = len(file.read().rstrip(b"\0"))
-            length = min(dice.randrange(1, 4096), max(1, written // 4))
-            place = dice.randrange(0, max(1, written - length))
-            file.seek(place)
-            file.write(dice.randbytes(length))
-        return f"damage: {length} of {written} bytes of {segment} of {name}, from byte {place}"
+        """Does the next harm of a round to a node that does not run; says what it did."""
+        self.spared = [name]
+        self.harms = self.harms or decay.one_round(dice)
+        kind, harm = self.harms.pop()
+        path, text = decay.strike(self.path("data", name), kind, harm, dice)
+        if path and kind == "archive":
+            self.harmed_archives.add(int(path.split("/")[1], 16))
+        return text
 
     def check(self):
         """A node that ended though nobody killed it has failed."""
@@ -235,7 +238,7 @@ class Cluster:
             with open(self.path(f"{name}-log.txt"), "w", encoding="utf-8") as file:
                 file.write(done.stdout + done.stderr)
             if name in self.spared:
-                silent += done.stdout.count(": is ")
+                silent += len(re.findall(r"\bgroup \d+ is ", done.stdout))
             elif done.returncode != 0:
                 damaged.append(f"{name} ({self.path(name)}-log.txt)")
         return damaged, silent

@@ -6,6 +6,8 @@ import struct
 import subprocess
 import time
 
+import journeys
+import quota
 from cluster import Failed
 from five import PEER_PORT
 from proxy import Proxy
@@ -29,10 +31,21 @@ def loss(stage, dice):
 
 
 def starve(stage, dice):
-    """One node gets a fraction of the processor: it stands still again and again."""
-    victim = dice.choice(stage.cluster.names)
+    """One node gets a fraction of the processor: by the quota of a cgroup, or else it is stopped again and again."""
+    victim, percent = dice.choice(stage.cluster.names), dice.randint(1, 3)
+    with quota.limited(stage.cluster.processes[victim].pid, percent) as throttled:
+        if throttled is None:
+            stutter(stage, dice, victim)
+        else:
+            stage.tally.note(f"{victim} has {percent} % of a processor, by a cgroup")
+            stage.wait(dice.uniform(5.0, 20.0))
+            stage.tally.struck("periods in which a quota held a node back", throttled())
+    stage.cluster.heal()
+
+
+def stutter(stage, dice, victim):
     still, runs = dice.uniform(0.02, 0.4), dice.uniform(0.01, 0.05)
-    stage.tally.note(f"{victim} runs for {runs * 1000:.0f} ms, then not for {still * 1000:.0f}")
+    stage.tally.note(f"no cgroup to be had, so by SIGSTOP: {victim} runs for {runs * 1000:.0f} ms, then not for {still * 1000:.0f}")
     end = time.monotonic() + dice.uniform(5.0, 20.0)
     while time.monotonic() < end:
         stage.cluster.stop_clock(victim)
@@ -40,7 +53,6 @@ def starve(stage, dice):
         stage.cluster.go_on(victim)
         time.sleep(runs)
         stage.wait(0)
-    stage.cluster.heal()
 
 
 def clock(stage, dice):
@@ -61,14 +73,21 @@ def clock(stage, dice):
 
 
 def damage(stage, dice):
-    """A part of a node's log is destroyed; always the same node, so that two good copies of everything are left."""
+    """Log, snapshots and archives of a node are overwritten, flipped, cut and zeroed, one harm before each start.
+
+    Always the same node, so that two good copies of everything are left.
+    """
     victim = stage.cluster.names[-1]
-    stage.cluster.kill([victim])
-    stage.cluster.spared = [victim]
-    stage.tally.note(stage.cluster.damage(victim, dice))
-    stage.wait(dice.uniform(0.2, 3.0))
-    stage.cluster.heal()
-    stage.wait(dice.uniform(1.0, 5.0))
+    journeys.fill_archive(stage, victim)
+    while True:
+        stage.cluster.kill([victim])
+        stage.tally.note(stage.cluster.damage(victim, dice))
+        stage.wait(dice.uniform(0.2, 2.0))
+        stage.cluster.heal()
+        stage.cluster.wait_ready([victim])
+        stage.wait(dice.uniform(0.5, 3.0))
+        if not stage.cluster.harms:
+            return
 
 
 def proxy(stage, dice):

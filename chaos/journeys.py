@@ -1,12 +1,22 @@
 """What was kept of customers: each event once, whatever happened to the nodes."""
 import collections
+import glob
+import os
 import time
 import urllib.parse
+
+from cluster import Failed
 
 # Events may be on their way for so long after the last fault.
 ARRIVAL_LIMIT = 60.0
 PAGE = 500
 ENDS = ("customerStartEvent", "customerEndEvent")
+# So many visits with these attributes are more than a part of an archive (256 KiB).
+FILLING = 80
+PADDING = {f"padding{number}": "." * 200 for number in range(19)}
+# A node keeps the shard of three customers in five.
+FILLED_CUSTOMERS = 10
+REPAIR_LIMIT = 30.0
 
 
 def events(cluster, customer):
@@ -45,3 +55,52 @@ def judge(cluster, owners, visits):
         broken += [f"the journey of {customer} lacks {len(missing)} events, as {missing[0]}"] if missing else []
         broken += [f"the journey of {customer} has {len(doubled)} events twice, as {doubled[0]}"] if doubled else []
     return broken, sum(len(wanted) for wanted in expected.values())
+
+
+def fill_archive(stage, name):
+    """Gives customers long journeys until the node has an archive file: the load takes long to make one."""
+    def post(path, body):
+        answer = stage.cluster.ask("POST", path, body)
+        if answer.status != 201:
+            raise Failed(f"POST {path} was answered {answer.status} {answer.body}", is_violation=True)
+        return answer.body
+
+    for _ in range(FILLED_CUSTOMERS):
+        if glob.glob("archive/*/*.arc", root_dir=stage.cluster.path("data", name)):
+            return
+        customer = post("/customers", {"name": "Ada"})["id"]
+        stage.visits[customer] = [f"visit-{number}" for number in range(FILLING)]
+        for visit in stage.visits[customer]:
+            post(f"/customers/{customer}/journey", {"type": "visit", "attributes": {"name": visit} | PADDING})
+        stage.wait(1.0)
+
+
+def lead_with_damage(cluster):
+    """Only who reads finds damage in an archive, and the leader is asked first: the node that has some is to lead there.
+
+    Returns the folders of these archives; a shard may have left the node meanwhile.
+    """
+    folders = []
+    for item in cluster.shards():
+        if item["shard"] in cluster.harmed_archives and any(one["node"] in cluster.spared for one in item["replicas"]):
+            if item.get("leader") not in cluster.spared:
+                cluster.control("shards", "transfer", str(item["shard"]), "--to", cluster.spared[0])
+            folders.append(cluster.path("data", cluster.spared[0], "archive", f"{item['shard']:08x}"))
+    return folders
+
+
+def judge_repairs(cluster, folders, tally):
+    """Each file that was found damaged must be there again, or within one of a higher level."""
+    def is_back(folder, file):
+        return any(other == file or other[:2] > file[:2] for other in glob.glob("*.arc", root_dir=folder))
+
+    deadline = time.monotonic() + REPAIR_LIMIT
+    for folder in folders:
+        tally.count("damaged archives whose node led for the last reads")
+        for file in (name.removesuffix(".damaged") for name in glob.glob("*.arc.damaged", root_dir=folder)):
+            tally.count("archive files found damaged")
+            while not is_back(folder, file) and time.monotonic() < deadline:
+                cluster.check()
+                time.sleep(0.5)
+            if not is_back(folder, file):
+                tally.broke(f"{os.path.join(folder, file)} was found damaged, and not fetched within {REPAIR_LIMIT:.0f} s")

@@ -31,6 +31,8 @@ class Stage:
         self.keep_playing = keep_playing
         self.tally = tally
         self.planted = planted
+        # What nemeses have told of customers, as `Writers.visits`.
+        self.visits = {}
 
     def plant(self):
         """Amid the first storm the data of all nodes are copied; amid the second that copy takes their place."""
@@ -200,6 +202,20 @@ def bridge(stage, dice):
         stage.wait(dice.uniform(SETTLED, 20.0))
 
 
+def swizzle(stage, dice):
+    """Some nodes are cut off one after the other, and come back in another order."""
+    names = stage.cluster.names
+    going = dice.sample(names, dice.randint(2, len(names)))
+    coming = dice.sample(going, len(going))
+    stage.tally.note(f"{' '.join(going)} go, {' '.join(coming)} come back")
+    away = set()
+    with stage.losing("swizzle"):
+        for name in going + coming:
+            away ^= {name}
+            stage.net.cut([(one, other) for one in names for other in names if one != other and away & {one, other}])
+            stage.wait(dice.uniform(0.3, 3.0))
+
+
 def storm(stage, dice):
     """All nodes restarted within a second; soon each must see all alive."""
     order = dice.sample(stage.cluster.names, len(stage.cluster.names))
@@ -313,6 +329,7 @@ def coordinator(stage, dice):
 
 ALL = {
     "kill": kill, "kill-minority": kill_minority, "kill-majority": kill_majority, "pause": pause, "isolate": isolate,
-    "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "bridge": bridge, "storm": storm,
-    "rebalance": rebalance, "drain": drain, "coordinator": coordinator, **hardships.ALL, **shortages.ALL, **upkeep.ALL,
+    "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "bridge": bridge, "swizzle": swizzle,
+    "storm": storm, "rebalance": rebalance, "drain": drain, "coordinator": coordinator,
+    **hardships.ALL, **shortages.ALL, **upkeep.ALL,
 }

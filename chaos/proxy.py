@@ -11,16 +11,18 @@ import struct
 import threading
 
 # Trouble, and how often connections have it.
-TROUBLES = {"none": 2, "delay": 3, "drip": 1, "corrupt": 2, "silence": 2, "reset": 2, "deaf": 1,
+TROUBLES = {"none": 2, "delay": 3, "drip": 1, "trickle": 1, "corrupt": 2, "silence": 2, "reset": 2, "deaf": 1,
             "reorder": 2, "duplicate": 2, "preamble": 1, "handshake": 2}
 # These let a connection work for so many seconds first.
-LATE = ("corrupt", "silence", "reset", "reorder", "duplicate")
+LATE = ("trickle", "corrupt", "silence", "reset", "reorder", "duplicate")
 GRACE = (0.5, 8.0)
 # These strike one chunk: (way, which of its chunks), way 0 being that from the caller. `preamble` puts noise before the first byte
 # of TLS; `handshake` flips a bit of the caller's hello, of the answer to it, or of the flight with the caller's certificate.
 EARLY = {"preamble": ((0, 0), (1, 0)), "handshake": ((0, 0), (1, 0), (0, 1))}
 LONGEST_PREAMBLE = 64
 CHUNK = 16_384
+# These pass on so many bytes, then wait for so many seconds: some 12 KB a second, and one byte a second.
+SLOW = {"drip": (64, 0.005), "trickle": (1, 1.0)}
 
 
 class Proxy:
@@ -123,11 +125,12 @@ class Proxy:
             self.struck[trouble].add(number)
             if trouble == "delay":
                 await asyncio.sleep(self.dice.uniform(0.0, 0.2))
-            elif trouble == "drip":
-                for place in range(0, len(data), 64):
-                    writer.write(data[place:place + 64])
+            elif trouble in SLOW:
+                size, pause = SLOW[trouble]
+                for place in range(0, len(data), size):
+                    writer.write(data[place:place + size])
                     await writer.drain()
-                    await asyncio.sleep(0.005)
+                    await asyncio.sleep(pause)
                 continue
             elif trouble == "duplicate":
                 data += data
