@@ -230,7 +230,7 @@ extension ShardCore {
         for entry in pending {
             for change in entry.record.changes { touched.insert(change.entity) }
             let replies = entry.releases.filter { if case .reply = $0 { true } else { false } }
-            orphans.append(Orphan(number: entry.record.number, term: ended, replies: replies))
+            orphans.append(Orphan(number: entry.record.number, term: ended, since: ticks, replies: replies))
         }
         pending = []
         draft = nil
@@ -253,6 +253,13 @@ extension ShardCore {
     func close() {
         follow()
         giveUpOrphans(beyond: 0, because: "the shard has moved to another node")
+    }
+
+    /// A node that is cut off hears of no next leader, and nothing else ends the calls that were made on it.
+    func giveUpOldOrphans() {
+        guard let oldest = orphans.first, ticks - oldest.since >= Self.orphanPatience else { return }
+        let young = orphans.count { ticks - $0.since < Self.orphanPatience }
+        giveUpOrphans(beyond: young, because: "the leader changed, and no next one was heard of")
     }
 
     private func giveUpOrphans(beyond limit: Int, because reason: String) {

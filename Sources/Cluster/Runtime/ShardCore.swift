@@ -90,6 +90,8 @@ final class ShardCore {
     struct Orphan {
         let number: UInt64
         let term: UInt64
+        /// The tick in which the leadership ended.
+        let since: Int
         let replies: [Release]
     }
 
@@ -104,6 +106,8 @@ final class ShardCore {
     static let unwrittenLimit = 16
     /// Orphans kept; of the oldest beyond it the outcome stays unknown.
     static let orphanLimit = 20_000
+    /// Ticks for which an orphan waits for the next leader's word: 4 s, twice what a failover takes at worst.
+    static let orphanPatience = 16
 
     let settings: Settings
     let log: Log
