@@ -28,6 +28,13 @@ import Testing
         #expect(agent.state.idleSince == agent.now)
     }
 
+    @Test func `a code that overtakes all words of the queue ends the offer at the desktop, too`() {
+        var agent = Bench.agent()
+        agent.reserved(agent.work(after: .mandatory))
+        let said = agent.give(.wrappedUp(Ticket("c1"), attempt: 1, code: "sold"))
+        #expect(said.notices.map(\.name) == ["offer.ended"] && agent.state.slots.isEmpty)
+    }
+
     @Test func `timed work ends by the agent's own clock, and the conversation is told`() {
         var agent = Bench.agent()
         agent.connected(agent.work(after: .mandatoryTimed(.seconds(10))))

@@ -246,7 +246,7 @@ struct AgentTurn {
                 at: context.now, fields))
     }
 
-    private mutating func connected(_ ticket: Ticket, _ attempt: UInt32) {
+    mutating func connected(_ ticket: Ticket, _ attempt: UInt32) {
         guard let (slot, work) = state.slot(ticket, attempt: attempt), slot.isReserved else { return }
         log(.connected(ticket, attempt: attempt))
         noticeOfferEnded(work, "accepted")

@@ -23,6 +23,8 @@ extension AgentTurn {
 
     /// The code is set, which also says that the contact is over: the queue's `free(end)` may come later.
     mutating func wrappedUp(_ ticket: Ticket, _ attempt: UInt32, _ code: String) {
+        // So may its word that the offer was accepted, of which the desktop has to hear.
+        connected(ticket, attempt)
         if let (slot, work) = state.slot(ticket, attempt: attempt) {
             guard let length = work.afterContactWork.fixedTime, !state.reach.isGone else {
                 tellTimes(slot, work, code)
