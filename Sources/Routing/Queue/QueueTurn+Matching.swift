@@ -138,7 +138,7 @@ extension QueueTurn {
         notice("queue.offered", queued.ticket, agent: agent, attempt: number)
         let isChosen = queued.assignment != nil || approach != .offered
         let asked = isChosen ? [] : queued.requirement.skills
-        let dropped = isChosen ? queued.routing.skills.map(\.skill) : queued.droppedSkills
+        let dropped = isChosen ? queued.routing.skills.map(\.skill) : queued.unaskedSkills
         return OfferedWork(
             ticket: queued.ticket, queue: state.id, attempt: number,
             rank: isChosen ? .first(in: state.id, queued.rank.sequence) : state.rank(queued, for: agent), nonce: nonce,

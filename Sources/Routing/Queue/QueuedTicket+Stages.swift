@@ -130,8 +130,11 @@ extension QueuedTicket {
         requirement.openings?.openRing == nil ? nil : ringsLeft(rules).reduce(progress.since) { $0 + $1.wait }
     }
 
+    /// The skills that are given up for good: a stage for named agents only passes them over.
+    var droppedSkills: [String] { progress.stage == .own ? unaskedSkills : [] }
+
     /// The skills that it came with and that are not asked now.
-    var droppedSkills: [String] {
+    var unaskedSkills: [String] {
         if routing.skills.count == requirement.skills.count { return [] }
         return routing.skills.map(\.skill).filter { name in !requirement.skills.contains { $0.skill == name } }
     }
