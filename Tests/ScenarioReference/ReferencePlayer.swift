@@ -15,6 +15,8 @@ package struct ReferencePlayer {
     var now = Instant.zero
     /// Whose timers have been looked at in this instant.
     var ruled: Set<QueueID> = []
+    /// Those of their interactions that rang then: their rules are asked when the offer has ended.
+    var unruled: Set<Int> = []
     var nextControl = 0
     var sequence = 0
     var answers: Scenario.Answers
@@ -64,7 +66,7 @@ package struct ReferencePlayer {
         if next > now {
             ledger.pass(from: now, to: next, agents)
             now = next
-            ruled = []
+            (ruled, unruled) = ([], [])
         }
         guard let event = dueEvent else { return false }
         carryOut(event)
@@ -139,8 +141,10 @@ package struct ReferencePlayer {
     }
 
     private func hasDueRules(_ queue: QueueID) -> Bool {
-        own(queue).contains { dueRules(of: $0).contains { $0 <= now } }
+        own(queue).contains(where: isDue)
     }
+
+    private func isDue(_ item: Int) -> Bool { dueRules(of: item).contains { $0 <= now } }
 
     /// Who has not answered, then callbacks whose time has come, then what the rules open, each matched by itself.
     private mutating func runTimers(of queue: QueueID) {
@@ -152,7 +156,10 @@ package struct ReferencePlayer {
         let entering = entering(queue)
         for item in entering { enterLine(item) }
         if !entering.isEmpty { settle() }
-        if hasDueRules(queue) { ruled.insert(queue) }
+        guard hasDueRules(queue) else { return }
+        let later = own(queue).filter { items[$0].phase == .alerting && (unruled.contains($0) || isDue($0)) }
+        unruled = unruled.subtracting(own(queue)).union(later)
+        ruled.insert(queue)
     }
 
     private mutating func settle() {
@@ -170,11 +177,11 @@ package struct ReferencePlayer {
 
     /// Up to when the times of rules count for an interaction.
     func ruleTime(of item: Int) -> Instant {
-        ruled.contains(items[item].queue) ? now : Instant(microseconds: now.microseconds - 1)
+        ruled.contains(items[item].queue) && !unruled.contains(item) ? now : Instant(microseconds: now.microseconds - 1)
     }
 
     private func dueRules(of item: Int) -> [Instant] {
-        let time = ruleTime(of: item)
+        let time = unruled.contains(item) && items[item].phase == .alerting ? now : ruleTime(of: item)
         return ruleTimes(of: item).filter { $0 > time }
     }
 
