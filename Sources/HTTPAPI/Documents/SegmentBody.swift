@@ -69,8 +69,10 @@ struct SegmentBody {
     }
 
     /// Why it came about; nil where that is not known.
-    var explanation: JSONValue? {
-        guard let receipt, let offered = offered ?? connected else { return nil }
+    /// - Parameter isSeen: whether the reader may know of a queue that has bid, too.
+    func explanation(where isSeen: (QueueID) -> Bool) -> JSONValue? {
+        guard var receipt, let offered = offered ?? connected else { return nil }
+        receipt.beaten.removeAll { !isSeen($0.queue) }
         return .object(
             (JSONValue.fields([
                 "segment": .text(id.text), "queue": .text(queue.key), "agent": .text(agent.key),

@@ -25,7 +25,11 @@ extension ConversationRoutes {
     private static func explanations(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let now = services.now
         let found = try await body(request.parameter("id"), request, services)
-        return APIAnswer(200, ["items": .list(found.segments.compactMap(\.explanation)), "asOf": .time(now)])
+        let queues = services.follower.current.queues
+        let items = found.segments.compactMap { segment in
+            segment.explanation { queues[$0].map { request.principal.sees(division: $0.document.division) } ?? false }
+        }
+        return APIAnswer(200, ["items": .list(items), "asOf": .time(now)])
     }
 
     private static func explanation(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

@@ -49,7 +49,9 @@ extension Schema {
             .optional(
                 "rank", anyNumber, "Seconds waited with what priority adds; the priority where the queue orders by it."),
             .optional("nextRank", anyNumber, "Of the next in line, which it went before."),
-            .optional("beaten", .list(beaten), "The best that other queues had for this agent, who chose this one."),
+            .optional(
+                "beaten", .list(beaten),
+                "The best that other queues had for this agent, who chose this one; of those that the reader sees."),
             .optional("position", count, "Those before it could not be given to this agent."),
             .optional("waiting", count), .required("stage", stage), .optional("ring", count),
             .optional(
