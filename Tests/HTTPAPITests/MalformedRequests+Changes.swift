@@ -101,7 +101,8 @@ extension MalformedRequestTests {
                 type: "conflict"),
             Case(
                 name: "heartbeat of nobody", method: "PUT", path: "/api/v1/agents/nobody/heartbeat", status: 404),
-            transferred("transfer outside to no number", #"{"external":"+49"}"#, ["/external"]),
+            transferred(
+                "transfer outside and inside", #"{"external":"+4930123456","agent":"ana"}"#, ["/agent", "/external"]),
         ]
     }
 }

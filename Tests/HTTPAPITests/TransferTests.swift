@@ -41,7 +41,14 @@ import Testing
             let id = try await centre.create(["mediaType": "voice", "queue": "service"])
             let (ana, path) = (try server.agent("ana"), "\(SampleCentre.address(id))/transfer")
             #expect(try await centre.accept("ana") == id)
+            #expect(
+                try await ana.send("POST", path, json: ["external": "+4930123456"]).status == 422, "none is allowed")
+            let queue: JSONValue = [
+                "name": "Service", "division": "north", "callback": ["enabled": false, "allowedNumbers": ["+49"]],
+            ]
+            try await centre.put("/queues/service", queue, status: 200)
             let wrong: [(JSONValue, JSONValue)] = [
+                (["external": "+88216123456"], "/external"),
                 (["external": "030 123456"], "/external"), (["external": "+4930123456", "queue": "second"], "/queue"),
             ]
             for (body, pointer) in wrong {

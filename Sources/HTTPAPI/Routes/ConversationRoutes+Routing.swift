@@ -109,7 +109,8 @@ extension ConversationRoutes {
         return try await leave(id, watch, request, services) { _ in }
     }
 
-    /// The number in international form: one of those that the queue may call back, since the centre pays for both.
+    /// The number in international form: one of those that the queue lists as allowed. The centre pays for the call, so a
+    /// queue without such a list lets none go outside.
     private static func outside(
         _ text: String, _ asked: inout RoutingRequestBody, _ view: ConversationView, _ request: APIRequest,
         _ services: APIServices
@@ -117,11 +118,14 @@ extension ConversationRoutes {
         for name in ["queue", "agent", "priority", "skills"] where request.body[name] != nil {
             asked.note("/\(name)", "means nothing to a number outside")
         }
-        if view.work.media != .voice, view.work.media != .callback { asked.note("/external", "is for calls alone") }
-        try asked.check()
-        guard let queue = asked.centre.queues[view.work.queue]?.document else {
-            throw Problem.conflict("Its queue is not there any more, which says what numbers may be called")
+        let queue = asked.centre.queues[view.work.queue]?.document
+        if view.work.media != .voice, view.work.media != .callback {
+            asked.note("/external", "is for calls alone")
+        } else if queue?.callback.prefixes.isEmpty ?? true {
+            asked.note("/external", "needs callback.allowedNumbers in the queue, which says what may be called")
         }
+        try asked.check()
+        guard let queue else { return text }
         return CallbackBody(request.body, at: services.now, services.zones).number(text, "/external", in: queue, &asked)
             ?? text
     }

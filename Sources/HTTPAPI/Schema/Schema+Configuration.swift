@@ -58,7 +58,8 @@ extension Schema {
             "Who dials once an agent has accepted: the centre at once, or the agent after a look at what is known."),
         .optional(
             "allowedNumbers", .list(.text(1...16), 0...CallbackRules.prefixLimit, unique: ""),
-            "What a number begins with, as +49, that may be called; absent, any."),
+            "What a number begins with, as +49, that may be called; absent, any is called back, and no call is transferred outside."
+        ),
         .optional("hours", .identifier, "The schedule in whose hours customers are called; absent, at any time."),
     ])
 

@@ -143,7 +143,8 @@ extension Schema {
         .optional("priority", priority), .optional("skills", asked, "In place of those before."),
         .optional(
             "external", .text(1...64),
-            "A number outside that the queue may call, for a call; nothing else is said then. Here it ends."),
+            "For a call: a number outside, among the queue's callback.allowedNumbers. Nothing else is said then; here it ends."
+        ),
     ])
 
     static let assignment = Schema.object([

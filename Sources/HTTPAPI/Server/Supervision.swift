@@ -76,6 +76,7 @@ enum Supervision {
     }
 
     private static func name(_ deed: String, _ request: APIRequest) -> String {
+        if request.body["external"] != nil { return "conversation.transferOut" }
         guard deed == join else { return deed }
         let role = request.body["role"]?.text ?? "conference"
         let isOwn = request.body["agent"]?.text.map { $0 == request.principal.subject } ?? true
