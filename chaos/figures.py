@@ -6,7 +6,7 @@ GROUPS = ("queue", "queue,media", "queue,skill", "queue,wrapUpCode", "agent", "q
 COUNTS = ("offered", "answered", "abandoned", "shortAbandons", "flowOuts", "unanswered", "declined", "transfers", "handled")
 AGENT_COUNTS = ("offered", "answered", "unanswered", "declined", "handled")
 TIMES = ("talkSeconds", "holdSeconds", "afterContactWorkSeconds")
-SHORT_ABANDON, PROMPTLY = 5.0, 10.0
+SHORT_ABANDON, PROMPTLY, HALF_HOUR = 5.0, 10.0, 1_800
 USUAL_GOALS = {"voice": 20, "chat": 20, "message": 20, "email": 86_400}
 TOLERANCE = 0.001
 
@@ -28,6 +28,7 @@ class Recount:
         # By what a line is about, and then by queue, medium and name.
         self.counts = collections.defaultdict(lambda: collections.defaultdict(collections.Counter))
         self.entries, self.answered, self.offers, self.accepted = {}, {}, {}, {}
+        self.codes = collections.defaultdict(lambda: collections.defaultdict(collections.Counter))
         self.refusals = collections.defaultdict(collections.Counter)
         self.on_queue, self.staffed, self.occupied = {}, collections.defaultdict(list), collections.defaultdict(list)
         self.gave_up = {notice.entity[1] for notice in notices if notice.name == "conversation.ended" and notice.fields["endReason"] == "abandoned"}
@@ -76,19 +77,27 @@ class Recount:
         # The agent has counted the same by itself, in another log.
         self.add("agent", (queue, media, agent), handled=1, **times)
         if "code" in fields:
-            self.add("wrapUpCode", (queue, media, fields["code"]), handled=1, **times)
+            self.code(queue, media, fields["code"], time // HALF_HOUR, 1, times)
         began = self.accepted.get((fields["conversation"], agent))
         if began is not None:
             self.occupied[agent].append((began, began + sum(times.values())))
 
     def queue_coded(self, queue, time, fields):
-        times = {name: fields[name] for name in TIMES}
+        """A code in place of another takes the mean times of that one along, in the newest half-hour that has it."""
+        media, half_hour, times = fields["mediaType"], time // HALF_HOUR, {name: fields[name] for name in TIMES}
         if "insteadOf" in fields:
-            before = (queue, fields["mediaType"], fields["insteadOf"])
-            line = self.counts["wrapUpCode"][before]
-            times = {name: line[name] / line["handled"] for name in TIMES}
-            self.add("wrapUpCode", before, handled=-1, **{name: -mean for name, mean in times.items()})
-        self.add("wrapUpCode", (queue, fields["mediaType"], fields["code"]), handled=1, **times)
+            before = self.codes[queue, media, fields["insteadOf"]]
+            half_hour = max((one for one, line in before.items() if line["handled"]), default=None)
+            if half_hour is None:
+                return
+            times = {name: before[half_hour][name] / before[half_hour]["handled"] for name in TIMES}
+            self.code(queue, media, fields["insteadOf"], half_hour, -1, times)
+        self.code(queue, media, fields["code"], half_hour, 1, times)
+
+    def code(self, queue, media, code, half_hour, sign, times):
+        counts = {"handled": sign} | {name: sign * seconds for name, seconds in times.items()}
+        self.codes[queue, media, code][half_hour].update(counts)
+        self.add("wrapUpCode", (queue, media, code), **counts)
 
     def offer_alerting(self, agent, time, fields):
         self.offers[fields["offerId"]] = (fields, time)

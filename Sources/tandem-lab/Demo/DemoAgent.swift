@@ -159,7 +159,7 @@ actor DemoAgent {
                 if isLeaving { return }
                 switch await routingStatus() {
                 case "notResponding": await comeBack()
-                case "offQueue": _ = try await setPresence("available", onQueue: true)
+                case "offQueue" where !isLeaving: _ = try await setPresence("available", onQueue: true)
                 default: break
                 }
             }
