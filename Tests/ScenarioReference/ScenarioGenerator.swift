@@ -51,7 +51,8 @@ package struct ScenarioGenerator {
         if isMixed || isVaried && isByPriority && drawn.count < 2 { drawn = [.voice, .chat, .email] }
         media = drawn.isEmpty ? [all[Int(random.pick(0...5))]] : drawn
         // Mostly so much at once that somebody waits, or no rule of waiting would count.
-        length = random.chance(isChoosy ? 300 : 850) ? random.pick(5...120) : random.pick(60...1_800)
+        // Idle clocks differ only once work has ended, which takes time.
+        length = random.chance(isChoosy ? 50 : 850) ? random.pick(5...120) : random.pick(60...1_800)
         isCoarse = random.chance(250)
     }
 

@@ -14,6 +14,10 @@ import Testing
     }
 
     private static let asked = ProcessInfo.processInfo.environment["SCENARIOS"].flatMap { UInt64($0) }
+    /// RULES=idleClock,ring counts these alone.
+    private static let counted = rules.filter { rule in
+        ProcessInfo.processInfo.environment["RULES"]?.split(separator: ",").contains(rule.name[...]) ?? true
+    }
     private static let scenarios = asked ?? 150
     /// 3 % from 10,000 scenarios on; among fewer, chance has too much say for more than one to be asked.
     private static let least = scenarios >= 10_000 ? scenarios * 3 / 100 : 1
@@ -40,7 +44,7 @@ import Testing
             }
             return await group.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
         }
-        let found = Self.rules.map { (count: counts[$0.name] ?? 0, name: $0.name) }.sorted { $0.count < $1.count }
+        let found = Self.counted.map { (count: counts[$0.name] ?? 0, name: $0.name) }.sorted { $0.count < $1.count }
         print("Of \(Self.scenarios) random scenarios \(found.map { "\($0.name) \($0.count)" }.joined(separator: ", "))")
         for (count, name) in found {
             #expect(count >= Self.least, "\(name) changes only \(count) of \(Self.scenarios) scenarios")
@@ -52,7 +56,7 @@ import Testing
         let scenario = ScenarioGenerator.scenario(
             seed, upTo: .init(agents: 8, interactions: 20, queues: 2, reserves: true))
         let played = ReferencePlayer.play(scenario)
-        return rules.filter { rule in
+        return counted.filter { rule in
             var without = scenario
             guard rule.drop(&without) else { return false }
             let other = ReferencePlayer.play(without)
