@@ -31,6 +31,7 @@ import Testing
     @Test(.enabled(if: isFast || asked != nil)) func `every rule changes what happens in some random scenarios`()
         async throws
     {
+        try #require(!Self.counted.isEmpty, "RULES names no rule")
         let lanes: UInt64 = 4
         let counts = await withTaskGroup(of: [String: UInt64].self) { group in
             for lane in 0..<lanes {
