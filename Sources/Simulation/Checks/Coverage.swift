@@ -86,7 +86,7 @@ public struct Coverage: Sendable {
     }
 }
 
-/// A production entity whose commands and events are counted.
+/// A production entity whose commands and events are counted, and shown to whoever follows it.
 struct Counted<E: Entity>: Entity {
     typealias Command = E.Command
     typealias Event = E.Event
@@ -100,17 +100,18 @@ struct Counted<E: Entity>: Entity {
     static func recoveredCommand(_ shard: ShardID) -> Command { E.recoveredCommand(shard) }
     static func freshSoft() -> Soft { E.freshSoft() }
 
+    private let key: String
     private(set) var state: E
     var isGone: Bool { state.isGone }
 
-    init(key: String) { state = E(key: key) }
+    init(key: String) { self.init(key, E(key: key)) }
 
-    private init(_ state: E) { self.state = state }
+    private init(_ key: String, _ state: E) { (self.key, self.state) = (key, state) }
 
     func encodeState(into writer: inout ByteWriter) { state.encodeState(into: &writer) }
 
     init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        state = try E(key: key, decodingState: &reader)
+        self.init(key, try E(key: key, decodingState: &reader))
     }
 
     func nextDue(soft: Soft) -> Instant? { state.nextDue(soft: soft) }
@@ -119,8 +120,9 @@ struct Counted<E: Entity>: Entity {
     func decide(_ command: Command, soft: inout Soft, in context: inout DecisionContext) -> Decision<Counted<E>> {
         let decision = state.decide(command, soft: &soft, in: &context)
         Coverage.count(command, decision.events, of: E.self)
+        OrderLedger.record { $0.decided(key, command, decision.events, decision.outgoing) }
         return Decision(
-            decision.reply, events: decision.events, after: decision.after.map { Self($0) },
+            decision.reply, events: decision.events, after: decision.after.map { Self(key, $0) },
             outgoing: decision.outgoing, notices: decision.notices, archived: decision.archived,
             forgetsAnswers: decision.forgetsAnswers)
     }

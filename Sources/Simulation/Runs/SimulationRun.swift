@@ -63,7 +63,8 @@ public struct SimulationRun {
     public init(seed: UInt64, settings: Settings = Settings()) {
         self.seed = seed
         self.settings = settings
-        world = SimulatedWorld(seed: seed)
+        // What befell an entity may lie long before the check that fails.
+        world = settings.followed.isEmpty ? SimulatedWorld(seed: seed) : SimulatedWorld(seed: seed, traceLimit: 100_000)
         var cluster = SimulatedCluster.Settings()
         var centre = SimulatedCentre.Settings()
         var powers = Nemesis.Powers()

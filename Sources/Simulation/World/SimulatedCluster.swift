@@ -292,7 +292,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Starts the check of promise 4 across queues. A word needs a commit and a link each way, and a lost one is said
     /// again after two seconds: between shards that had no such time in peace nothing is promised.
     ///
-    /// - Parameter followed: the keys of queues and agents whose decisions go into the trace.
+    /// - Parameter followed: the keys of entities whose decisions go into the trace.
     func watchOrder(following followed: Set<String>) {
         let isQuick = settings.longestCommit <= .milliseconds(6) && settings.slowSyncs == 0
         OrderLedger.begin(

@@ -21,9 +21,10 @@ final class SimulatedWorld: @unchecked Sendable {
     static let origin = Instant(microseconds: 1_760_000_000_000_000)
 
     /// Lines kept of the trace; the newest matter when a run fails.
-    private static let traceLimit = 400
+    private let traceLimit: Int
 
-    init(seed: UInt64) {
+    init(seed: UInt64, traceLimit: Int = 400) {
+        self.traceLimit = traceLimit
         generator = SeededRandom(seed: seed)
         time = Self.origin
     }
@@ -66,7 +67,7 @@ final class SimulatedWorld: @unchecked Sendable {
     func show(_ line: String) { checked { keepLine(line) } }
 
     private func keepLine(_ line: String) {
-        if lines.count == 2 * Self.traceLimit { lines.removeFirst(Self.traceLimit) }
+        if lines.count == 2 * traceLimit { lines.removeFirst(traceLimit) }
         lines.append("\((time - Self.origin).seconds) \(line)")
     }
 

@@ -18,7 +18,8 @@ struct Simulate: ParsableCommand {
     @Option(help: "Only these faults of a seed, by number, with commas between, as a violation tells them; or none.")
     var faults: String?
     @Option(help: "Virtual minutes with faults in each seed.") var minutes: Double = 1.5
-    @Option(help: "Show every decision of these queues and agents, by key, with commas between.") var follow: String?
+    @Option(help: "Show the whole run, with every decision of these entities: their keys, with commas between.")
+    var follow: String?
     @Flag(help: "No faults: the cluster at its ease.") var calm = false
     @Flag(help: "Full, failing and decaying disks in every seed, not in every other one.") var diskFaults = false
     @Flag(help: "The last line is JSON.") var json = false
@@ -43,7 +44,11 @@ struct Simulate: ParsableCommand {
             if verbose {
                 print("seed \(run.seed): \(report.violation ?? "holds") \(report.ended.sorted { $0.key < $1.key })")
             }
-            if report.violation != nil { explain(report, settings) }
+            if report.violation != nil {
+                explain(report, settings)
+            } else if follow != nil {
+                for line in report.trace { print("    \(line)") }
+            }
             if !json, total.seeds % 50 == 0 {
                 print("\(total.seeds) of \(runs.count) seeds, \(total.violations) violations")
             }
@@ -70,7 +75,7 @@ struct Simulate: ParsableCommand {
         // Whoever follows somebody has seen the short run, or wants this one.
         let smaller = follow == nil ? Shrinking(found, settings: settings) : nil
         let report = smaller?.report ?? found
-        for line in report.trace.suffix(follow == nil ? 60 : 400) { print("    \(line)") }
+        for line in report.trace.suffix(follow == nil ? 60 : .max) { print("    \(line)") }
         var again = "tandem-lab simulate --seeds 1 --from \(report.seed) --minutes \(minutes)"
         if settings.alwaysDiskFaults { again += " --disk-faults" }
         if let smaller {
