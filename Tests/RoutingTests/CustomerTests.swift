@@ -204,6 +204,20 @@ import Testing
         #expect(work?.identification == .forgotten && work?.queue == sales && bench.state.endReason == .abandoned)
     }
 
+    @Test func `a conversation is not forgotten while a queue has the ticket of whom its owner consulted`() {
+        var bench = Bench.conversation()
+        bench.give(.identify(Samples.zoe))
+        bench.connected()
+        bench.give(.consult(Transfer(to: .queue(QueueID("experts")), by: ann)))
+        bench.give(.end(by: ann))
+        bench.withdrawn(wasConnected: true)
+        #expect(bench.state.ended != nil && bench.give(.erase(Samples.zoe)).events.isEmpty)
+        let said = bench.give(
+            .withdrawn(Ticket(bench.state.id, 2), wasConnected: false, triedDirect: false, attempts: []))
+        #expect(said.toCustomers.count == 1, "the journey hears of the end of that wait")
+        #expect(bench.give(.erase(Samples.zoe)).events == [.erased])
+    }
+
     @Test func `erasures are worked off one by one, and those that wait say for how many`() {
         var list = Bench<ErasureState>("all")
         let first = list.give(.ask([Samples.zoe])).reply.erasures

@@ -7,7 +7,8 @@ extension ConversationTurn {
     mutating func erase(of customer: CustomerID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard work.identification.customer == customer, !state.isForgotten else { return .done }
-        guard state.ended != nil else { return take(.view) }
+        // The ticket of somebody who took part names the customer in its queue, and may be withdrawn only after the end.
+        guard state.ended != nil, state.participants.isEmpty else { return take(.view) }
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
         return .done
