@@ -34,6 +34,9 @@ extension MalformedRequestTests {
             status: 404),
         Case(name: "audit of two kinds", method: "GET", path: "/api/v1/audit?customer=a&agent=b", status: 400),
         Case(name: "a backup behind nothing", method: "GET", path: "/api/v1/cluster/backups?cursor=x", status: 400),
+        Case(
+            name: "keys that nobody has read", method: "POST", path: "/api/v1/cluster/backups/keys/written",
+            body: text(#"{"lastErasure":99}"#), status: 409),
         Case(name: "audit of one who can be none", method: "GET", path: "/api/v1/audit?customer=ann", status: 404),
         Case(
             name: "an event type for ever and without purpose", method: "PUT", path: "/api/v1/event-types/visit",

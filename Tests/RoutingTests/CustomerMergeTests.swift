@@ -9,6 +9,8 @@ import Testing
         /// In order between each two, as streams deliver them.
         private(set) var words: [(from: String, to: To<CustomerCommand>)] = []
         var own: [String: [JourneyEvent]] = [:]
+        /// What each has put aside.
+        private(set) var archives: [String: [Archived]] = [:]
 
         init(_ names: [String]) {
             for name in names { give(name, .create(CustomerProfile(name: name), [])) }
@@ -21,6 +23,7 @@ import Testing
             }
             let said = bench.give(command)
             customers[name] = bench
+            archives[name, default: []] += said.archived
             words += said.toCustomers.map { (name, $0) }
             return said.reply
         }
@@ -63,12 +66,24 @@ import Testing
         for name in names {
             let view = try #require(town.view(name))
             #expect(view.history.events == (town.own[name] ?? []).suffix(RecentHistory.eventCount))
+            #expect(town.archives[name] == (town.own[name] ?? []).map { $0.archived() })
             #expect(view.profile.name == name)
+            let whole = view.joined(with: try view.merged.map { try #require(town.view($0.key)) })
+            let all = ([name] + view.merged.map(\.key)).flatMap { town.own[$0] ?? [] }.sorted { $0.time < $1.time }
+            #expect(whole.history.events == all.suffix(RecentHistory.eventCount))
             // Both say the same, and nobody stands for others who is stood for.
             if let primary = view.primary {
                 #expect(town.view(primary.key)?.merged.contains(view.id) == true && view.merged.isEmpty)
             }
             for other in view.merged { #expect(town.view(other.key)?.primary == view.id, "\(name) has \(other)") }
+        }
+        // All are taken apart again.
+        for name in names { for other in town.view(name)?.merged ?? [] { town.give(name, .unmerge(other)) } }
+        while !town.words.isEmpty { town.deliver(&random) }
+        for name in names {
+            let view = try #require(town.view(name))
+            #expect(view.primary == nil && view.merged.isEmpty)
+            #expect(view.history.events == (town.own[name] ?? []).suffix(RecentHistory.eventCount))
         }
     }
 

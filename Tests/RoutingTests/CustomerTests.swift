@@ -233,6 +233,26 @@ import Testing
         #expect(list.give(.ask([Samples.zoe])).reply.erasures.contains { $0.number > 2 })
     }
 
+    @Test func `an erasure is done only when keys that were read after its wish are written`() throws {
+        var list = Bench<ErasureState>("all")
+        func stages() -> [Erasure.Stage] { (1...9).flatMap { list.give(.find($0)).reply.erasures.map(\.stage) } }
+        func forget(_ customer: CustomerID) throws {
+            let number = try #require(list.give(.ask([customer])).reply.erasures.first).number
+            list.give(.note(number, .done, openConversations: 0))
+        }
+        #expect(list.give(.wroteKeys(0)).reply.last == nil, "none were read")
+        try forget(Samples.zoe)
+        let old = try #require(list.give(.readKeys).reply.last)
+        try forget(ben)
+        #expect(stages() == [.done, .awaitingBackup] && list.give(.pending).reply.erasures.isEmpty)
+        #expect(list.give(.wroteKeys(old)).reply.last == old && stages() == [.done, .awaitingBackup])
+        let new = try #require(list.give(.readKeys).reply.last)
+        try forget(CustomerID("p-cid"))
+        #expect(stages() == [.done, .awaitingBackup, .awaitingBackup], "to read is not to write")
+        #expect(list.give(.wroteKeys(new)).reply.last == new && stages() == [.done, .done, .awaitingBackup])
+        for wrong in [old, 99] { #expect(list.give(.wroteKeys(wrong)).reply.last == nil) }
+    }
+
     @Test func `what was held up is purged after whatever was purged before`() {
         var list = Bench<ErasureState>("all")
         list.give(.ask([Samples.zoe]))

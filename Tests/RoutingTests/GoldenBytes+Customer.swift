@@ -138,6 +138,8 @@ extension GoldenBytes {
           010105702d7a6f65
         erasure event noted
           02010100
+        erasure event backedUp
+          0301
         erasure command pending
           01
         erasure command find
@@ -146,11 +148,15 @@ extension GoldenBytes {
           030105702d7a6f65
         erasure command note
           04ac020002
+        erasure command readKeys
+          05
+        erasure command wroteKeys
+          0602
         state nothing to forget
-          010000
+          01000000
         state of two to be forgotten
           010403010105702d7a6f650000ceeeb54006000100c0c6fbeeb540060004020105702d62656e4042ddeeb54006000000
-          4042ddeeb540060002030105702d7a6f658084eceeb540060000008084eceeb540060003
+          4042ddeeb540060002030105702d7a6f658084eceeb540060000008084eceeb540060003010100000000000000
         thread event begun
           0103632d39
         thread event letGo

@@ -98,7 +98,7 @@ import Testing
     }
 
     /// What the tables sum up to, and the version that names them.
-    private static let written: (version: UInt32, sum: UInt64) = (18, 310_480_709_974_925_797)
+    private static let written: (version: UInt32, sum: UInt64) = (19, 18_315_396_257_252_331_629)
 
     @Test func `changed bytes have a new version`() {
         let tables =

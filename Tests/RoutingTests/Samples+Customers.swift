@@ -75,9 +75,9 @@ extension Samples {
         ]
     }
 
-    static let erasureEvents: [ErasureEvent] = [.asked([zoe]), .noted(1, .purging, openConversations: 0)]
+    static let erasureEvents: [ErasureEvent] = [.asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1)]
     static let erasureCommands: [ErasureCommand] = [
-        .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2),
+        .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2), .readKeys, .wroteKeys(2),
     ]
     static let erasureStates: [NamedState<ErasureState>] = [
         NamedState("nothing to forget", key: "all", []),

@@ -25,8 +25,18 @@ enum BackupRoutes {
             method: "GET", template: "\(path)/keys", summary: "Read the next keys of customers, which open a backup",
             roles: [.admin], query: [cursor],
             answers: [
-                .init(status: 200, note: "Nobody who is to be forgotten is among them.", schema: .backup(.backupKeys))
+                .init(
+                    status: 200, note: "Nobody who is to be forgotten is among them.",
+                    schema: .backup(
+                        .backupKeys, .optional("lastErasure", .lastErasure, "On the first page; to be told back.")))
             ], handler: readKeys),
+        Route(
+            method: "POST", template: "\(path)/keys/written",
+            summary: "Say that keys which were read have replaced all older ones",
+            roles: [.admin],
+            body: .json(.object([.required("lastErasure", .lastErasure, "As their first page said.")])),
+            answers: [.init(status: 204, note: "Erasures that waited for these keys are done.", schema: nil)],
+            handler: wroteKeys),
         Route(
             method: "POST", template: path, summary: "Restore records of a backup", roles: [.admin],
             body: .lines(.restoredRecord),
@@ -47,15 +57,26 @@ enum BackupRoutes {
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let (keys, next) = try await BackupReader(services.system).keys(after: request.query["cursor"] ?? "")
+        let cursor = request.query["cursor"]
+        // Before any key leaves: from now on erasures wait for the file.
+        let last = cursor == nil ? try await services.system.erasures.perform(.readKeys).last : nil
+        let (keys, next) = try await BackupReader(services.system).keys(after: cursor ?? "")
         let items = keys.map { customer, keys -> JSONValue in
             ["customer": .text(customer.key), "keys": .text(Base64URL.encode(keys.encoded))]
         }
-        return try await page(items, next, services)
+        return try await page(items, next, lastErasure: last, services)
+    }
+
+    private static func wroteKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let last = UInt64(clamping: request.body["lastErasure"]?.integer ?? 0)
+        guard try await services.system.erasures.perform(.wroteKeys(last)).last != nil else {
+            throw Problem.conflict("These are not the newest keys that were read and written; read them again")
+        }
+        return .noContent
     }
 
     private static func page(
-        _ items: [JSONValue], _ next: String?, _ services: APIServices
+        _ items: [JSONValue], _ next: String?, lastErasure: UInt64? = nil, _ services: APIServices
     ) async throws -> APIAnswer {
         let origin = try await services.centre().origin
         return APIAnswer(
@@ -63,6 +84,7 @@ enum BackupRoutes {
             .fields([
                 "cluster": .text(origin == 0 ? "" : "\(origin)"), "items": .list(items),
                 "nextCursor": next.map { .text($0) }, "asOf": .time(services.now),
+                "lastErasure": lastErasure.map { .integer(Int64(clamping: $0)) },
             ]))
     }
 
@@ -86,7 +108,10 @@ enum BackupRoutes {
             case .refused(let reason): throw Problem.invalid("/content", "cannot be restored: \(reason)")
             }
         }
-        return await batch.answer(try batch.lines(of: request), request)
+        let lines = try batch.lines(of: request)
+        // Whoever restores has a file of keys.
+        _ = try await services.system.erasures.perform(.readKeys)
+        return await batch.answer(lines, request)
     }
 
     private static func record(_ body: JSONValue) throws(Problem) -> (BackupRecord, CustomerKeys?) {

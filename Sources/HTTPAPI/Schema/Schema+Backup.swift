@@ -11,14 +11,19 @@ extension Schema {
     ]
 
     /// A page of one cluster: keys of another one are of no use.
-    static func backup(_ item: Schema) -> Schema {
-        .object([
-            .required(
-                "cluster", .text(0...64), "Another one for each that was founded; empty before its first configuration."
-            ),
-            .required("items", .list(item)), .optional("nextCursor", .text(1...1_000)), .required("asOf", .time),
-        ])
+    static func backup(_ item: Schema, _ more: Field...) -> Schema {
+        .object(
+            [
+                .required(
+                    "cluster", .text(0...64),
+                    "Another one for each that was founded; empty before its first configuration."
+                ),
+                .required("items", .list(item)), .optional("nextCursor", .text(1...1_000)), .required("asOf", .time),
+            ] + more)
     }
+
+    /// Names one reading of all keys.
+    static let lastErasure = Schema.integer(0...Int64.max)
 
     package static let backupRecord = Schema.object(recordFields)
     /// A record with the keys that are kept apart.

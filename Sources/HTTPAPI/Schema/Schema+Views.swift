@@ -366,8 +366,8 @@ extension Schema {
     package static let erasure = Schema.object([
         .required("id", anyText), .required("kind", .choice(["erasure"])),
         .required(
-            "state", .choice(["erasing", "purging", "done"]),
-            "Entities forget; then disks do, so that no file holds it any more."),
+            "state", .choice(["erasing", "purging", "awaitingBackup", "done"]),
+            "Entities forget; then disks do; then the file of keys that goes with the backups, where there is one."),
         .required("customers", .list(anyText), "All who were merged."),
         .required("openConversations", count, "Those are waited for."), .required("createdAt", .time),
         .optional("endedAt", .time),

@@ -9,16 +9,17 @@ struct Backup: AsyncParsableCommand {
             A backup is two files. The first has the configuration, the customers with all that has happened, and the \
             conversations; what concerns a customer is sealed there. The second has the customers' keys. Whoever is forgotten \
             is missing in the keys that are written afterwards, and with those no backup brings it back, however old: so keep \
-            one file of keys for all backups, write it often, and keep no other.
+            one file of keys for all backups, write it often, and keep no other. An erasure is done only when that is written anew.
             """,
         subcommands: [BackupCreate.self, BackupKeys.self, BackupRestore.self])
 
     /// Writes all pages of a list into a file.
-    /// - Returns: how many records it has.
+    /// - Returns: how many records it has, and the first page.
     static func write(
         _ path: String, _ kind: BackupFile.Kind, of list: String, from client: APIClient
-    ) async throws -> Int {
-        var page = try await page(of: list, after: nil, from: client)
+    ) async throws -> (count: Int, first: JSONValue) {
+        let first = try await page(of: list, after: nil, from: client)
+        var page = first
         let cluster = page["cluster"]?.text ?? ""
         // Without its keys no backup is of use, and a cluster that was lost has none.
         if kind == .keys, let known = try BackupFile.cluster(of: path, .keys), known != cluster {
@@ -35,11 +36,20 @@ struct Backup: AsyncParsableCommand {
                 page = try await self.page(of: list, after: cursor, from: client)
             }
             try file.finish()
-            return file.count
+            return (file.count, first)
         } catch {
             file.discard()
             throw CommandFailure(error, doing: "\(path) was not written")
         }
+    }
+
+    /// Writes the file of keys anew, and tells the erasures that wait for it.
+    /// - Returns: of how many customers it has the keys.
+    static func writeKeys(_ path: String, _ options: ServerOptions) async throws -> Int {
+        let (count, first) = try await write(path, .keys, of: "backups/keys", from: try options.client())
+        _ = try await ClusterRequest(options: options, failure: "\(path) is written, but erasures still wait for it")
+            .send("POST", "/backups/keys/written", .object(["lastErasure": first["lastErasure"] ?? .null]))
+        return count
     }
 
     private static func page(of list: String, after cursor: String?, from client: APIClient) async throws -> JSONValue {
@@ -67,10 +77,9 @@ struct BackupCreate: AsyncParsableCommand {
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
-        let client = try options.client()
-        let records = try await Backup.write(file, .records, of: "backups", from: client)
+        let records = try await Backup.write(file, .records, of: "backups", from: try options.client()).count
         // Afterwards: whoever is in the backup has its key here.
-        let customers = try await Backup.write(keys, .keys, of: "backups/keys", from: client)
+        let customers = try await Backup.writeKeys(keys, options)
         Console.say("\(file) has \(records) records, and \(keys) the keys of \(customers) customers. Keep them apart.")
     }
 }
@@ -79,13 +88,13 @@ struct BackupCreate: AsyncParsableCommand {
 struct BackupKeys: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "keys", abstract: "Write the keys of all customers anew, without those who were forgotten.",
-        discussion: "Run it at least as often as erasures have to reach the backups.")
+        discussion: "Erasures are in the state awaitingBackup until then.")
 
     @Argument(help: "The file of keys for all backups.", completion: .file()) var file: String
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
-        let customers = try await Backup.write(file, .keys, of: "backups/keys", from: try options.client())
+        let customers = try await Backup.writeKeys(file, options)
         Console.say("\(file) has the keys of \(customers) customers. No other file of keys should be left.")
     }
 }

@@ -8,15 +8,21 @@ public struct Erasure: Sendable, Equatable, WireValue {
         /// No entity knows them; what disks hold from before is being removed. A late word of a conversation may bring one back:
         /// then this begins anew.
         case purging = 1
+        /// No node has anything, but the file of keys that goes with the backups was read before the wish, and opens them.
+        case awaitingBackup = 3
         case done = 2
 
         public var description: String {
             switch self {
             case .erasing: "erasing"
             case .purging: "purging"
+            case .awaitingBackup: "awaitingBackup"
             case .done: "done"
             }
         }
+
+        /// Whether nodes have still something to do.
+        fileprivate var isPending: Bool { self == .erasing || self == .purging }
     }
 
     public static let customerLimit = CustomerState.mergedLimit + 1
@@ -71,7 +77,7 @@ public struct ErasureState: Entity, Equatable {
     public static let id = EntityID(.erasures, "all")
     /// Erasures under way at once.
     public static let pendingLimit = 5_000
-    /// Those that are done, the last ones.
+    /// Those with which the nodes are through, the last ones.
     private static let doneLimit = 1_000
     private static let version: UInt8 = 1
 
@@ -79,12 +85,14 @@ public struct ErasureState: Entity, Equatable {
     private var last: UInt64 = 0
     /// In the order in which they were asked for.
     private var erasures: [Erasure] = []
+    /// Who was wished away behind this number may be in the backups' file of keys; nil: there is no such file.
+    private var backedUp: UInt64?
 
     public init(key: String) {}
 
     public func nextDue(soft: Soft) -> Instant? { nil }
 
-    private var pending: [Erasure] { erasures.filter { $0.stage != .done } }
+    private var pending: [Erasure] { erasures.filter(\.stage.isPending) }
 
     public func decide(
         _ command: ErasureCommand, soft: inout Soft, in context: inout DecisionContext
@@ -104,6 +112,10 @@ public struct ErasureState: Entity, Equatable {
                 known.stage != stage || known.openConversations != open
             else { return Decision(ErasureReply([])) }
             return Decision(ErasureReply([]), events: [.noted(number, stage, openConversations: open)])
+        case .readKeys: return Decision(ErasureReply([], last: last), events: backedUp == nil ? [.backedUp(last)] : [])
+        case .wroteKeys(let number):
+            guard let backedUp, backedUp <= number, number <= last else { return Decision(ErasureReply([])) }
+            return Decision(ErasureReply([], last: number), events: number == backedUp ? [] : [.backedUp(number)])
         }
     }
 
@@ -114,37 +126,52 @@ public struct ErasureState: Entity, Equatable {
             erasures.append(Erasure(last, customers, at: time))
         case .noted(let number, let stage, let open):
             guard let place = erasures.firstIndex(where: { $0.number == number }) else { return }
-            if erasures[place].stage != stage {
-                last += 1
-                (erasures[place].changed, erasures[place].step) = (time, last)
-            }
-            (erasures[place].stage, erasures[place].openConversations) = (stage, open)
-            let done = erasures.indices.filter { erasures[$0].stage == .done }
+            begin(stage == .done && number > backedUp ?? .max ? .awaitingBackup : stage, at: place, time)
+            erasures[place].openConversations = open
+            let done = erasures.indices.filter { !erasures[$0].stage.isPending }
             if done.count > Self.doneLimit { erasures.remove(at: done[0]) }
+        case .backedUp(let number):
+            backedUp = number
+            for place in erasures.indices where erasures[place].stage == .awaitingBackup {
+                if erasures[place].number <= number { begin(.done, at: place, time) }
+            }
         }
+    }
+
+    private mutating func begin(_ stage: Erasure.Stage, at place: Int, _ time: Instant) {
+        guard erasures[place].stage != stage else { return }
+        last += 1
+        (erasures[place].stage, erasures[place].changed, erasures[place].step) = (stage, time, last)
     }
 
     public func encodeState(into writer: inout ByteWriter) {
         writer.write(Self.version)
         writer.writeVariable(last)
         writer.write(erasures)
+        writer.write(optional: backedUp)
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
         try reader.readStateVersion(of: Self.kind, newest: Self.version)
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.pendingLimit + Self.doneLimit)
+        backedUp = try reader.readOptionalNumber()
     }
 }
 
 public enum ErasureCommand: EntityCommand, Equatable {
-    /// Those that are not done.
+    /// Those for which nodes have still something to do.
     case pending
     case find(UInt64)
     /// Answered with the one that is under way, where the same was asked before; with none where too many are.
     case ask([CustomerID])
-    /// How far one is.
+    /// How far the nodes are with one.
     case note(UInt64, Erasure.Stage, openConversations: UInt64)
+    /// Keys are about to leave the cluster, or have come from outside; answered with the last number that was given.
+    case readKeys
+    /// The keys that were read at this number have taken the place of all older ones. Answered with no number where newer ones
+    /// were written before: the file may have lost them.
+    case wroteKeys(UInt64)
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
@@ -152,7 +179,7 @@ public enum ErasureCommand: EntityCommand, Equatable {
     public var isRead: Bool {
         switch self {
         case .pending, .find: true
-        case .ask, .note: false
+        case .ask, .note, .readKeys, .wroteKeys: false
         }
     }
 
@@ -170,6 +197,10 @@ public enum ErasureCommand: EntityCommand, Equatable {
             writer.writeVariable(number)
             writer.write(stage.rawValue)
             writer.writeVariable(open)
+        case .readKeys: writer.write(UInt8(5))
+        case .wroteKeys(let number):
+            writer.write(UInt8(6))
+            writer.writeVariable(number)
         }
     }
 
@@ -182,6 +213,8 @@ public enum ErasureCommand: EntityCommand, Equatable {
             self = .note(
                 try reader.readVariable(), try readCase(Erasure.Stage.self, from: &reader),
                 openConversations: try reader.readVariable())
+        case 5: self = .readKeys
+        case 6: self = .wroteKeys(try reader.readVariable())
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -190,6 +223,8 @@ public enum ErasureCommand: EntityCommand, Equatable {
 public enum ErasureEvent: WireValue, Equatable {
     case asked([CustomerID])
     case noted(UInt64, Erasure.Stage, openConversations: UInt64)
+    /// The backups' file of keys has nobody of an erasure up to this number, and may have anybody else.
+    case backedUp(UInt64)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -201,6 +236,9 @@ public enum ErasureEvent: WireValue, Equatable {
             writer.writeVariable(number)
             writer.write(stage.rawValue)
             writer.writeVariable(open)
+        case .backedUp(let number):
+            writer.write(UInt8(3))
+            writer.writeVariable(number)
         }
     }
 
@@ -211,6 +249,7 @@ public enum ErasureEvent: WireValue, Equatable {
             self = .noted(
                 try reader.readVariable(), try readCase(Erasure.Stage.self, from: &reader),
                 openConversations: try reader.readVariable())
+        case 3: self = .backedUp(try reader.readVariable())
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
@@ -218,10 +257,18 @@ public enum ErasureEvent: WireValue, Equatable {
 
 public struct ErasureReply: EntityMessage, Equatable {
     public let erasures: [Erasure]
+    /// For who reads or writes keys: of no erasure up to this number are they among them.
+    public let last: UInt64?
 
-    public init(_ erasures: [Erasure]) { self.erasures = erasures }
-    public func encode(into writer: inout ByteWriter) { writer.write(erasures) }
+    public init(_ erasures: [Erasure], last: UInt64? = nil) { (self.erasures, self.last) = (erasures, last) }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(erasures)
+        writer.write(optional: last)
+    }
+
     public init(from reader: inout ByteReader) throws(WireError) {
         erasures = try reader.readList(limit: ErasureState.pendingLimit)
+        last = try reader.readOptionalNumber()
     }
 }

@@ -14,6 +14,8 @@ final class CustomerSource: @unchecked Sendable {
 
     private let centre: SimulatedCentre
     private var dice: SeededRandom
+    /// Whether somebody keeps a file of keys, for which erasures wait.
+    private let hasBackups: Bool
     private var calls: ClientCalls { centre.calls }
     private var world: SimulatedWorld { centre.cluster.world }
     /// Each request that changes something has a key of its own.
@@ -25,6 +27,7 @@ final class CustomerSource: @unchecked Sendable {
 
     init(centre: SimulatedCentre, seed: UInt64) {
         self.centre = centre
+        hasBackups = seed % 4 == 0
         dice = SeededRandom(seed: StableHash.combine(seed, StableHash.of("customers")))
     }
 
@@ -77,9 +80,10 @@ final class CustomerSource: @unchecked Sendable {
         case 11:
             let number = UInt64(dice.pick(1...3))
             let commands: [ErasureCommand] = [
-                .pending, .find(number), .ask([customer]), .note(number, .done, openConversations: 0),
+                .pending, .find(number), .ask([customer]), .note(number, .done, openConversations: 0), .readKeys,
+                .wroteKeys(number),
             ]
-            calls.call(commands[Int(dice.pick(0...3))], on: ErasureState.id, key: key()) { _ in }
+            calls.call(commands[Int(dice.pick(0...(hasBackups ? 5 : 3)))], on: ErasureState.id, key: key()) { _ in }
         case 12: copy(customer)
         default: visit(customer)
         }

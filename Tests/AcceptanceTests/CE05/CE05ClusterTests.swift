@@ -10,14 +10,18 @@ import Testing
     private static let refrain = String(repeating: "la", count: 1_000)
     let cluster = ProcessCluster(4)
 
-    @Test func `nothing of a customer who was forgotten is on any disk, though a node was away`() async throws {
+    @Test func `nothing of a customer who was forgotten is on any disk or in any backup, though a node was away`()
+        async throws
+    {
         let centre = try await startFounders()
         let (customer, conversation) = try await plant(centre)
         try await plantInThread(cluster.centre(["n1"]), cluster.centre(["n2"]))
         let merged = try await plantCallback(mergedInto: customer, centre)
         try await plantAnonymously(centre)
         try await fillArchive(of: customer, saying: Self.secret)
-        let traces = try await keys(of: [customer, merged]) + [Data(Self.secret.utf8), Data(Self.number.utf8)]
+        _ = try await cluster.control("backup", "create", "before.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") }
+        let traces = keys + [Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
             for (place, trace) in (traces + [Data(Self.refrain.utf8)]).enumerated() {
                 try await cluster.wait("\(node) has trace \(place)") {
@@ -46,7 +50,13 @@ import Testing
         #expect(left["state"] == "ended" && left["customer"] == [:] && left["attributes"] == [:], "\(left)")
 
         try await cluster.startAndWait("n3")
-        try await centre.wait("disks forget", operation, within: .seconds(60)) { $0["state"] == "done" }
+        try await centre.wait("disks forget", operation, within: .seconds(60)) { $0["state"] == "awaitingBackup" }
+        #expect(try cluster.backup("keys.jsonl", holdsAnyOf: keys))
+        _ = try await cluster.control("backup", "create", "after.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
+        for file in ["before.jsonl", "after.jsonl", "keys.jsonl"] {
+            #expect(try !cluster.backup(file, holdsAnyOf: traces), "\(file)")
+        }
         try await stop(Self.nodes)
         for node in Self.nodes {
             #expect(try cluster.files(in: "data/\(node)", holdingAnyOf: traces) == [])
@@ -72,19 +82,6 @@ import Testing
         for node in nodes {
             cluster.signal(SIGTERM, node)
             #expect(try await cluster.end(of: node).code == 0)
-        }
-    }
-
-    /// With what their journeys are sealed.
-    private func keys(of customers: [String]) async throws -> [Data] {
-        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: Self.nodes)
-        let lines = try JSON.lines(of: cluster.contents(of: "keys.jsonl"))
-        return try customers.map { customer in
-            let line = lines.first { $0["customer"]?.text == customer }
-            let keys = try #require(line?["keys"]?.bytes)
-            // The lasting key comes first, behind its length.
-            try #require(keys.first == 32)
-            return Data(keys.dropFirst().prefix(32))
         }
     }
 

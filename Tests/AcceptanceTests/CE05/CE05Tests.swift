@@ -1,3 +1,4 @@
+import APIClient
 import Testing
 
 /// CE05, personalized routing for digital interactions: who it is, as clients see it.
@@ -73,6 +74,16 @@ struct CE05Tests {
         #expect(mail["treatment"] == nil && mail["priority"] == 0, "though the rule fits either: \(mail)")
         let resolved = try await centre.get("admin", "POST", "/customers/resolve", ["email": "home@example.test"])
         #expect(resolved == ["match": "several"])
+        // Nobody knows when the stream is open, so they write until it tells of them.
+        let events = try centre.events("conversation:*", for: "admin")
+        let writing = Task {
+            while true {
+                _ = try await write("email", to: "mail-9", from: ["email": "home@example.test"])
+                try await Task.sleep(for: .milliseconds(200))
+            }
+        }
+        defer { writing.cancel() }
+        #expect(try await events.contains { $0.event == "com.tandem.conversation.customerAmbiguous.v1" })
     }
 
     @Test func `a customer can be changed, and is found by its new number alone`() async throws {

@@ -37,11 +37,6 @@ import Testing
         return (customer, id)
     }
 
-    /// What the records of a backup hold, without the base64 around it.
-    private func decoded(_ path: String) throws -> [Data] {
-        try JSON.lines(of: cluster.contents(of: path)).compactMap { $0["content"]?.bytes }
-    }
-
     @Test func `a new cluster has what the lost one had, but nothing of who was forgotten since`() async throws {
         try await cluster.prepare(agents: ["ann"])
         try await cluster.prepareFounder("n1")
@@ -56,18 +51,17 @@ import Testing
         let call = try await centre.call("line")
         let told = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
         #expect(told.contains("the keys of 2 customers"), "\(told)")
-        let records = try decoded("backup.jsonl")
-        #expect(records.contains { $0.range(of: Data(Self.document.utf8)) != nil }, "the queue can be read")
-        #expect(try cluster.files(in: "backup.jsonl", holding: Self.forgotten).isEmpty)
-        #expect(!records.contains { $0.range(of: Data(Self.forgotten.utf8)) != nil }, "it is sealed")
+        #expect(try cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.document.utf8)]), "the queue can be read")
+        #expect(try !cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.forgotten.utf8)]), "it is sealed")
 
         // An open conversation would hold it up.
         try await centre.get("integration", "POST", "/conversations/\(gone.message)/abandon")
         let erasure = try await centre.get("compliance", "DELETE", "/customers/\(gone.customer)")
-        try await centre.wait("it is forgotten", "/cluster/operations/\(erasure["id"]?.text ?? "")") {
-            $0["state"] == "done"
-        }
+        let operation = "/cluster/operations/\(erasure["id"]?.text ?? "")"
+        try await centre.wait("the node has forgotten", operation) { $0["state"] == "awaitingBackup" }
+        let key = try cluster.key(of: gone.customer, in: "keys.jsonl")
         _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         #expect(try cluster.files(in: "keys.jsonl", holding: gone.customer).isEmpty)
         #expect(try !cluster.files(in: "keys.jsonl", holding: there.customer).isEmpty)
 
@@ -84,7 +78,10 @@ import Testing
 
         #expect(try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404)
         #expect(try cluster.files(in: Self.data, holding: Self.forgotten).isEmpty)
-        #expect(try !cluster.files(in: Self.data, holding: Self.kept).isEmpty, "what is there would be found")
+        #expect(try cluster.files(in: Self.data, holdingAnyOf: [key]).isEmpty)
+        for trace in [Data(Self.kept.utf8), try cluster.key(of: there.customer, in: "keys.jsonl")] {
+            #expect(try !cluster.files(in: Self.data, holdingAnyOf: [trace]).isEmpty, "what is there would be found")
+        }
         let found = try await centre.get("admin", "GET", "/customers?email=\(Self.kept)@example.org")
         #expect(found["items"]?.list.first?["id"]?.text == there.customer, "\(found)")
         let journey = try await centre.get("admin", "GET", "/customers/\(there.customer)/journey")

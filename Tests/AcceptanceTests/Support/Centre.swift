@@ -93,10 +93,12 @@ struct Centre: Sendable {
 
     /// The stream that an agent's desktop reads.
     func events(of agent: String) throws -> AsyncThrowingStream<ServerSentEvent, any Error> {
-        APIClient(
-            servers: servers, token: try token(of: "agent:\(agent)"), group: MultiThreadedEventLoopGroup.singleton
-        )
-        .events("/api/v1/events?topics=agent:\(agent)")
+        try events("agent:\(agent)", for: "agent:\(agent)")
+    }
+
+    func events(_ topics: String, for who: String) throws -> AsyncThrowingStream<ServerSentEvent, any Error> {
+        APIClient(servers: servers, token: try token(of: who), group: MultiThreadedEventLoopGroup.singleton)
+            .events("/api/v1/events?topics=\(topics)")
     }
 
     // MARK: configuration
