@@ -24,8 +24,8 @@ enum ShardRoutes {
             ], handler: transfer),
     ]
 
-    /// How often, and after which pause, the new leader is looked for: two seconds in all.
-    private static let looks = 100
+    /// How long, and after which pause, the new leader is looked for.
+    private static let patience = Span.seconds(2)
     private static let pause = Duration.milliseconds(20)
 
     // MARK: list
@@ -113,7 +113,7 @@ enum ShardRoutes {
             let nodes = map.replicas(of: shard).map(\.name).joined(separator: ", ")
             throw Problem.conflict("\(heir.name.prefix(64)) keeps no replica of shard \(number); \(nodes) do")
         }
-        guard let leader = node.leader(of: shard) else {
+        guard let leader = await leader(of: shard, asking: heir, node) ?? node.leader(of: shard) else {
             throw Problem.notExecuted("Shard \(number) has no leader at the moment")
         }
         // It is to stay there.
@@ -130,9 +130,16 @@ enum ShardRoutes {
         return APIAnswer(200, ["shard": .integer(Int64(number)), "leader": .text(heir.name)])
     }
 
+    /// A node without a replica only guesses, and learns better only from a call that is refused: it asks one that has a replica.
+    private static func leader(of shard: ShardID, asking keeper: NodeID, _ node: ClusterNode) async -> NodeID? {
+        if node.map.hosts(node.id, shard) { return node.leader(of: shard) }
+        return try? await node.shardReports(of: keeper).first { $0.shard == shard }?.leader
+    }
+
     private static func waitUntilLeads(_ heir: NodeID, _ shard: ShardID, _ node: ClusterNode) async throws {
-        for _ in 0..<looks {
-            if node.leader(of: shard) == heir { return }
+        let end = node.world.clock.now + patience
+        while node.world.clock.now < end {
+            if await leader(of: shard, asking: heir, node) == heir { return }
             try await Task.sleep(for: pause)
         }
         throw Problem.outcomeUnknown(

@@ -61,6 +61,18 @@ import Testing
         #expect(placed.count == 8)
         #expect(placed.allSatisfy { $0.replicas.map(\.node).sorted() == names })
 
+        // A node that keeps nothing hears of no leader, and is asked all the same.
+        try await cluster.prepareJoiner("n4", seeds: names, token: try await cluster.token(for: "n4", of: names))
+        try await cluster.startAndWait("n4")
+        for heir in names {
+            try await cluster.wait("n4 has \(heir) lead") {
+                try await cluster.ask(["n4"], "shards", "transfer", "5", "--to", heir).code == 0
+            }
+            #expect(try await shards([heir])[5].leader == heir)
+        }
+        cluster.signal(SIGTERM, "n4")
+        #expect(try await cluster.end(of: "n4").code == 0)
+
         cluster.signal(SIGKILL, "n1")
         #expect(try await cluster.end(of: "n1").code == SIGKILL)
         let rest = ["n2", "n3"]
