@@ -6,8 +6,8 @@ extension ConversationTurn {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
         guard state.restored(from: bytes) != nil else { return .unknown }
         log(.restored(bytes))
-        guard state.isOpen, let media = state.work?.media else { return .done }
         for participant in state.participants { over(participant, []) }
+        guard state.isOpen, let media = state.work?.media else { return .done }
         // Whoever was on the line is not there any more; everything else goes on waiting at its age.
         if media == .voice || media == .chat, state.wish == nil { log(.endWished(.failed)) }
         withdrawn(state.ticket, wasConnected: state.owner != nil, triedDirect: false, [])
