@@ -101,11 +101,12 @@ class Replace(Play):
         kept = next(item for item in cluster.read("/cluster")["nodes"] if item["id"] == victim)["replicas"]
         if kept:
             found.append(f"the map still gives {victim} {kept} shards")
-        # No list shows the registry's own group; each node tells of those that it keeps.
-        group = f'tandem_group_repairing{{group="{cluster.read("/cluster")["shards"]}"}}'
-        intact = [name for name in cluster.names if name != victim and (cluster.metrics(name) or {}).get(group) == 0]
-        if len(intact) != COPIES:
-            found.append(f"the registry has {len(intact)} intact copies")
+        # No list shows the groups behind the shards; each node tells of those that it keeps.
+        for number, what in enumerate(("registry", "key store"), cluster.read("/cluster")["shards"]):
+            group = f'tandem_group_repairing{{group="{number}"}}'
+            intact = [name for name in cluster.names if name != victim and (cluster.metrics(name) or {}).get(group) == 0]
+            if len(intact) != COPIES:
+                found.append(f"the {what} has {len(intact)} intact copies")
         return found
 
     def judge(self, tally, calls):

@@ -77,11 +77,11 @@ struct Disk: ParsableCommand {
             for (step, event) in contact.events.enumerated() {
                 number += 1
                 jsonBytes += Journeys.lineBytes(event, of: contact.customer)
-                let key = !unsealed && Journeys.told.contains(step) ? keys.lasting : nil
+                let kept = !unsealed && Journeys.told.contains(step) ? event.sealed(with: keys, by: sealer) : event
                 let entry = ArchivedEntry(
                     owner: customer.entity.description,
                     place: ArchivePlace(time: event.time.microseconds, number: number),
-                    content: event.archived(sealedWith: key, by: sealer).content)
+                    content: kept.archived().content)
                 open[group].append(entry)
                 bytes[group] += entry.size
                 if bytes[group] >= Self.partBytes { endPart(of: group) }
@@ -110,7 +110,7 @@ struct Disk: ParsableCommand {
             let began = ContinuousClock.now
             let page = try reader.newest(50, of: owner, group: UInt32(group), parts: 0..<parts[group])
             let keys = Self.keys(customer)
-            let read = try page.map { try JourneyEvent(archived: $0.content, keys: keys, by: sealer) }
+            let read = try page.map { try JourneyEvent(archived: $0.content).opened(with: keys, by: sealer) }
             times.append(Self.milliseconds(ContinuousClock.now - began))
             guard read.count == min(50, count), !read.contains(where: \.attributes.isEmpty) else {
                 throw ValidationError("\(owner) has \(page.count) events instead of \(count)")

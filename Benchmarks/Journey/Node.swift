@@ -79,9 +79,7 @@ struct JourneyLoad: Sendable {
             if isCold { PageCache.forget() }
             let began = ContinuousClock.now
             let page = try await system.node.archived(Self.page, of: customer.entity)
-            let events = try page.map {
-                try JourneyEvent(archived: $0.content, keys: CustomerKeys(), by: system.node.world.sealer)
-            }
+            let events = try page.map { try JourneyEvent(archived: $0.content) }
             times.append((ContinuousClock.now - began) / .milliseconds(1))
             guard events.count >= min(Self.page, told) else {
                 throw BenchError("\(customer) has only \(events.count) events")

@@ -22,6 +22,7 @@ public struct BackupReader: Sendable {
 
     private let system: TandemSystem
     private var node: ClusterNode { system.node }
+    private var store: KeyStore { KeyStore(system) }
 
     public init(_ system: TandemSystem) { self.system = system }
 
@@ -57,8 +58,8 @@ public struct BackupReader: Sendable {
     }
 
     private func keys(of id: CustomerID) async throws -> CustomerKeys? {
-        guard case .copy(_, let keys) = try await system.customer(id).perform(.copy) else { return nil }
-        return keys
+        let keys = try await store.keys(of: id)
+        return keys.lasting.isEmpty ? nil : keys
     }
 
     private func documents(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
@@ -105,8 +106,10 @@ public struct BackupReader: Sendable {
     // MARK: customers
 
     private func customer(_ id: CustomerID) async throws -> ([BackupRecord], BackupPlace.Rest?) {
-        // It may have been forgotten since it was listed.
-        guard case .copy(let state, let keys) = try await system.customer(id).perform(.copy) else { return ([], nil) }
+        // It may have been forgotten since it was listed. The keys come first: those that are made after an erasure seal nothing.
+        guard let keys = try await store.sealingKeys(of: id),
+            case .copy(let state) = try await system.customer(id).perform(.copy)
+        else { return ([], nil) }
         let sealed = node.world.sealer.seal(state, with: keys.lasting)
         let (events, rest) = try await journey(of: id, before: .init(time: .max, number: .max), keys)
         return ([BackupRecord(.customer, id: id.key, customer: id, content: sealed)] + events, rest)
@@ -150,11 +153,14 @@ public struct BackupReader: Sendable {
         guard case .copy(let state) = try await system.conversation(id).perform(.copy) else { return [] }
         var reader = ByteReader(state)
         let known = try ConversationState(key: id.key, decodingState: &reader)
-        // Who is forgotten is named by no conversation any more; one who is named and not there was lost with its shard.
-        guard let customer = try await whose(known), let keys = try await keys(of: customer) else {
+        guard let customer = try await whose(known) else {
             return [BackupRecord(.conversation, id: id.key, content: state)]
         }
-        let sealed = node.world.sealer.seal(state, with: keys.lasting)
+        let keys = try await store.sealingKeys(of: customer)
+        // Again, since it forgets before its customer does. One who is still named and not there was lost with its shard.
+        guard case .copy(let later) = try await system.conversation(id).perform(.copy) else { return [] }
+        guard let keys else { return [BackupRecord(.conversation, id: id.key, content: later)] }
+        let sealed = node.world.sealer.seal(later, with: keys.lasting)
         return [BackupRecord(.conversation, id: id.key, customer: customer, content: sealed)]
     }
 

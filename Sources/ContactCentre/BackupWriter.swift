@@ -32,7 +32,11 @@ public struct BackupWriter: Sendable {
             }
         case .customer:
             guard let keys, let state = open(record, keys) else { return Self.sealed }
-            switch try await system.customer(CustomerID(record.id)).perform(.restore(state, keys)) {
+            // First, so that nobody makes others for it.
+            guard try await KeyStore(system).restore(keys, of: CustomerID(record.id)) else {
+                return .refused("The cluster has other keys for this customer, or these are none")
+            }
+            switch try await system.customer(CustomerID(record.id)).perform(.restore(state)) {
             case .done: return .restored
             case .view: return .known
             default: return Self.unreadable

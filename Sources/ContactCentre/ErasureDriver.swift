@@ -57,7 +57,10 @@ public struct ErasureDriver: Sendable {
         for erasure in pending where erasure.stage == .erasing {
             var open: Set<ConversationID> = []
             for customer in erasure.customers {
-                open.formUnion(try await erase(customer, with: pending.flatMap(\.customers)))
+                let own = try await erase(customer, with: pending.flatMap(\.customers))
+                // Last: keys are made only for a customer who is there.
+                if own.isEmpty { try await KeyStore(system).erase(customer) }
+                open.formUnion(own)
             }
             let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
             _ = try await system.erasures.perform(
@@ -80,6 +83,7 @@ public struct ErasureDriver: Sendable {
     private func isKnown(_ customers: [CustomerID]) async throws -> Bool {
         for customer in customers {
             if case .view = try await system.customer(customer).perform(.view) { return true }
+            if try await !KeyStore(system).keys(of: customer).lasting.isEmpty { return true }
         }
         return false
     }
@@ -108,7 +112,7 @@ public struct ErasureDriver: Sendable {
         while true {
             let page = try await node.archived(200, of: customer.id.entity, before: place)
             for entry in page {
-                let event = try JourneyEvent(archived: entry.content, keys: customer.keys, by: node.world.sealer)
+                let event = try JourneyEvent(archived: entry.content)
                 if let conversation = event.conversation { all.insert(conversation) }
             }
             guard let last = page.last else { return all }

@@ -48,6 +48,15 @@ public distributed actor Customer {
     }
 }
 
+/// The typed face of a customer's keys; ``KeyStore`` says how they are used.
+distributed actor DataKeys {
+    typealias ActorSystem = TandemSystem
+
+    distributed func perform(_ command: DataKeysCommand) async throws -> CustomerKeys {
+        throw CallError.notExecuted(.notHere)
+    }
+}
+
 /// The typed face of an identifier, which knows its customers.
 public distributed actor Identifier {
     public typealias ActorSystem = TandemSystem
@@ -94,6 +103,9 @@ extension TandemSystem {
         try ConversationThread.resolve(id: id.entity, using: self)
     }
     public func customer(_ id: CustomerID) throws -> Customer { try Customer.resolve(id: id.entity, using: self) }
+    func dataKeys(of customer: CustomerID) throws -> DataKeys {
+        try DataKeys.resolve(id: DataKeysState.id(of: customer), using: self)
+    }
     public func identifier(_ id: CustomerIdentifier) throws -> Identifier {
         try Identifier.resolve(id: id.entity, using: self)
     }
@@ -120,6 +132,7 @@ extension MethodTable {
         table.register(IdentifierState.self)
         table.register(ErasureState.self)
         table.register(AuditState.self)
+        table.register(DataKeysState.self)
         return table
     }
 }

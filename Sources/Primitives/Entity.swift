@@ -17,10 +17,13 @@ public protocol EntityCommand: EntityMessage {
     static var kind: EntityKind { get }
     /// True for a question that never writes, so that a lost answer may be asked for again.
     var isRead: Bool { get }
+    /// True where twice is as once, so that it may be sent again without a key.
+    var isRepeatable: Bool { get }
 }
 
 extension EntityCommand {
     public var isRead: Bool { false }
+    public var isRepeatable: Bool { isRead }
     public var asCommand: (any EntityCommand)? { self }
 }
 

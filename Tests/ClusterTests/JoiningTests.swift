@@ -42,7 +42,7 @@ import Testing
         desk.ask(join(ids[3], 4, token: 1))
         desk.ask(.rebalance(isDryRun: false, concurrent: 4, limit: 0, sizes: []))
         _ = desk.settleAll()
-        #expect(desk.map.groups(on: ids[3]).count { $0 != desk.map.meta } == 6)
+        #expect(desk.map.groups(on: ids[3]).count { $0 < desk.map.meta } == 6)
     }
 
     @Test func `who shows another disk or a taken name is refused`() {

@@ -46,7 +46,7 @@ import Testing
         }
         let newestFirst = Array((1...UInt64(ClusterState.operationsKept)).reversed())
         #expect(listed.map(\.number) == newestFirst)
-        #expect(listed.allSatisfy { $0.steps == Int(Self.shards) + 1 && $0.steps(in: .waiting) == $0.steps })
+        #expect(listed.allSatisfy { $0.steps == Int(Self.shards) + 2 && $0.steps(in: .waiting) == $0.steps })
         #expect(reply.encoded.count <= Self.room)
         #expect(try ClusterReply(decoding: reply.encoded) == reply)
         #expect(Self.operation(1).encoded.count * ClusterState.operationsKept > Frame.maximumPayload)
@@ -54,7 +54,7 @@ import Testing
 
     @Test func `one operation with all its steps fits, and so does a plan`() throws {
         var desk = Self.desk()
-        // 1,025 steps with 2 times 16 names each are 2.1 MB.
+        // 1,026 steps with 2 times 16 names each are 2.1 MB.
         let reply = desk.ask(.operation(1))
         #expect(reply == .operation(Self.operation(1)))
         #expect(reply.encoded.count <= Self.room)

@@ -28,7 +28,7 @@ import Testing
 
     @Test func `a report comes back as it was written`() throws {
         let cluster = try LogCluster()
-        #expect(reports(cluster, "n2").count == 5)
+        #expect(reports(cluster, "n2").count == cluster.map.groupCount)
         for report in reports(cluster, "n2") { #expect(try ShardReport(decoding: report.encoded) == report) }
     }
 

@@ -25,12 +25,15 @@ struct TestServer: Sendable {
     static func run(
         authority: TestAuthority? = nil, nodes: [NodeID] = [NodeID("n1")], transport: any Transport = SilentTransport(),
         log: (any LogHandler)? = nil, told: ToldCalls? = nil, requestLimit: TimeAmount = .seconds(60),
+        placing: (inout ShardMap) -> Void = { _ in },
         beforeClosing: @escaping @Sendable () async -> Void = {},
         _ body: @escaping @Sendable (TestServer) async throws -> Void
     ) async throws {
         let group = MultiThreadedEventLoopGroup.singleton
+        var map = ShardMap(shardCount: 8, nodes: nodes)
+        placing(&map)
         var settings = ClusterNode.Settings(
-            cluster: "test", node: NodeID("n1"), map: ShardMap(shardCount: 8, nodes: nodes), table: .contactCentre,
+            cluster: "test", node: NodeID("n1"), map: map, table: .contactCentre,
             incarnation: 1)
         if let told { settings.traced = { told.take($0) } }
         let loops = (0..<2).map { _ in NIOEntityLoop(group.next()) }

@@ -96,83 +96,26 @@ import Testing
         #expect(bench.state.history.open.isEmpty)
     }
 
-    @Test func `what others tell can be read with the customer's key alone`() throws {
-        var event = Samples.journey[0]
-        let plain = event.archived().content
-        #expect(try JourneyEvent(archived: plain, keys: CustomerKeys(), by: Mask()) == event)
-        let keys = CustomerKeys(lasting: [7])
-        let sealed = event.archived(sealedWith: keys.lasting, by: Mask()).content
-        #expect(sealed.firstRange(of: Array("chat".utf8)) == nil)
-        #expect(try JourneyEvent(archived: sealed, keys: keys, by: Mask()) == event)
-        event = JourneyEvent(event.type, at: event.time, of: event.conversation)
-        #expect(try JourneyEvent(archived: sealed, keys: CustomerKeys(lasting: [8]), by: Mask()) == event)
-        #expect(try JourneyEvent(archived: sealed, keys: CustomerKeys(), by: Mask()) == event)
-    }
-
-    @Test func `what is kept for some time leaves the customer at its end, and its key soon after`() throws {
+    @Test func `what is kept for some time leaves the customer at its end`() {
         var bench = Bench<CustomerState>(Samples.zoe.key)
-        bench.sealer = Mask()
         bench.give(.create(Samples.profile, []))
         let day = Span.seconds(86_400)
-        func event(_ type: String, days: Int64) -> JourneyEvent {
-            JourneyEvent(type, at: bench.now, [Attribute("secret", type)], until: bench.now + day * days)
-        }
-        let (short, long) = (event("short", days: 2), event("long", days: 64))
-        let told = bench.give(.add(short)).archived + bench.give(.add(long)).archived
-        bench.give(.add(event("short", days: 2)))
-        #expect(bench.state.keys.terms.count == 2, "events that end together share a key")
-        let keys = bench.state.keys
-        #expect(try told.map { try JourneyEvent(archived: $0.content, keys: keys, by: Mask()) } == [short, long])
-
-        var isToldAfter = false
-        let lastEnd = try #require(keys.terms.last?.end)
-        #expect(lastEnd > long.time + day * 64 && lastEnd <= long.time + day * 72)
-        while let due = bench.state.nextDue(soft: bench.soft) {
+        let events = [2, 64].map { JourneyEvent("visit", at: bench.now, until: bench.now + day * $0) }
+        for event in events { #expect(bench.give(.add(event)).archived == [event.archived()]) }
+        for left in [[events[1]], []] {
             bench.passTime()
-            #expect(bench.state.nextDue(soft: bench.soft) ?? .distantFuture > due, "time goes on")
-            let left = bench.state.history.events
-            isToldAfter = isToldAfter || left.contains { $0.isOver(at: bench.now) }
+            #expect(bench.state.history.events == left)
         }
-        #expect(!isToldAfter && bench.state.history.events.isEmpty && bench.state.keys.terms.isEmpty)
-        #expect(bench.now == lastEnd + .microseconds(1))
-        let late = try JourneyEvent(archived: told[1].content, keys: bench.state.keys, by: Mask())
-        #expect(late.attributes.isEmpty && late.until == long.until)
         // What nobody may be told of any more is not kept at all.
         let old = bench.give(.add(JourneyEvent("old", at: Samples.time, until: Samples.time + day)))
-        #expect(old.reply == .done && old.archived.isEmpty && bench.state.history.events.isEmpty)
-    }
-
-    @Test(arguments: [1, 2, 15, 16, 31, 90, 365, 3_650])
-    func `a customer has few keys, and none lasts much longer than what it seals`(days: Int64) {
-        let day = Span.seconds(86_400)
-        var bench = Bench<CustomerState>(Samples.zoe.key)
-        bench.give(.create(Samples.profile, []))
-        for _ in 0..<days {
-            bench.wait(day)
-            let event = JourneyEvent("visit", at: bench.now, until: bench.now + day * days)
-            bench.give(.add(event))
-            let ends = bench.state.keys.terms.map(\.end)
-            let own = ends.first { $0 >= event.until ?? .distantFuture }
-            let extra = own.map { ($0 - (event.until ?? .zero)).microseconds }
-            #expect(extra.map { $0 <= max(day.microseconds, day.microseconds * days / 8) } ?? false)
-            #expect(ends.count <= 18 && ends == ends.sorted())
-        }
-    }
-
-    /// Seals for the test alone: with a byte over all others, and that byte in front.
-    private struct Mask: Sealer {
-        func newKey() -> [UInt8] { [7] }
-        func seal(_ content: [UInt8], with key: [UInt8]) -> [UInt8] { ([0] + content).map { $0 ^ key[0] } }
-        func open(_ sealed: [UInt8], with key: [UInt8]) -> [UInt8]? {
-            sealed.first != nil && sealed.first == key.first ? sealed.dropFirst().map { $0 ^ key[0] } : nil
-        }
+        #expect(old.reply == .done && old.archived.isEmpty && bench.state.nextDue(soft: bench.soft) == nil)
     }
 
     @Test func `nothing is left of a customer who is forgotten, nor of what it was known by`() {
         var customer = Bench<CustomerState>(Samples.zoe.key)
         #expect(customer.give(.erase).reply == .unknown)
         customer.give(.create(Samples.profile, [mail]))
-        #expect(!customer.state.isGone && customer.state.keys != CustomerKeys())
+        #expect(!customer.state.isGone)
         let erased = customer.give(.erase)
         #expect(erased.toIdentifiers == [To(mail.description, .letGo(Samples.zoe))])
         #expect(customer.state == CustomerState(key: Samples.zoe.key) && customer.state.isGone)

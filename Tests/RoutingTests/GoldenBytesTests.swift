@@ -98,7 +98,7 @@ import Testing
     }
 
     /// What the tables sum up to, and the version that names them.
-    private static let written: (version: UInt32, sum: UInt64) = (19, 18_315_396_257_252_331_629)
+    private static let written: (version: UInt32, sum: UInt64) = (20, 16_846_104_756_269_928_092)
 
     @Test func `changed bytes have a new version`() {
         let tables =
@@ -134,6 +134,9 @@ import Testing
     }
 
     @Test func `the messages, events and states of customers and their identifiers have these bytes`() throws {
+        let keys =
+            lines("keys event", Samples.keysEvents) + lines("keys command", Samples.keysCommands)
+            + lines(Samples.keysStates)
         let lines =
             lines("customer event", Samples.customerEvents)
             + lines("customer command", Samples.customerCommands) + lines("customer reply", Samples.customerReplies)
@@ -143,7 +146,8 @@ import Testing
             + lines(Samples.erasureStates) + lines("thread event", Samples.threadEvents)
             + lines("thread command", Samples.threadCommands) + lines(Samples.threadStates)
             + lines("audit command", Samples.auditCommands) + lines(Samples.auditStates)
-        try check(GoldenBytes.customer, "customer", lines)
+        try check(GoldenBytes.customer, "customer", lines + keys)
+        try reads(GoldenBytes.customer, Samples.keysStates)
         try reads(GoldenBytes.customer, Samples.customerStates)
         try reads(GoldenBytes.customer, Samples.identifierStates)
         try reads(GoldenBytes.customer, Samples.erasureStates)

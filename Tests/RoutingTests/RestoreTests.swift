@@ -48,6 +48,16 @@ import Testing
         #expect(said.toQueues.isEmpty && said.toCustomers.isEmpty)
     }
 
+    @Test func `a consult that outlived the end is over, so that the conversation can be forgotten`() throws {
+        var after = try restored(.voice) { old in
+            old.connected()
+            old.give(.consult(Transfer(to: .queue(QueueID("experts")), by: ann)))
+            old.give(.end(by: ann))
+            old.withdrawn(wasConnected: true)
+        }.after
+        #expect(after.state.endReason == .completed && after.give(.erase(nil)).events == [.erased])
+    }
+
     @Test func `a contact that was under way is over, and takes no time that nobody knows of`() throws {
         let (_, after, _) = try restored(.voice) { old in
             old.connected(owesCode: true)
@@ -69,17 +79,17 @@ import Testing
         #expect(other.give(.restore([])).reply == .unknown)
     }
 
-    @Test func `a customer comes back with the keys that were kept apart, and not without`() throws {
+    @Test func `a customer comes back, and then its journey`() throws {
         var old = Bench<CustomerState>(Samples.zoe.key)
         old.give(.create(Samples.profile, Samples.contacts))
         old.give(.tell([], .began(ConversationID("c-9"), treatment: nil)))
-        guard case .copy(let state, let keys) = old.give(.copy).reply else { throw NoCopy() }
+        guard case .copy(let state) = old.give(.copy).reply else { throw NoCopy() }
         var new = Bench<CustomerState>(Samples.zoe.key)
-        #expect(new.give(.restore(state, CustomerKeys())).reply == .unknown)
+        #expect(new.give(.restore(state + [0])).reply == .unknown)
         #expect(new.give(.putAside([Samples.journey[0].archived()])).reply == .unknown, "there is nobody yet")
-        let said = new.give(.restore(state, keys))
+        let said = new.give(.restore(state))
         #expect(said.reply == .done && said.toIdentifiers.count == Samples.contacts.count)
-        #expect(new.state.profile == old.state.profile && new.state.keys == old.state.keys)
+        #expect(new.state.profile == old.state.profile)
         #expect(new.state.history.open.isEmpty, "conversations tell of themselves")
         #expect(new.give(.putAside([Samples.journey[0].archived()])).reply == .done)
         #expect(new.give(.putAside([Archived(at: new.now, [1])])).reply == .unknown)

@@ -45,20 +45,19 @@ extension Samples {
     static let customerEvents: [CustomerEvent] =
         [.met(contacts[0]), .changed(profile, contacts), .told(journey, nil)] + steps.map { .told(journey, $0) }
         + [
-            .merged(zoe), .unmerged(zoe), .joined(zoe), .joined(nil), .opened([1, 2]), .erased,
-            .termBegun([3], until: time + .seconds(86_400)), .timePassed, .restored([4], CustomerKeys(lasting: [5])),
+            .merged(zoe), .unmerged(zoe), .joined(zoe), .joined(nil), .erased, .timePassed, .restored([4]),
         ]
     static let customerCommands: [CustomerCommand] = [
         .view, .met(contacts[0]), .create(profile, contacts), .change(revision: 300, profile, []),
         .recovered(ShardID(5)), .tell(journey, nil), .tell([], steps[0]),
         .merge(zoe), .unmerge(zoe), .join(zoe), .leave(zoe), .add(journey[0]), .erase, .due, .copy,
-        .restore([4], CustomerKeys(lasting: [5])), .putAside([journey[0].archived()]),
+        .restore([4]), .putAside([journey[0].archived()]),
     ]
     static var customerReplies: [CustomerReply] {
         var bench = Bench<CustomerState>(zoe.key)
         return [
             .done, bench.give(.create(profile, contacts)).reply, .unknown, .changedMeanwhile, .isMerged(zoe), .crowded,
-            .copy([4], CustomerKeys(lasting: [5])),
+            .copy([4]),
         ]
     }
     static var customerStates: [NamedState<CustomerState>] {
@@ -68,8 +67,8 @@ extension Samples {
                 "of a customer", key: zoe.key,
                 [.met(contacts[1]), .changed(profile, contacts), .told(journey, steps[1]), .told([], steps[0])]),
             NamedState(
-                "of one with keys", key: zoe.key,
-                [.opened([1, 2]), .met(contacts[1]), .termBegun([3], until: time + .seconds(86_400))]),
+                "of one with something sealed", key: zoe.key,
+                [.told([journey[0].sealed(with: CustomerKeys(lasting: [5]), by: NoSealer())], nil)]),
             NamedState("of two in one", key: zoe.key, [.met(contacts[1]), .merged(CustomerID("p-ben"))]),
             NamedState("of one in another", key: zoe.key, [.met(contacts[1]), .joined(CustomerID("p-ben"))]),
         ]
@@ -83,6 +82,16 @@ extension Samples {
         NamedState("nothing to forget", key: "all", []),
         NamedState(
             "of two to be forgotten", key: "all", [.asked([zoe]), .asked([CustomerID("p-ben")])] + erasureEvents),
+    ]
+
+    static let keysEvents: [DataKeysEvent] = [
+        .made(CustomerKeys(lasting: [1, 2])), .termBegun([3, 4], until: time + .seconds(86_400)), .timePassed, .erased,
+    ]
+    static let keysCommands: [DataKeysCommand] = [
+        .view, .make(from: time, until: time + .seconds(60)), .restore(CustomerKeys(lasting: [5])), .due, .erase,
+    ]
+    static let keysStates: [NamedState<DataKeysState>] = [
+        NamedState("of a customer's keys", key: zoe.key, Array(keysEvents.prefix(2)))
     ]
 
     static let threadEvents: [ThreadEvent] = [.begun(ConversationID("c-9")), .letGo]

@@ -61,6 +61,8 @@ import Testing
         try comesBack([IdentifierReply([]), IdentifierReply([Samples.zoe])])
         try comesBack(Samples.erasureCommands)
         try comesBack(Samples.erasureEvents)
+        try comesBack(Samples.keysCommands)
+        try comesBack(Samples.keysEvents)
     }
 
     @Test func `every centre message comes back`() throws {

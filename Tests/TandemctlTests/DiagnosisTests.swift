@@ -44,7 +44,8 @@ import OperatorCommands
             return .object(fields)
         }
         return ClusterReading(
-            cluster: .object(["nodes": .array(members)]), health: .object(["items": .array(health)]),
+            cluster: .object(["nodes": .array(members), "keyStoreLeader": .string("n1")]),
+            health: .object(["items": .array(health)]),
             shards: .object(["items": .array(shards)]), operations: try operations.map { try Self.json($0) })
     }
 
@@ -145,6 +146,13 @@ import OperatorCommands
     @Test func `a registry that does not answer is critical`() throws {
         let finding = try only(try reading(operations: nil))
         #expect(finding.severity == .critical && finding.subject == "registry")
+    }
+
+    @Test func `a key store without a leader is critical`() throws {
+        var reading = try reading()
+        reading.cluster = .object(["nodes": reading.cluster["nodes"] ?? .null])
+        let finding = try only(reading)
+        #expect(finding.severity == .critical && finding.subject == "key store")
     }
 
     @Test func `answers of any shape give findings, not a crash`() {

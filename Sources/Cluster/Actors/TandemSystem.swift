@@ -57,7 +57,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         var tries: CallTries?
         while true {
             do { return try decode(try await once(command, entity, context)) } catch let error as CallError {
-                var counted = tries ?? CallTries(until: end, mayRepeat: command.isRead || context.key != nil)
+                var counted = tries ?? CallTries(until: end, mayRepeat: command.isRepeatable || context.key != nil)
                 let next = counted.next(after: error, at: node.world.clock.now)
                 tries = counted
                 switch next {

@@ -23,7 +23,7 @@ package struct CallTries: Sendable {
 
     /// - Parameters:
     ///   - end: when the caller's patience ends, which began with the first try.
-    ///   - mayRepeat: it is a read, or carries a key.
+    ///   - mayRepeat: twice is as once, or it carries a key.
     package init(until end: Instant, mayRepeat: Bool) {
         self.end = end
         self.mayRepeat = mayRepeat

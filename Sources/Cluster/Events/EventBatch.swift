@@ -79,7 +79,7 @@ public struct EventPosition: Sendable, Equatable, WireValue {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        let count = try reader.readCount(each: 3, limit: 1_025)
+        let count = try reader.readCount(each: 3, limit: ShardMap.groupLimit)
         for _ in 0..<count {
             let shard = ShardID(UInt32(truncatingIfNeeded: try reader.readVariable()))
             places[shard] = Place(epoch: try reader.readVariable(), index: try reader.readVariable())

@@ -2,9 +2,6 @@ public import Primitives
 
 /// The replicated log of a node in figures.
 public struct LogFigures: Sendable, Equatable, WireValue {
-    /// The most groups that a node tells of: 1,024 shards and the meta group.
-    public static let groupLimit = 1_025
-
     /// The groups that the node keeps, by their numbers.
     public var groups: [GroupFigures] = []
     /// How often the node became leader of a group since its start, also of groups that it keeps no more.
@@ -35,7 +32,7 @@ public struct LogFigures: Sendable, Equatable, WireValue {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        groups = try reader.readList(limit: Self.groupLimit)
+        groups = try reader.readList(limit: ShardMap.groupLimit)
         changes = try LeaderChanges(from: &reader)
         commitTime = try LatencyBuckets(from: &reader)
         tickLateness = try LatencyBuckets(from: &reader)

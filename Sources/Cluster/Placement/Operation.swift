@@ -110,7 +110,7 @@ extension Operation.Step: WireValue {
 
 extension Operation: WireValue {
     /// The most steps of an operation: one for each group.
-    package static let stepLimit = 1_025
+    package static let stepLimit = ShardMap.groupLimit
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(number)

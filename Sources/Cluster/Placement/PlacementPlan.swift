@@ -70,11 +70,11 @@ package struct PlacementPlan {
         if let first = place.first { leaders[first, default: 0] += sign }
     }
 
-    /// The meta group is one of many: it counts for nothing.
+    /// The meta group and the key store are two of many: they count for nothing.
     mutating func set(_ group: ShardID, to place: [NodeID]) {
-        if group != map.meta { count(places[Int(group.number)], -1) }
+        if group < map.meta { count(places[Int(group.number)], -1) }
         places[Int(group.number)] = place
-        if group != map.meta { count(place, 1) }
+        if group < map.meta { count(place, 1) }
     }
 
     private func isEligible(_ node: NodeID) -> Bool { members.contains { $0.node == node } }

@@ -3,11 +3,13 @@ public import Primitives
 /// Which nodes keep which shard: the desired state, as the meta group decides it (architecture, section 2).
 ///
 /// A group's own committed configuration is the truth about its replicas; its leader brings that in line with the map. A
-/// value, with an epoch that rises with each change: who has a later one has the right one. Beside the shards there is one
-/// group more, the meta group, which keeps the registry of the cluster; its number is the count of the shards.
+/// value, with an epoch that rises with each change: who has a later one has the right one. Beside the shards there are two
+/// groups more: the meta group, which keeps the registry of the cluster and whose number is the count of the shards, and behind it the key store.
 public struct ShardMap: Sendable, Equatable {
     /// The most nodes that a cluster may ever have had.
     public static let memberLimit = 4_096
+    /// The most groups: 1,024 shards, the meta group and the key store.
+    public static let groupLimit = 1_026
 
     /// Rises by one with each change; 1 when the cluster is founded.
     public package(set) var epoch: UInt64
@@ -26,7 +28,7 @@ public struct ShardMap: Sendable, Equatable {
     package var places: [ShardPlace]
 
     /// A cluster as it is founded: the replicas of shard `s` are the nodes from `s mod n` on, in order of their names, and
-    /// the meta group is kept by the first.
+    /// the other groups are kept by the first.
     /// - Parameters:
     ///   - shardCount: a power of two from 1 to 1,024.
     ///   - replicationFactor: at most the number of nodes.
@@ -41,8 +43,8 @@ public struct ShardMap: Sendable, Equatable {
         founding = sorted.reduce(seed) { StableHash.combine($0, StableHash.of($1.name)) }
         members = sorted.enumerated().map { ClusterMember(node: $1, number: UInt32($0) + 1) }
         nextNumber = UInt32(sorted.count) + 1
-        places = (0...shardCount).map { group in
-            let first = group == shardCount ? 0 : Int(group) % sorted.count
+        places = (0..<shardCount + 2).map { group in
+            let first = group >= shardCount ? 0 : Int(group) % sorted.count
             return ShardPlace(
                 founders: (0..<replicationFactor).map { copy in
                     ReplicaName(number: UInt32((first + copy) % sorted.count) + 1, decision: 0)
@@ -57,17 +59,23 @@ public struct ShardMap: Sendable, Equatable {
 
     /// The group of the cluster's registry.
     public var meta: ShardID { ShardID(shardCount) }
+    /// The group of the customers' keys: no other log has them.
+    public var keyStore: ShardID { ShardID(shardCount + 1) }
     /// The shards of entities.
     public var shards: [ShardID] { (0..<shardCount).map { ShardID($0) } }
-    /// The shards and the meta group.
-    public var groups: [ShardID] { (0...shardCount).map { ShardID($0) } }
-    public var groupCount: Int { Int(shardCount) + 1 }
+    /// The shards, the meta group and the key store.
+    public var groups: [ShardID] { (0...keyStore.number).map { ShardID($0) } }
+    public var groupCount: Int { Int(shardCount) + 2 }
 
     /// False for a number that no group has; peers may send any.
     public func has(_ group: ShardID) -> Bool { group.number < places.count }
 
     public func shard(of entity: EntityID) -> ShardID {
-        entity.kind == .cluster ? meta : entity.shard(of: shardCount)
+        switch entity.kind {
+        case .cluster: meta
+        case .keys: keyStore
+        default: entity.shard(of: shardCount)
+        }
     }
 
     // MARK: nodes
@@ -131,7 +139,7 @@ public struct ShardMap: Sendable, Equatable {
 
     public func preferredLeader(of entity: EntityID) -> NodeID? { preferredLeader(of: shard(of: entity)) }
 
-    /// The groups that a node keeps or is to keep, the meta group among them.
+    /// The groups that a node keeps or is to keep, the meta group and the key store among them.
     public func groups(on node: NodeID) -> [ShardID] { groups.filter { hosts(node, $0) } }
 }
 
@@ -253,7 +261,7 @@ extension ShardMap: WireValue {
         floor = try reader.read(UInt32.self)
         members = try reader.readList(limit: Self.memberLimit)
         nextNumber = try reader.read(UInt32.self)
-        places = try reader.readList(limit: Int(shardCount) + 1)
+        places = try reader.readList(limit: Int(shardCount) + 2)
         guard places.count == groupCount, places.allSatisfy({ !$0.replicas.isEmpty && $0.target?.isEmpty != true }),
             replicationFactor > 0, Set(members.map(\.node)).count == members.count,
             Set(members.map(\.number)).count == members.count, members.allSatisfy({ $0.number <= UInt16.max })

@@ -95,7 +95,7 @@ struct BeatPayload: WireValue, Equatable {
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
-        items = try reader.readList(limit: 1_025)
+        items = try reader.readList(limit: ShardMap.groupLimit)
         clock = try reader.readInstant()
         isOnDuty = try reader.readFlag()
     }
@@ -103,7 +103,6 @@ struct BeatPayload: WireValue, Equatable {
 
 func readShard(from reader: inout ByteReader) throws(WireError) -> ShardID {
     let number = try reader.readVariable()
-    // The meta group comes behind the shards.
-    guard number <= 1_024 else { throw .tooLong(Int(clamping: number)) }
+    guard number < ShardMap.groupLimit else { throw .tooLong(Int(clamping: number)) }
     return ShardID(UInt32(number))
 }

@@ -16,13 +16,17 @@ struct OfferContext {
 
     init(services: APIServices) { (self.services, end) = (services, services.now + Self.patience) }
 
-    /// - Returns: `{"degraded": true}` where nobody could tell in time.
+    /// - Returns: `{"degraded": true}` where nobody could tell in time; where only the key store could not, that beside all but
+    ///   what is sealed.
     func read(_ customer: CustomerID, for conversation: String, hasWaited: Bool) async -> JSONValue {
         let end = hasWaited ? min(end, services.now + Self.secondPatience) : end
         guard let group = try? await CustomerGroup(of: customer, services, mayBeOld: true, until: end) else {
             return ["id": .text(customer.key), "degraded": true]
         }
-        return JourneyBody.context(group.whole, besides: conversation, services.follower.current, at: services.now)
+        let opened = try? await group.opened(services, until: end)
+        let context = JourneyBody.context(
+            opened ?? group.whole, besides: conversation, services.follower.current, at: services.now)
+        return opened == nil ? .object((context.members ?? []) + [.init("degraded", true)]) : context
     }
 
     /// What is to go with the rings of a batch, by offer.

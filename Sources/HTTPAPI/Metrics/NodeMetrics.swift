@@ -129,7 +129,7 @@ package enum NodeMetrics {
             "tandem_received_bytes_total", .counter, "Bytes received from other nodes.", Double(links.bytesReceived))
     }
 
-    /// One sample for each group that the node keeps; there are at most 1,025.
+    /// One sample for each group that the node keeps; there are at most 1,026.
     private static func groups(_ groups: [GroupFigures], into text: inout PrometheusText) {
         let gauges: [(name: String, help: String, value: (GroupFigures) -> Double)] = [
             ("tandem_group_leads", "1 where the node leads the group.", { $0.role == .leader ? 1 : 0 }),

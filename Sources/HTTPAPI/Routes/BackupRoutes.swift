@@ -42,7 +42,8 @@ enum BackupRoutes {
             body: .lines(.restoredRecord),
             answers: [
                 .init(
-                    status: 200, note: "A result for each line: 201 restored, 200 there already and left as it is.",
+                    status: 200,
+                    note: "A result for each line: 201 restored, 200 there already and left as it is, 410 forgotten.",
                     schema: .lineResult, contentType: Route.jsonLines)
             ], handler: restore),
     ]
@@ -78,11 +79,11 @@ enum BackupRoutes {
     private static func page(
         _ items: [JSONValue], _ next: String?, lastErasure: UInt64? = nil, _ services: APIServices
     ) async throws -> APIAnswer {
-        let origin = try await services.centre().origin
+        let (origin, store) = (try await services.centre().origin, try await KeyStore(services.system).origin())
         return APIAnswer(
             200,
             .fields([
-                "cluster": .text(origin == 0 ? "" : "\(origin)"), "items": .list(items),
+                "cluster": .text(origin == 0 ? "" : "\(origin)-\(store)"), "items": .list(items),
                 "nextCursor": next.map { .text($0) }, "asOf": .time(services.now),
                 "lastErasure": lastErasure.map { .integer(Int64(clamping: $0)) },
             ]))
@@ -97,8 +98,11 @@ enum BackupRoutes {
 
     private static func restore(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let writer = BackupWriter(services.system)
+        // Whoever restores has a file of keys, which may still have those who were forgotten here.
+        let forgotten = Set(try await services.system.erasures.perform(.readKeys).erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
             let (record, keys) = try record(line.body)
+            if record.customer.map(forgotten.contains) ?? false { throw Problem.gone("Its customer was forgotten") }
             let outcome = try await CallContext.$current.withValue(line.context(keyed: true)) {
                 try await writer.restore(record, keys: keys)
             }
@@ -108,10 +112,7 @@ enum BackupRoutes {
             case .refused(let reason): throw Problem.invalid("/content", "cannot be restored: \(reason)")
             }
         }
-        let lines = try batch.lines(of: request)
-        // Whoever restores has a file of keys.
-        _ = try await services.system.erasures.perform(.readKeys)
-        return await batch.answer(lines, request)
+        return await batch.answer(try batch.lines(of: request), request)
     }
 
     private static func record(_ body: JSONValue) throws(Problem) -> (BackupRecord, CustomerKeys?) {

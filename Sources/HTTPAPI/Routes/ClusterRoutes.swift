@@ -58,6 +58,7 @@ enum ClusterRoutes {
                 "cluster": .text(node.settings.cluster), "answeredBy": .text(node.id.name),
                 "shards": .integer(Int64(map.shardCount)), "mapEpoch": .integer(Int64(clamping: map.epoch)),
                 "registryLeader": node.leader(of: map.meta).map { .text($0.name) }, "nodes": .list(nodes),
+                "keyStoreLeader": node.leader(of: map.keyStore).map { .text($0.name) },
             ]))
     }
 

@@ -84,7 +84,7 @@ extension CustomerRoutes {
         _ = try await find(text, services)
         guard let group = try await CustomerGroup(of: CustomerID(text), services) else { throw missing(text) }
         try await services.accesses.note(.report, of: group.members.map(\.id), by: request, services)
-        var events = JourneyReader(group.members, after: .start, count: 200, services.node)
+        var events = JourneyReader(group.members, after: .start, count: 200, services.system)
         let centre = try await services.rules()
         var types: Set<String> = []
         var (journey, conversations): ([JSONValue], Set<ConversationID>) = ([], Set(group.whole.history.open))

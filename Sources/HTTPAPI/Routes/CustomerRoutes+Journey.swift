@@ -63,7 +63,7 @@ extension CustomerRoutes {
         let centre = try await services.rules()
         let isFiltered = types != nil || conversation != nil
         var events = JourneyReader(
-            group?.members ?? [asked], after: cursor, count: isFiltered ? 200 : min(limit, 200), services.node)
+            group?.members ?? [asked], after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
         var items: [JSONValue] = []
         var seen = 0
         while items.count < limit, seen < searched {
@@ -92,7 +92,11 @@ extension CustomerRoutes {
     ) async throws {
         guard NameForm.customer.fits(text) else { throw missing(text) }
         let reply = try await CallContext.$current.withValue(context) {
-            try await services.system.customer(CustomerID(text)).perform(.add(event))
+            let id = CustomerID(text)
+            guard let sealed = try await KeyStore(services.system).seal(event, for: id) else {
+                return CustomerReply.unknown
+            }
+            return try await services.system.customer(id).perform(.add(sealed))
         }
         guard reply == .done else { throw missing(text) }
     }

@@ -22,7 +22,8 @@ enum PlacementRoutes {
                             "maxConcurrentMoves", .integer(1...16),
                             "Shards that move at a time; \(ClusterState.usualConcurrency) when absent."),
                         .optional(
-                            "maxMoves", .integer(1...1_025), "The first so many steps of the plan; all when absent."),
+                            "maxMoves", .integer(1...Int64(ShardMap.groupLimit)),
+                            "The first so many steps of the plan; all when absent."),
                     ])),
                 answers: [planned, begun], handler: rebalance),
             Route(

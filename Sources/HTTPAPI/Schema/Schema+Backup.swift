@@ -16,7 +16,7 @@ extension Schema {
             [
                 .required(
                     "cluster", .text(0...64),
-                    "Another one for each that was founded; empty before its first configuration."
+                    "Another one for each founding and each loss of the key store; empty before its first configuration."
                 ),
                 .required("items", .list(item)), .optional("nextCursor", .text(1...1_000)), .required("asOf", .time),
             ] + more)

@@ -297,6 +297,7 @@ extension Schema {
         .optional(
             "registryLeader", anyText,
             "Who leads the registry, as far as is known here; a node without a copy of it names the one that it asks."),
+        .optional("keyStoreLeader", anyText, "The same of the group that keeps the customers' keys."),
         .required(
             "nodes",
             .list(
@@ -339,7 +340,7 @@ extension Schema {
     package static let shardLeader = Schema.object([.required("shard", count), .required("leader", anyText)])
 
     private static let placementStep = Schema.object([
-        .required("shard", count, "The number of shards itself stands for the meta group."),
+        .required("shard", count, "The number of shards itself stands for the meta group, the next for the key store."),
         .required("from", .list(anyText)), .required("to", .list(anyText), "The first should lead."),
         .required("state", .choice(["waiting", "running", "done", "cancelled", "overtaken"])),
         .optional("startedAt", .time),

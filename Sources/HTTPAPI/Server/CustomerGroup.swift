@@ -39,4 +39,17 @@ struct CustomerGroup {
         whole = primary.joined(with: others)
         members = ([primary] + others).sorted { $0.id < $1.id }
     }
+
+    /// ``whole``, with the last events opened.
+    func opened(_ services: APIServices, until end: Instant) async throws -> CustomerView {
+        func open(_ view: CustomerView) async throws -> CustomerView {
+            guard view.history.events.contains(where: \.isSealed) else { return view }
+            return try await services.call(until: end) { try await KeyStore(services.system).open(view) }
+        }
+        var others: [CustomerView] = []
+        for view in primary.merged.compactMap({ id in members.first { $0.id == id } }) {
+            others.append(try await open(view))
+        }
+        return try await open(primary).joined(with: others)
+    }
 }

@@ -1,5 +1,6 @@
 import APIClient
 import ArgumentParser
+import Foundation
 
 /// `tandemctl backup`.
 struct Backup: AsyncParsableCommand {
@@ -21,13 +22,7 @@ struct Backup: AsyncParsableCommand {
         let first = try await page(of: list, after: nil, from: client)
         var page = first
         let cluster = page["cluster"]?.text ?? ""
-        // Without its keys no backup is of use, and a cluster that was lost has none.
-        if kind == .keys, let known = try BackupFile.cluster(of: path, .keys), known != cluster {
-            throw CommandFailure(
-                .failed,
-                "\(path) has the keys of another cluster, or of this one before it was lost, and stays as it is. Name a new file."
-            )
-        }
+        if kind == .keys { try expectKeys(path, of: cluster) }
         var file = try BackupFile.Writer(path, kind, of: cluster)
         do {
             while true {
@@ -43,9 +38,26 @@ struct Backup: AsyncParsableCommand {
         }
     }
 
+    /// Without its keys no backup is of use, and a cluster that was lost has none.
+    private static func expectKeys(_ path: String, of cluster: String) throws {
+        guard let known = try BackupFile.cluster(of: path, .keys), known != cluster else { return }
+        throw CommandFailure(
+            .failed,
+            "\(path) has the keys of another cluster, or of this one before it or its key store was lost, and stays as it is. "
+                + "Restore with it what is missing, then name a new file.")
+    }
+
+    /// Before a backup is read, which gives keys to customers who have none.
+    static func expectKeys(_ path: String, from client: APIClient) async throws {
+        try expectKeys(path, of: try await page(of: "backups", after: nil, from: client)["cluster"]?.text ?? "")
+    }
+
     /// Writes the file of keys anew, and tells the erasures that wait for it.
     /// - Returns: of how many customers it has the keys.
     static func writeKeys(_ path: String, _ options: ServerOptions) async throws -> Int {
+        // Of two at once, the older keys could come to stand last.
+        let lock = try PrivateFile.lockFolder(of: path)
+        defer { try? lock.close() }
         let (count, first) = try await write(path, .keys, of: "backups/keys", from: try options.client())
         _ = try await ClusterRequest(options: options, failure: "\(path) is written, but erasures still wait for it")
             .send("POST", "/backups/keys/written", .object(["lastErasure": first["lastErasure"] ?? .null]))
@@ -77,10 +89,14 @@ struct BackupCreate: AsyncParsableCommand {
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
-        let records = try await Backup.write(file, .records, of: "backups", from: try options.client()).count
+        let client = try options.client()
+        try await Backup.expectKeys(keys, from: client)
+        let records = try await Backup.write(file, .records, of: "backups", from: client).count
         // Afterwards: whoever is in the backup has its key here.
         let customers = try await Backup.writeKeys(keys, options)
-        Console.say("\(file) has \(records) records, and \(keys) the keys of \(customers) customers. Keep them apart.")
+        Console.say(
+            "\(file) has \(records) records, and \(keys) the keys of \(customers) customers. Keep them apart, and leave no other file of keys."
+        )
     }
 }
 

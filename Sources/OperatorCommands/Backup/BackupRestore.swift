@@ -152,6 +152,7 @@ struct RestoreRun {
         switch result["status"]?.number {
         case 200: tally.known += 1
         case 201: tally.restored += 1
+        case 410: tally.forgotten += 1
         case .some(500...): left += 1
         default:
             let errors = (result["errors"]?.items ?? []).compactMap { $0["detail"]?.text }

@@ -23,6 +23,21 @@ struct PrivateFile {
             defer { unlink(partial) }
             throw Self.failure("replace", path)
         }
+        // Or the old file could be back after a loss of power.
+        try Self.folder(of: path).synchronize()
+    }
+
+    /// Waits until nobody else holds the folder of a file; it is held until the result is closed.
+    static func lockFolder(of path: String) throws -> FileHandle {
+        let folder = try folder(of: path)
+        guard flock(folder.fileDescriptor, LOCK_EX) == 0 else { throw failure("lock the folder of", path) }
+        return folder
+    }
+
+    private static func folder(of path: String) throws -> FileHandle {
+        let descriptor = open(URL(filePath: path).deletingLastPathComponent().path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard descriptor >= 0 else { throw failure("open the folder of", path) }
+        return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     }
 
     func discard() { unlink(partial) }

@@ -24,7 +24,7 @@ package enum Diagnosis {
         var findings = silent(nodes, members)
         for node in nodes where node["reachable"] == .bool(true) { findings += state(of: node) }
         findings += versions(nodes) + groups(shards) + copies(shards, nodes: nodes.count) + drained(members)
-        findings += operations(reading.operations)
+        findings += operations(reading.operations) + keyStore(reading.cluster)
         return Finding.ordered(findings)
     }
 
@@ -172,6 +172,16 @@ package enum Diagnosis {
         let numbers = shards.prefix(shardsNamed).map { $0["shard"]?.text ?? "?" }.joined(separator: ", ")
         let more = shards.count > shardsNamed ? " and \(shards.count - shardsNamed) more" : ""
         return (shards.count == 1 ? "shard " : "shards ") + numbers + more
+    }
+
+    private static func keyStore(_ cluster: JSONValue) -> [Finding] {
+        guard cluster["keyStoreLeader"] == nil else { return [] }
+        return [
+            Finding(
+                .critical, "key store",
+                "has no leader: sealed journey events, backups and erasures wait; routing goes on",
+                advice: "Bring the nodes back that cannot be reached: it needs a majority of its copies.")
+        ]
     }
 
     // MARK: operations

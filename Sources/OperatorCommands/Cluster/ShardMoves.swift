@@ -34,7 +34,7 @@ struct ShardsRebalance: AsyncParsableCommand {
     @OptionGroup var options: ServerOptions
 
     func validate() throws {
-        if let maxMoves, !(1...1_025).contains(maxMoves) { throw ValidationError("--max-moves must be 1 to 1025") }
+        if let maxMoves, !(1...1_026).contains(maxMoves) { throw ValidationError("--max-moves must be 1 to 1026") }
         if let concurrent, !(1...16).contains(concurrent) { throw ValidationError("--concurrent must be 1 to 16") }
     }
 

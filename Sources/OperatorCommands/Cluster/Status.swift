@@ -3,7 +3,7 @@ import ArgumentParser
 /// `tandemctl status`.
 struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Show the nodes of the cluster, and who leads its registry.",
+        abstract: "Show the nodes of the cluster, and who leads its registry and its key store.",
         discussion: "One node answers for all; its view of the others may be a moment old.")
 
     @OptionGroup var output: OutputOptions
@@ -31,6 +31,7 @@ struct Status: AsyncParsableCommand {
             )
         }
         Console.say(RegistryText.line(cluster))
+        Console.say(RegistryText.keyStore(cluster))
         for line in NodeAdvice.lines(nodes) { Console.say(line) }
     }
 

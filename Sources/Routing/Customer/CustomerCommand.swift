@@ -9,7 +9,7 @@ public enum CustomerCommand: EntityCommand, Equatable {
     case create(CustomerProfile, [CustomerIdentifier])
     /// All of it, in place of what was there at this revision.
     case change(revision: UInt64, CustomerProfile, [CustomerIdentifier])
-    /// What has happened with it, told by somebody else than its conversations: nobody may read that without its key.
+    /// What has happened with it, told by somebody else than its conversations; it comes sealed.
     case add(JourneyEvent)
     /// Forgets everything; who comes again is somebody new.
     case erase
@@ -27,7 +27,7 @@ public enum CustomerCommand: EntityCommand, Equatable {
     /// All that it is, for a backup.
     case copy
     /// As a backup has it; answered with what is there where somebody is.
-    case restore([UInt8], CustomerKeys)
+    case restore([UInt8])
     /// What was put aside for it at the time of a backup.
     case putAside([Archived])
 
@@ -76,10 +76,9 @@ public enum CustomerCommand: EntityCommand, Equatable {
         case .erase: writer.write(UInt8(12))
         case .due: writer.write(UInt8(13))
         case .copy: writer.write(UInt8(14))
-        case .restore(let state, let keys):
+        case .restore(let state):
             writer.write(UInt8(15))
             writer.write(bytes: state)
-            writer.write(keys)
         case .putAside(let items):
             writer.write(UInt8(16))
             writer.write(items)
@@ -105,7 +104,7 @@ public enum CustomerCommand: EntityCommand, Equatable {
         case 12: self = .erase
         case 13: self = .due
         case 14: self = .copy
-        case 15: self = .restore(try reader.readBytes(), try reader.read())
+        case 15: self = .restore(try reader.readBytes())
         case 16: self = .putAside(try reader.readList(limit: CustomerState.toldLimit))
         case let tag: throw .unknownTag("customer command", Int(tag))
         }
@@ -122,15 +121,11 @@ public enum CustomerEvent: WireValue, Equatable {
     case unmerged(CustomerID)
     /// Nil: it stands for itself again.
     case joined(CustomerID?)
-    /// It begins, with the key of all that is put aside for it.
-    case opened([UInt8])
-    /// The key of what is put aside from now on and kept until about then.
-    case termBegun([UInt8], until: Instant)
     /// What was kept only for some time is over.
     case timePassed
     case erased
     /// It is what it was when a backup was taken.
-    case restored([UInt8], CustomerKeys)
+    case restored([UInt8])
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -154,19 +149,11 @@ public enum CustomerEvent: WireValue, Equatable {
         case .joined(let primary):
             writer.write(UInt8(6))
             writer.write(primary)
-        case .opened(let key):
-            writer.write(UInt8(7))
-            writer.write(bytes: key)
+        case .timePassed: writer.write(UInt8(7))
         case .erased: writer.write(UInt8(8))
-        case .termBegun(let key, let end):
+        case .restored(let state):
             writer.write(UInt8(9))
-            writer.write(bytes: key)
-            writer.write(end)
-        case .timePassed: writer.write(UInt8(10))
-        case .restored(let state, let keys):
-            writer.write(UInt8(11))
             writer.write(bytes: state)
-            writer.write(keys)
         }
     }
 
@@ -178,11 +165,9 @@ public enum CustomerEvent: WireValue, Equatable {
         case 4: self = .merged(try reader.read())
         case 5: self = .unmerged(try reader.read())
         case 6: self = .joined(try reader.readOptional())
-        case 7: self = .opened(try reader.readBytes())
+        case 7: self = .timePassed
         case 8: self = .erased
-        case 9: self = .termBegun(try reader.readBytes(), until: try reader.readInstant())
-        case 10: self = .timePassed
-        case 11: self = .restored(try reader.readBytes(), try reader.read())
+        case 9: self = .restored(try reader.readBytes())
         case let tag: throw .unknownTag("customer event", Int(tag))
         }
     }
@@ -199,8 +184,7 @@ public enum CustomerReply: EntityMessage, Equatable {
     case isMerged(CustomerID)
     /// As many are merged as may be. Nothing is done.
     case crowded
-    /// Everything but the keys, which are kept apart.
-    case copy([UInt8], CustomerKeys)
+    case copy([UInt8])
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -214,10 +198,9 @@ public enum CustomerReply: EntityMessage, Equatable {
             writer.write(UInt8(5))
             writer.write(primary)
         case .crowded: writer.write(UInt8(6))
-        case .copy(let state, let keys):
+        case .copy(let state):
             writer.write(UInt8(7))
             writer.write(bytes: state)
-            writer.write(keys)
         }
     }
 
@@ -229,7 +212,7 @@ public enum CustomerReply: EntityMessage, Equatable {
         case 4: self = .changedMeanwhile
         case 5: self = .isMerged(try reader.read())
         case 6: self = .crowded
-        case 7: self = .copy(try reader.readBytes(), try reader.read())
+        case 7: self = .copy(try reader.readBytes())
         case let tag: throw .unknownTag("customer reply", Int(tag))
         }
     }

@@ -2,17 +2,17 @@ public import Primitives
 
 /// With what is sealed that is put aside for a customer. Without its key nobody reads it, so archives need not be written again:
 /// who is forgotten loses all keys, and what is kept only for some time has a key that goes when the time is over.
-public struct CustomerKeys: Sendable, Equatable, WireValue {
+public struct CustomerKeys: EntityMessage, Equatable {
     public struct Term: Sendable, Equatable, WireValue {
         public let end: Instant
         public let key: [UInt8]
     }
 
-    /// More than can be under way at once: see ``end(of:)``.
+    /// More than can be under way at once: see ``end(from:until:)``.
     private static let termLimit = 1_000
     private static let day: Int64 = 86_400_000_000
 
-    /// Of what is kept as long as the journey; empty while there is no customer.
+    /// Of what is kept as long as the journey; empty while nothing was sealed.
     public private(set) var lasting: [UInt8] = []
     /// The first to end first.
     public private(set) var terms: [Term] = []
@@ -24,11 +24,11 @@ public struct CustomerKeys: Sendable, Equatable, WireValue {
         lasting.prefix(4).reduce(0) { $0 << 8 | Int64($1) } % (Self.day / 1_000_000) * 1_000_000
     }
 
-    /// When the key of such an event goes: at most an eighth of its time after it, or a day if that is longer. Many events share
+    /// When the key goes of what happened at one time and is kept until another: at most an eighth of its time after it, or a day if that is longer. Many events share
     /// a key so: whatever is told, a customer has some hundreds at most.
-    func end(of event: JourneyEvent) -> Instant? {
-        guard let until = event.until else { return nil }
-        let days = max(1, (until - event.time).microseconds / Self.day)
+    private func end(from time: Instant, until: Instant?) -> Instant? {
+        guard let until else { return nil }
+        let days = max(1, (until - time).microseconds / Self.day)
         var step = Self.day
         while step <= days * Self.day / 16 { step *= 2 }
         let steps = (max(phase, until.microseconds) - phase) / step
@@ -37,11 +37,23 @@ public struct CustomerKeys: Sendable, Equatable, WireValue {
 
     /// That of an event; nil where it is gone, or was never there.
     func key(of event: JourneyEvent) -> [UInt8]? {
-        guard let end = end(of: event) else { return lasting.isEmpty ? nil : lasting }
+        guard let end = end(from: event.time, until: event.until) else { return lasting.isEmpty ? nil : lasting }
         return terms.first { $0.end == end }?.key
     }
 
-    mutating func begin(_ key: [UInt8]) { lasting = key }
+    public func has(keyOf event: JourneyEvent) -> Bool { key(of: event) != nil }
+
+    /// The end of the term whose key is missing for such an event; nil where it needs none, or has it, or there is no room.
+    public func lackingEnd(from time: Instant, until: Instant?) -> Instant? {
+        guard let end = end(from: time, until: until), terms.count < Self.termLimit else { return nil }
+        return terms.contains { $0.end == end } ? nil : end
+    }
+
+    /// Of keys that come from outside.
+    var canSeal: Bool {
+        !lasting.isEmpty && terms.allSatisfy { $0.key.count == lasting.count }
+            && zip(terms, terms.dropFirst()).allSatisfy { $0.end < $1.end }
+    }
 
     mutating func begin(_ key: [UInt8], until end: Instant) {
         terms.insert(Term(end: end, key: key), at: terms.firstIndex { $0.end > end } ?? terms.endIndex)

@@ -24,7 +24,6 @@ public struct CustomerState: Entity, Equatable {
     public let id: CustomerID
     /// Nil until somebody has created or met it.
     public private(set) var created: Instant?
-    public internal(set) var keys = CustomerKeys()
     public private(set) var identifiers: [CustomerIdentifier] = []
     public private(set) var profile = CustomerProfile()
     /// Counted up with each change of what is above.
@@ -38,25 +37,13 @@ public struct CustomerState: Entity, Equatable {
     public init(key: String) { id = CustomerID(key) }
 
     /// What is kept only for some time is over then.
-    public func nextDue(soft: Soft) -> Instant? {
-        [keys.terms.first?.end, history.nextEnd].compactMap(\.self).min()
-    }
+    public func nextDue(soft: Soft) -> Instant? { history.nextEnd }
     public var isGone: Bool { created == nil }
     public var view: CustomerView? { created == nil ? nil : CustomerView(self) }
 
     public func decide(
         _ command: CustomerCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<CustomerState> {
-        var decision = decide(command, in: context)
-        guard created == nil, !decision.events.isEmpty else { return decision }
-        if case .restored = decision.events[0] { return decision }
-        // Whatever is put aside for it from now on has a key.
-        decision.events.insert(.opened(context.sealer.newKey()), at: 0)
-        decision.after = nil
-        return decision
-    }
-
-    private func decide(_ command: CustomerCommand, in context: DecisionContext) -> Decision<CustomerState> {
         switch command {
         case .view: return Decision(created == nil ? .unknown : .view(CustomerView(self)))
         case .met(let identifier):
@@ -93,8 +80,8 @@ public struct CustomerState: Entity, Equatable {
         case .join(let primary): return join(primary)
         case .leave(let primary): return Decision(.done, events: self.primary == primary ? [.joined(nil)] : [])
         case .copy: return Decision(copy)
-        case .restore(let state, let keys): return restore(state, keys)
-        case .putAside(let items): return putAside(items, in: context)
+        case .restore(let state): return restore(state)
+        case .putAside(let items): return putAside(items)
         }
     }
 
@@ -102,14 +89,7 @@ public struct CustomerState: Entity, Equatable {
         guard created != nil else { return Decision(.unknown) }
         // It took longer than anybody was to hear of it.
         if event.isOver(at: context.now) { return Decision(.done) }
-        var events = [CustomerEvent.told([event], nil)]
-        var key = keys.key(of: event)
-        if key == nil, let end = keys.end(of: event) {
-            let new = context.sealer.newKey()
-            events.insert(.termBegun(new, until: end), at: 0)
-            key = new
-        }
-        return Decision(.done, events: events, archived: [event.archived(sealedWith: key, by: context.sealer)])
+        return Decision(.done, events: [.told([event], nil)], archived: [event.archived()])
     }
 
     private func change(
@@ -142,11 +122,7 @@ public struct CustomerState: Entity, Equatable {
     public mutating func apply(_ event: CustomerEvent, at time: Instant) {
         created = created ?? time
         switch event {
-        case .opened(let key): keys.begin(key)
-        case .termBegun(let key, let end): keys.begin(key, until: end)
-        case .timePassed:
-            keys.pass(to: time)
-            history.pass(to: time)
+        case .timePassed: history.pass(to: time)
         case .erased: self = CustomerState(key: id.key)
         case .met(let identifier):
             revision += 1
@@ -158,14 +134,13 @@ public struct CustomerState: Entity, Equatable {
         case .merged(let other): merged.append(other)
         case .unmerged(let other): merged.removeAll { $0 == other }
         case .joined(let primary): self.primary = primary
-        case .restored(let state, let keys): self = restored(from: state, keys) ?? self
+        case .restored(let state): self = restored(from: state) ?? self
         }
     }
 
     public func encodeState(into writer: inout ByteWriter) {
         writer.write(Self.version)
         writer.write(created)
-        writer.write(keys)
         writer.write(identifiers)
         writer.write(profile)
         writer.writeVariable(revision)
@@ -179,7 +154,6 @@ public struct CustomerState: Entity, Equatable {
         let version = try reader.read(UInt8.self)
         guard version == Self.version else { throw .unknownTag("version of the \(Self.kind) state", Int(version)) }
         created = try reader.readOptional()
-        keys = try reader.read()
         identifiers = try reader.readList(limit: Self.identifierLimit)
         profile = try reader.read()
         revision = try reader.readVariable()

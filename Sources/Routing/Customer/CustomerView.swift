@@ -4,8 +4,6 @@ public import Primitives
 public struct CustomerView: Sendable, Equatable, WireValue {
     public let id: CustomerID
     public let created: Instant
-    /// For what is put aside; they never leave the cluster.
-    public let keys: CustomerKeys
     public private(set) var identifiers: [CustomerIdentifier]
     public private(set) var profile: CustomerProfile
     public let revision: UInt64
@@ -16,7 +14,6 @@ public struct CustomerView: Sendable, Equatable, WireValue {
     init(_ state: CustomerState) {
         id = state.id
         created = state.created ?? .zero
-        keys = state.keys
         identifiers = state.identifiers
         profile = state.profile
         revision = state.revision
@@ -27,7 +24,6 @@ public struct CustomerView: Sendable, Equatable, WireValue {
     public func encode(into writer: inout ByteWriter) {
         writer.write(id)
         writer.write(created)
-        writer.write(keys)
         writer.write(identifiers)
         writer.write(profile)
         writer.writeVariable(revision)
@@ -39,13 +35,19 @@ public struct CustomerView: Sendable, Equatable, WireValue {
     public init(from reader: inout ByteReader) throws(WireError) {
         id = try reader.read()
         created = try reader.readInstant()
-        keys = try reader.read()
         identifiers = try reader.readList(limit: CustomerState.identifierLimit)
         profile = try reader.read()
         revision = try reader.readVariable()
         history = try reader.read()
         primary = try reader.readOptional()
         merged = try reader.readList(limit: CustomerState.mergedLimit)
+    }
+
+    /// With its last events open, as far as these are their keys.
+    public func opened(with keys: CustomerKeys, by sealer: any Sealer) -> CustomerView {
+        var view = self
+        view.history.open(with: keys, by: sealer)
+        return view
     }
 
     /// With those who are merged into it, as one; what it says itself goes before what they say.

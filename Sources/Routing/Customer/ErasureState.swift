@@ -77,8 +77,9 @@ public struct ErasureState: Entity, Equatable {
     public static let id = EntityID(.erasures, "all")
     /// Erasures under way at once.
     public static let pendingLimit = 5_000
-    /// Those with which the nodes are through, the last ones.
-    private static let doneLimit = 1_000
+    /// Of those with which the nodes are through, the last ones.
+    private static let limits: [Erasure.Stage: Int] = [.awaitingBackup: 10_000, .done: 1_000]
+    fileprivate static let limit = pendingLimit + limits.values.reduce(0, +)
     private static let version: UInt8 = 1
 
     /// The last number that was given, to an erasure or to a stage of one.
@@ -112,7 +113,8 @@ public struct ErasureState: Entity, Equatable {
                 known.stage != stage || known.openConversations != open
             else { return Decision(ErasureReply([])) }
             return Decision(ErasureReply([]), events: [.noted(number, stage, openConversations: open)])
-        case .readKeys: return Decision(ErasureReply([], last: last), events: backedUp == nil ? [.backedUp(last)] : [])
+        case .readKeys:
+            return Decision(ErasureReply(erasures, last: last), events: backedUp == nil ? [.backedUp(last)] : [])
         case .wroteKeys(let number):
             guard let backedUp, backedUp <= number, number <= last else { return Decision(ErasureReply([])) }
             return Decision(ErasureReply([], last: number), events: number == backedUp ? [] : [.backedUp(number)])
@@ -128,13 +130,15 @@ public struct ErasureState: Entity, Equatable {
             guard let place = erasures.firstIndex(where: { $0.number == number }) else { return }
             begin(stage == .done && number > backedUp ?? .max ? .awaitingBackup : stage, at: place, time)
             erasures[place].openConversations = open
-            let done = erasures.indices.filter { !erasures[$0].stage.isPending }
-            if done.count > Self.doneLimit { erasures.remove(at: done[0]) }
         case .backedUp(let number):
             backedUp = number
             for place in erasures.indices where erasures[place].stage == .awaitingBackup {
                 if erasures[place].number <= number { begin(.done, at: place, time) }
             }
+        }
+        for (stage, limit) in Self.limits where erasures.count > limit {
+            let oldest = Set(erasures.filter { $0.stage == stage }.dropLast(limit).map(\.number))
+            erasures.removeAll { oldest.contains($0.number) }
         }
     }
 
@@ -154,7 +158,7 @@ public struct ErasureState: Entity, Equatable {
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
         try reader.readStateVersion(of: Self.kind, newest: Self.version)
         last = try reader.readVariable()
-        erasures = try reader.readList(limit: Self.pendingLimit + Self.doneLimit)
+        erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()
     }
 }
@@ -167,7 +171,7 @@ public enum ErasureCommand: EntityCommand, Equatable {
     case ask([CustomerID])
     /// How far the nodes are with one.
     case note(UInt64, Erasure.Stage, openConversations: UInt64)
-    /// Keys are about to leave the cluster, or have come from outside; answered with the last number that was given.
+    /// Keys are about to leave the cluster, or have come from outside; answered with all erasures, and the last number that was given.
     case readKeys
     /// The keys that were read at this number have taken the place of all older ones. Answered with no number where newer ones
     /// were written before: the file may have lost them.
@@ -182,6 +186,7 @@ public enum ErasureCommand: EntityCommand, Equatable {
         case .ask, .note, .readKeys, .wroteKeys: false
         }
     }
+    public var isRepeatable: Bool { isRead || self == .readKeys }
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -268,7 +273,7 @@ public struct ErasureReply: EntityMessage, Equatable {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        erasures = try reader.readList(limit: ErasureState.pendingLimit)
+        erasures = try reader.readList(limit: ErasureState.limit)
         last = try reader.readOptionalNumber()
     }
 }

@@ -15,7 +15,10 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
     public let type: String
     public let time: Instant
     public let conversation: ConversationID?
-    public let attributes: [Attribute]
+    /// Empty while they are sealed.
+    public private(set) var attributes: [Attribute]
+    /// The attributes, for whoever has the customer's keys; empty where they are open.
+    private var seal: [UInt8] = []
     /// Nobody is told of it from then on (``EventType``); nil: it is kept as long as the journey.
     public let until: Instant?
 
@@ -38,6 +41,7 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
         writer.write(conversation)
         writer.write(attributes)
         writer.write(until)
+        writer.write(bytes: seal)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -46,27 +50,57 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
         conversation = try reader.readOptional()
         attributes = try reader.readList(limit: Self.attributeLimit)
         until = try reader.readOptional()
+        seal = try reader.readBytes()
     }
 }
 
-/// The form in which events are put aside: what others have told can be read with the customer's keys alone.
+/// What others have told can be read with the customer's keys alone.
 extension JourneyEvent {
-    public func archived(sealedWith key: [UInt8]? = nil, by sealer: any Sealer = NoSealer()) -> Archived {
+    public var isSealed: Bool { !seal.isEmpty }
+
+    /// Without its attributes where the key is gone: its time is over then.
+    public func sealed(with keys: CustomerKeys, by sealer: any Sealer) -> JourneyEvent {
+        guard !attributes.isEmpty else { return self }
+        var event = self
+        event.seal = keys.key(of: self).map { sealer.seal(details, with: $0) } ?? []
+        event.attributes = []
+        return event
+    }
+
+    /// As it is where the keys do not open it.
+    public func opened(with keys: CustomerKeys, by sealer: any Sealer) -> JourneyEvent {
+        guard isSealed, let details = keys.key(of: self).flatMap({ sealer.open(seal, with: $0) }),
+            let attributes = try? Self.attributes(in: details)
+        else { return self }
+        return JourneyEvent(type, at: time, of: conversation, attributes, until: until)
+    }
+
+    private var details: [UInt8] {
+        var writer = ByteWriter()
+        writer.write(attributes)
+        return writer.bytes
+    }
+
+    private static func attributes(in details: [UInt8]) throws(WireError) -> [Attribute] {
+        var reader = ByteReader(details)
+        let attributes = try reader.readList(Attribute.self, limit: attributeLimit)
+        try reader.finish()
+        return attributes
+    }
+
+    /// The form in which it is put aside (docs/log-format.md).
+    public func archived() -> Archived {
         var writer = ByteWriter()
         writer.write(type)
         writer.write(time)
         writer.write(conversation)
         writer.write(until)
-        var details = ByteWriter()
-        details.write(attributes)
-        let isSealed = key != nil && !attributes.isEmpty
         writer.write(isSealed)
-        writer.write(bytes: isSealed ? sealer.seal(details.bytes, with: key ?? []) : details.bytes)
+        writer.write(bytes: isSealed ? seal : details)
         return Archived(at: time, writer.bytes)
     }
 
-    /// - Parameter keys: those of the customer; what they do not open is left out.
-    public init(archived bytes: [UInt8], keys: CustomerKeys, by sealer: any Sealer) throws(WireError) {
+    public init(archived bytes: [UInt8]) throws(WireError) {
         var reader = ByteReader(bytes)
         let (type, time) = (try reader.readString(), try reader.readInstant())
         let conversation = try reader.readOptional(ConversationID.self)
@@ -74,15 +108,8 @@ extension JourneyEvent {
         let isSealed = try reader.readFlag()
         let content = try reader.readBytes()
         try reader.finish()
-        let bare = JourneyEvent(type, at: time, of: conversation, until: until)
-        guard let details = isSealed ? sealer.open(content, with: keys.key(of: bare) ?? []) : content else {
-            self = bare
-            return
-        }
-        var inner = ByteReader(details)
-        let attributes = try inner.readList(Attribute.self, limit: Self.attributeLimit)
-        try inner.finish()
-        self.init(type, at: time, of: conversation, attributes, until: until)
+        self.init(type, at: time, of: conversation, isSealed ? [] : try Self.attributes(in: content), until: until)
+        if isSealed { seal = content }
     }
 }
 
@@ -165,6 +192,10 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     var nextEnd: Instant? { events.compactMap(\.until).min() }
 
     mutating func pass(to time: Instant) { events.removeAll { $0.isOver(at: time) } }
+
+    mutating func open(with keys: CustomerKeys, by sealer: any Sealer) {
+        events = events.map { $0.opened(with: keys, by: sealer) }
+    }
 
     mutating func forgetOpen() { open = [] }
     mutating func forgetTerms() { events.removeAll { $0.until != nil } }

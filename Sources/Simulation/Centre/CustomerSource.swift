@@ -22,6 +22,9 @@ final class CustomerSource: @unchecked Sendable {
     private var asked = 0
     /// Visits that were told of, by customer; of each it was said that it is kept.
     private var visits: [CustomerID: Set<String>] = [:]
+    /// The keys that were told first of each: they have to open all its visits.
+    private var keys: [CustomerID: CustomerKeys] = [:]
+    private var sealer: SimulatedSealer { SimulatedSealer(world: world) }
     /// What was said to be noted of each.
     private var notes: [CustomerID: Set<String>] = [:]
 
@@ -102,8 +105,10 @@ final class CustomerSource: @unchecked Sendable {
     private func copy(_ customer: CustomerID) {
         let (twin, keys) = (CustomerID("f\(dice.pick(1...2))"), [key(), key(), key()])
         calls.call(CustomerCommand.copy, on: customer.entity, key: nil) { [self] reply in
-            guard case .copy(let state, let sealing) = reply else { return }
-            calls.call(CustomerCommand.restore(state, sealing), on: twin.entity, key: keys[0]) { [self] _ in
+            guard case .copy(let state) = reply else { return }
+            let sealing = self.keys[customer] ?? CustomerKeys()
+            calls.call(DataKeysCommand.restore(sealing), on: DataKeysState.id(of: twin), key: nil) { _ in }
+            calls.call(CustomerCommand.restore(state), on: twin.entity, key: keys[0]) { [self] _ in
                 let event = JourneyEvent("visit", at: world.now).archived()
                 calls.call(CustomerCommand.putAside([event]), on: twin.entity, key: keys[1]) { _ in }
             }
@@ -121,6 +126,8 @@ final class CustomerSource: @unchecked Sendable {
         let customer = CustomerID(name)
         let command: CustomerCommand = dice.chance(500) ? .create(profile, identifiers) : .erase
         calls.call(command, on: customer.entity, key: key()) { _ in }
+        let commands: [DataKeysCommand] = [.view, .due, .erase]
+        calls.call(commands[Int(dice.pick(0...2))], on: DataKeysState.id(of: customer), key: nil) { _ in }
     }
 
     /// Whoever names the conversation that is there takes its place; whoever does not, hears of it.
@@ -137,9 +144,15 @@ final class CustomerSource: @unchecked Sendable {
     private func visit(_ customer: CustomerID) {
         let name = key()
         let until = dice.chance(500) ? world.now + .milliseconds(dice.pick(100...20_000)) : nil
-        let event = JourneyEvent(name, at: world.now, until: until)
-        calls.call(CustomerCommand.add(event), on: customer.entity, key: name) { [self] reply in
-            if reply == .done, until == nil { visits[customer, default: []].insert(name) }
+        let event = JourneyEvent(name, at: world.now, [Attribute("visit", name)], until: until)
+        let making = DataKeysCommand.make(from: event.time, until: until)
+        calls.call(making, on: DataKeysState.id(of: customer), key: nil) { [self] made in
+            guard let made else { return }
+            keys[customer] = keys[customer] ?? made
+            let adding = CustomerCommand.add(event.sealed(with: made, by: sealer))
+            calls.call(adding, on: customer.entity, key: name) { [self] reply in
+                if reply == .done, until == nil { visits[customer, default: []].insert(name) }
+            }
         }
     }
 
@@ -178,12 +191,16 @@ final class CustomerSource: @unchecked Sendable {
         (0..<Self.count).map { number in
             let customer = CustomerID("p\(number)")
             let ended = centre.customers.filter { $0.endReason != nil && $0.customer == customer }
-            let visits = visits[customer] ?? []
+            let (visits, keys, sealer) = (visits[customer] ?? [], keys[customer] ?? CustomerKeys(), sealer)
             return .init(entity: customer.entity) { entries in
                 let events = entries.compactMap {
-                    try? JourneyEvent(archived: $0.content, keys: CustomerKeys(), by: NoSealer())
+                    try? JourneyEvent(archived: $0.content).opened(with: keys, by: sealer)
                 }
                 guard events.count == entries.count else { return "what is no event" }
+                if let visit = events.first(where: { visits.contains($0.type) && $0.attributes.first?.value != $0.type }
+                ) {
+                    return "the customer's key does not open \(visit.type)"
+                }
                 let names = events.map(\.type)
                 if let visit = visits.first(where: { visit in names.count { $0 == visit } != 1 }) {
                     return "\(visit) is there \(names.count { $0 == visit }) times"

@@ -21,14 +21,16 @@ public struct Coverage: Sendable {
             names(of: QueueState.self) + names(of: AgentState.self) + names(of: ConversationState.self)
             + names(of: CentreState.self) + names(of: RegisterState.self) + names(of: ClusterState.self)
             + names(of: CustomerState.self) + names(of: IdentifierState.self)
-            + names(of: ErasureState.self) + names(of: ThreadState.self)
+            + names(of: ErasureState.self) + names(of: ThreadState.self) + names(of: DataKeysState.self)
             + cases(AuditCommand.self).map { "audit command \($0)" }
         return Set(all).subtracting(impossible).sorted()
     }()
 
     /// Centre, conversation and audit have no timers, and only in a replay does a queue tell agents of work before it is free.
+    /// Keys last for up to a day, and runs for minutes.
     private static let impossible: Set = [
         "centre command due", "conversation command due", "agent command prospect", "audit command due",
+        "keys event timePassed",
     ]
 
     private static func names<E: Entity>(of type: E.Type) -> [String] {

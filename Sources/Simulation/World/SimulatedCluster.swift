@@ -121,6 +121,7 @@ final class SimulatedCluster: @unchecked Sendable {
         table.register(Counted<ThreadState>.self)
         table.register(Counted<AuditState>.self)
         table.register(Counted<ErasureState>.self)
+        table.register(Counted<DataKeysState>.self)
         var nodeSettings = ClusterNode.Settings(
             cluster: "simulated", node: id, map: log.map, table: table, incarnation: machine.incarnation,
             planted: settings.planted)
@@ -136,6 +137,7 @@ final class SimulatedCluster: @unchecked Sendable {
             world: NodeWorld(
                 clock: machine.clock, loops: [SimulatedLoop(world: world, life: machine.life)],
                 log: CheckedLog(log, node: id, ledger: ledger), shelf: machine.shelf,
+                sealer: SimulatedSealer(world: world),
                 seed: world.random { $0.next() }))
         let follower = CentreFollower(node: node, zones: { _ in nil })
         machine.running = (node, follower)

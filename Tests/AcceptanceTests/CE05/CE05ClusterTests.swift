@@ -6,6 +6,8 @@ import Testing
     static let nodes = ["n1", "n2", "n3"]
     /// Nobody else writes these.
     private static let (secret, number) = ("zq7xk29vwp4", "4930738291645")
+    /// Told only in a journey's event.
+    private static let card = "zq7card4410"
     /// Of nobody, so it stays; only who decompresses finds it.
     private static let refrain = String(repeating: "la", count: 1_000)
     let cluster = ProcessCluster(4)
@@ -29,11 +31,17 @@ import Testing
                 }
             }
         }
+        for node in Self.nodes {
+            #expect(try cluster.files(in: "data/\(node)", holding: Self.card) == [], "it reaches no log unsealed")
+            // The groups share the files of the log, not their snapshots: 64 shards, the registry, the key store.
+            let keeping = try cluster.files(in: "data/\(node)", holdingAnyOf: keys)
+            #expect(keeping.allSatisfy { $0.hasSuffix(".wal") || $0.contains("/00000041-") }, "\(keeping)")
+        }
         let report = try await centre.wait("the report has all", "/customers/\(customer)/report") {
             $0["conversations"]?.list.count == 5
         }
         #expect(report["isWhole"] == .flag(true))
-        #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.secret])
+        #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.card])
         #expect(report["reasons"]?.list.first?["reason"]?.text == Self.secret)
 
         cluster.signal(SIGKILL, "n3")
@@ -156,7 +164,7 @@ import Testing
         try await centre.wait("it is found", "/customers?handle=@\(Self.secret)") { $0["items"]?.list.count == 1 }
         try await centre.get(
             "integration", "POST", "/customers/\(customer)/journey",
-            ["type": "card.asked", "attributes": ["card": secret]])
+            ["type": "card.asked", "attributes": ["card": .text(Self.card)]])
         let post = try await centre.ask(
             "integration", "POST", "/conversations",
             [

@@ -60,6 +60,10 @@ import Testing
         let operation = "/cluster/operations/\(erasure["id"]?.text ?? "")"
         try await centre.wait("the node has forgotten", operation) { $0["state"] == "awaitingBackup" }
         let key = try cluster.key(of: gone.customer, in: "keys.jsonl")
+        let words = ["backup", "restore", "backup.jsonl", "--keys", "keys.jsonl", "--yes"]
+        _ = try await cluster.control(words, of: ["n1"])
+        #expect(
+            try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404, "though with its key")
         _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         #expect(try cluster.files(in: "keys.jsonl", holding: gone.customer).isEmpty)
@@ -72,7 +76,6 @@ import Testing
         #expect(try await centre.ask("admin", "GET", "/queues/line").status == 404, "nothing is left")
         let refused = try await cluster.ask(["n1"], "backup", "keys", "keys.jsonl")
         #expect(refused.code == 1 && refused.complaints.contains("another cluster"), "the keys outlive the cluster")
-        let words = ["backup", "restore", "backup.jsonl", "--keys", "keys.jsonl", "--yes"]
         // Nothing is there twice where somebody does it twice.
         for _ in 1...2 { _ = try await cluster.control(words, of: ["n1"]) }
 

@@ -1,0 +1,70 @@
+public import Cluster
+internal import Primitives
+public import Routing
+
+/// Seals and opens with the keys of customers, which a Raft group of their own keeps (``DataKeysState``).
+///
+/// What is sealed here reaches the customer's shard sealed, so no other log has it or its key. Each method throws ``CallError`` when the
+/// group does not answer.
+public struct KeyStore: Sendable {
+    private let system: TandemSystem
+    private var sealer: any Sealer { system.node.world.sealer }
+
+    public init(_ system: TandemSystem) { self.system = system }
+
+    /// Another one after the store was lost and has begun anew: drawn from a key that is no customer's, and seals nothing.
+    public func origin() async throws -> UInt64 {
+        StableHash.of(try await ask(.make(from: .zero, until: nil), CustomerID("origin")).lasting)
+    }
+
+    /// Empty ones where nothing of the customer was ever sealed, or it was forgotten.
+    public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await ask(.view, customer) }
+
+    /// Nil where there is no such customer. Two reads and a commit for a key that is new, else one read.
+    public func seal(_ event: JourneyEvent, for customer: CustomerID) async throws -> JourneyEvent? {
+        guard !event.attributes.isEmpty else { return event }
+        return try await keys(for: customer, from: event.time, until: event.until).map {
+            event.sealed(with: $0, by: sealer)
+        }
+    }
+
+    /// The customer with its last events opened. What this node's replica has will do: a key never changes.
+    public func open(_ customer: CustomerView) async throws -> CustomerView {
+        let sealed = customer.history.events.filter(\.isSealed)
+        guard !sealed.isEmpty else { return customer }
+        let near = await system.node.replica(of: DataKeysState.id(of: customer.id), as: DataKeysState.self)?.keys
+        if let near, sealed.allSatisfy(near.has(keyOf:)) { return customer.opened(with: near, by: sealer) }
+        return customer.opened(with: try await keys(of: customer.id), by: sealer)
+    }
+
+    /// With the lasting key, made if need be; nil where there is no such customer.
+    func sealingKeys(of customer: CustomerID) async throws -> CustomerKeys? {
+        try await keys(for: customer, from: .zero, until: nil)
+    }
+
+    /// - Returns: whether these are the customer's keys now; false where it has others.
+    func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
+        try await ask(.restore(keys), customer).lasting == keys.lasting
+    }
+
+    func erase(_ customer: CustomerID) async throws { _ = try await ask(.erase, customer) }
+
+    private func keys(for customer: CustomerID, from time: Instant, until: Instant?) async throws -> CustomerKeys? {
+        let known = try await keys(of: customer)
+        if !known.lasting.isEmpty, known.lackingEnd(from: time, until: until) == nil { return known }
+        // Or anybody could fill the store with the keys of nobody.
+        guard case .view = try await unkeyed({ try await system.customer(customer).perform(.view) }) else { return nil }
+        return try await ask(.make(from: time, until: until), customer)
+    }
+
+    private func ask(_ command: DataKeysCommand, _ customer: CustomerID) async throws -> CustomerKeys {
+        try await unkeyed { try await system.dataKeys(of: customer).perform(command) }
+    }
+
+    /// The answer to a keyed request would be kept, and the keys in it.
+    private func unkeyed<Reply: Sendable>(_ call: () async throws -> Reply) async throws -> Reply {
+        var context = CallContext.current
+        context.key = nil
+        return try await CallContext.$current.withValue(context) { try await call() }
+    }
+}

@@ -1,0 +1,144 @@
+public import Primitives
+
+/// The keys of one customer in the key store, a Raft group of its own: no shard's log, snapshot or archive ever has them
+/// (architecture, section 7). They are made when something is first to be sealed.
+public struct DataKeysState: Entity, Equatable {
+    public typealias Command = DataKeysCommand
+    public typealias Event = DataKeysEvent
+    public struct Soft: Sendable, Equatable {}
+
+    public static var kind: EntityKind { .keys }
+    public static var rests: Bool { true }
+    public static var dueCommand: DataKeysCommand { .due }
+    public static func recoveredCommand(_ shard: ShardID) -> DataKeysCommand { .due }
+    public static func freshSoft() -> Soft { Soft() }
+    public static func id(of customer: CustomerID) -> EntityID { EntityID(.keys, customer.key) }
+
+    private static let version: UInt8 = 1
+
+    public private(set) var keys = CustomerKeys()
+
+    public init(key: String) {}
+
+    /// The key of what is kept only for some time goes then.
+    public func nextDue(soft: Soft) -> Instant? { keys.terms.first?.end }
+    public var isGone: Bool { keys.lasting.isEmpty }
+
+    public func decide(
+        _ command: DataKeysCommand, soft: inout Soft, in context: inout DecisionContext
+    ) -> Decision<DataKeysState> {
+        var (after, events) = (self, [DataKeysEvent]())
+        func log(_ event: DataKeysEvent) {
+            events.append(event)
+            after.apply(event, at: context.now)
+        }
+        switch command {
+        case .view: break
+        case .make(let time, let until):
+            if isGone { log(.made(CustomerKeys(lasting: context.sealer.newKey()))) }
+            if let end = after.keys.lackingEnd(from: time, until: until), end > context.now {
+                log(.termBegun(context.sealer.newKey(), until: end))
+            }
+        case .restore(let keys): if isGone, keys.canSeal { log(.made(keys)) }
+        case .due: if nextDue(soft: soft).map({ $0 <= context.now }) ?? false { log(.timePassed) }
+        case .erase: if !isGone { log(.erased) }
+        }
+        return Decision(after.keys, events: events, after: after)
+    }
+
+    public mutating func apply(_ event: DataKeysEvent, at time: Instant) {
+        switch event {
+        case .made(let keys): self.keys = keys
+        case .termBegun(let key, let end): keys.begin(key, until: end)
+        case .timePassed: keys.pass(to: time)
+        case .erased: keys = CustomerKeys()
+        }
+    }
+
+    public func encodeState(into writer: inout ByteWriter) {
+        writer.write(Self.version)
+        writer.write(keys)
+    }
+
+    public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
+        try reader.readStateVersion(of: Self.kind, newest: Self.version)
+        keys = try reader.read()
+    }
+}
+
+/// Each is answered with the keys that there are afterwards. None may come with a ``RequestKey``, whose answer
+/// would be kept.
+public enum DataKeysCommand: EntityCommand, Equatable {
+    case view
+    /// The lasting key, and that of what happened at one time and is kept until another, where they are missing.
+    case make(from: Instant, until: Instant?)
+    /// As the backups' file of keys has them; keys that are there stay.
+    case restore(CustomerKeys)
+    case due
+    case erase
+
+    public typealias Reply = CustomerKeys
+    public static var kind: EntityKind { .keys }
+    public static var method: UInt16 { 13 }
+    public var isRead: Bool { self == .view }
+    public var isRepeatable: Bool { true }
+
+    public func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .view: writer.write(UInt8(1))
+        case .make(let time, let until):
+            writer.write(UInt8(2))
+            writer.write(time)
+            writer.write(until)
+        case .restore(let keys):
+            writer.write(UInt8(3))
+            writer.write(keys)
+        case .due: writer.write(UInt8(4))
+        case .erase: writer.write(UInt8(5))
+        }
+    }
+
+    public init(from reader: inout ByteReader) throws(WireError) {
+        switch try reader.read(UInt8.self) {
+        case 1: self = .view
+        case 2: self = .make(from: try reader.readInstant(), until: try reader.readOptional())
+        case 3: self = .restore(try reader.read())
+        case 4: self = .due
+        case 5: self = .erase
+        case let tag: throw .unknownTag("keys command", Int(tag))
+        }
+    }
+}
+
+public enum DataKeysEvent: WireValue, Equatable {
+    case made(CustomerKeys)
+    /// The key of what is put aside from now on and kept until about then.
+    case termBegun([UInt8], until: Instant)
+    /// Keys whose time is over go.
+    case timePassed
+    case erased
+
+    public func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .made(let keys):
+            writer.write(UInt8(1))
+            writer.write(keys)
+        case .termBegun(let key, let end):
+            writer.write(UInt8(2))
+            writer.write(bytes: key)
+            writer.write(end)
+        case .timePassed: writer.write(UInt8(3))
+        case .erased: writer.write(UInt8(4))
+        }
+    }
+
+    public init(from reader: inout ByteReader) throws(WireError) {
+        switch try reader.read(UInt8.self) {
+        case 1: self = .made(try reader.read())
+        case 2: self = .termBegun(try reader.readBytes(), until: try reader.readInstant())
+        case 3: self = .timePassed
+        case 4: self = .erased
+        case let tag: throw .unknownTag("keys event", Int(tag))
+        }
+    }
+}
