@@ -61,7 +61,7 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
     case thread = 11
     /// Who has done what with something.
     case audit = 12
-    /// With what all that is personal of one customer is sealed; they live in the key store.
+    /// With what one customer's told events and backups are sealed; they live in the key store.
     case keys = 13
 
     public var description: String {
