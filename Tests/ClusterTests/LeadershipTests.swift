@@ -85,11 +85,21 @@ import Testing
         #expect(!cluster.leaders.contains("n2") && !cluster.leaders.contains("-"))
     }
 
+    @Test func `no write waits for a transfer to a node that says it should not lead`() throws {
+        let cluster = try LogCluster()
+        cluster["n2"].clock.error = .seconds(3)
+        cluster.run(.seconds(30))
+        cluster["n1"].log?.transfer(ShardID(0), to: NodeID("n2"))
+        cluster.append([1], to: ShardID(0))
+        cluster.run(.milliseconds(300))
+        #expect(cluster.leaders[0] == "n1" && cluster["n1"].committed[ShardID(0)] == [[1]])
+    }
+
     @Test func `writes go on after a transfer to a node that does not take it`() throws {
         let cluster = try LogCluster()
-        // Fit for its peers, since its beats do not come any more, and not in its own eyes.
-        cluster["n2"].clock.error = .seconds(3)
-        cluster.run(.seconds(12))
+        // Fit for its peers, and not for this shard in its own eyes.
+        cluster["n2"].log?.compared(ShardID(0), differs: true)
+        cluster.run(.seconds(2))
         cluster["n1"].log?.transfer(ShardID(0), to: NodeID("n2"))
         cluster.run(.milliseconds(100))
         for number in UInt8(1)...3 { cluster.append([number], to: ShardID(0)) }

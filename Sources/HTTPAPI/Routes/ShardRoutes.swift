@@ -122,7 +122,8 @@ enum ShardRoutes {
             guard try await Problem.afterChange({ try await node.transfer(shard, from: leader, to: heir) }) else {
                 throw Problem.conflict(
                     "\(leader) leads shard \(number), and \(heir) is not ready for it: it lacks too much of the log, was not "
-                        + "heard of, or leadership has just changed. Look at GET \(Route.base)/cluster/shards, and try again",
+                        + "heard of, says that it should not lead (clock, disk, stopping), or leadership has just changed. "
+                        + "Look at GET \(Route.base)/cluster/shards, and try again",
                     state: "\(heir) is preferred from now on, and is handed the shard when it is ready")
             }
             try await waitUntilLeads(heir, shard, node)
