@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Primitives
+internal import Routing
 
 /// What the logs of all nodes have told their shards in a run, held against the promises of Raft (paper, figure 3):
 /// election safety, state machine safety, and leadership that was asked for.
@@ -22,8 +23,9 @@ final class CommitLedger: @unchecked Sendable {
         var members: (index: UInt64, decision: UInt64) = (0, 0)
     }
 
-    /// A commit that takes longer was held up: by a hand-over, say, which makes proposals wait.
-    private static let promptCommit = Span.milliseconds(50)
+    /// A commit that takes longer was held up: by a hand-over, say, which makes proposals wait. A queue's bid leaves behind
+    /// its commits, so it has then missed the agent's window (routing-semantics, promise 4).
+    private static let promptCommit = AgentState.bidWindow
 
     private let world: SimulatedWorld
 
@@ -35,6 +37,8 @@ final class CommitLedger: @unchecked Sendable {
     private(set) var leaderships: UInt64 = 0
     /// When a log last took something in, or told a shard something that may change it.
     private(set) var lastEvent = Instant.zero
+    /// New leaders and commits that were held up go into the trace.
+    var isFollowed = false
 
     init(world: SimulatedWorld, groups: Int) {
         self.world = world
@@ -62,7 +66,10 @@ final class CommitLedger: @unchecked Sendable {
         }
         guard let first = known.waiting.first, first.record == record.record else { return }
         known.waiting.removeFirst()
-        if world.now - first.since > Self.promptCommit { known.heldUp = world.now }
+        let waited = world.now - first.since
+        guard waited > Self.promptCommit else { return }
+        known.heldUp = world.now
+        if isFollowed { world.show("shard \(shard) commits on \(node) after \(waited.milliseconds) ms") }
     }
 
     /// The leader of a shard has a record that is to be committed.
@@ -79,6 +86,9 @@ final class CommitLedger: @unchecked Sendable {
         known.leaders[term] = node
         known.newestTerm = max(known.newestTerm, term)
         known.changed = world.now
+        if isFollowed {
+            world.show("\(node) leads shard \(shard) in term \(term); \(known.waiting.count) records waited")
+        }
         known.waiting = []
         leaderships += 1
     }

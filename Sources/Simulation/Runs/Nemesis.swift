@@ -33,6 +33,16 @@ final class Nemesis: @unchecked Sendable {
         case machinePaused
     }
 
+    private enum DiskFault: String, CaseIterable { case full, failedSync, failedWrite, hungSync }
+
+    /// All that it counts, but for a strike that found nothing to do.
+    static let kinds =
+        Partition.allCases.map(\.rawValue) + ClockFault.allCases.map(\.rawValue) + DiskFault.allCases.map(\.rawValue)
+        + [
+            "cut", "gossipLost", "crash", "crashSeveral", "crashAll", "wipe", "decay", "pause", "drain", "staysAway",
+            "transfer", "join", "move", "rebalance", "empty", "undrain", "cancel",
+        ]
+
     private let powers: Powers
     private let cluster: SimulatedCluster
     private let centre: SimulatedCentre
@@ -120,13 +130,7 @@ final class Nemesis: @unchecked Sendable {
             count("transfer")
             for _ in 0...world.random({ $0.pick(0...3) }) { cluster.transferSome() }
         } else if powers.hasDiskFaults, world.chance(150), let node = cluster.anyNode() {
-            if world.chance(500) {
-                count("full")
-                cluster.fillDisk(of: node.id, for: world.span(100_000...6_000_000))
-            } else {
-                count("failedSync")
-                cluster.failNextSync(of: node.id)
-            }
+            upsetDisk(of: node.id)
         } else if world.chance(650) {
             if let link = cluster.network.anyLink() {
                 count("cut")
@@ -157,6 +161,20 @@ final class Nemesis: @unchecked Sendable {
             world.after(world.span(spread)) { [self] in
                 cluster.network.block(path, classes, until: heals + world.span(spread) * -1)
             }
+        }
+    }
+
+    private func upsetDisk(of id: NodeID) {
+        guard let disk = cluster.machines[id]?.disk else { return }
+        let kind = world.chance(400) ? .full : world.shuffled(DiskFault.allCases.filter { $0 != .full })[0]
+        count(kind.rawValue)
+        switch kind {
+        case .full: cluster.fillDisk(of: id, for: world.span(100_000...6_000_000))
+        case .failedSync: disk.failsNextSync = true
+        case .failedWrite: disk.failsNextWrite = true
+        case .hungSync:
+            disk.hangsUntil = max(disk.hangsUntil, min(end, world.now + world.span(1_000_000...30_000_000)))
+            world.note("\(id)'s disk hangs for \((disk.hangsUntil - world.now).milliseconds) ms")
         }
     }
 
@@ -228,5 +246,8 @@ final class Nemesis: @unchecked Sendable {
         }
     }
 
-    private func count(_ kind: String) { faults[kind, default: 0] += 1 }
+    private func count(_ kind: String) {
+        precondition(kind == "nothing" || Self.kinds.contains(kind), "\(kind) is not among the kinds of fault")
+        faults[kind, default: 0] += 1
+    }
 }

@@ -26,6 +26,9 @@ public struct SimulationRun {
     }
 
     public struct Report: Sendable {
+        /// What ``faults`` can count.
+        public static var kindsOfFault: [String] { Nemesis.kinds + ["replayedFrame"] }
+
         public let seed: UInt64
         public let violation: String?
         public let traceHash: UInt64

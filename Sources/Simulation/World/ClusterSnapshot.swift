@@ -100,7 +100,7 @@ final class ClusterSnapshot {
     private let parts: [Part?]
     let contents: Contents
 
-    /// When each node last started, went on, or was no longer cut off.
+    /// When each node last started, went on, was no longer cut off, or had its disk back.
     private let started: [NodeID: Instant]
 
     init(_ parts: [Part?], map: ShardMap, started: [NodeID: Instant], after last: ClusterSnapshot?) {

@@ -178,7 +178,8 @@ final class SimulatedCluster: @unchecked Sendable {
             let log = try ReplicatedLog(
                 replicated, recovered: opened.recovered,
                 writer: SimulatedLogWriter(
-                    world: world, life: machine.life, log: opened.log, longest: settings.longestCommit,
+                    world: world, life: machine.life, log: opened.log, disk: machine.disk,
+                    longest: settings.longestCommit,
                     slowPerThousand: settings.slowSyncs,
                     die: { [weak self] error in self?.diskFailed(id, error) }),
                 shelf: shelf, loop: loop, clock: machine.clock)
@@ -235,8 +236,7 @@ final class SimulatedCluster: @unchecked Sendable {
         } else {
             machine.disk.release()
         }
-        machine.disk.isFull = false
-        machine.disk.failsNextSync = false
+        machine.disk.mend(at: world.now)
         if decay {
             machine.isDamaged = true
             let done = world.random { machine.disk.decay(&$0) }
@@ -261,7 +261,7 @@ final class SimulatedCluster: @unchecked Sendable {
         ledger.report("log: \(id): \(failure)")
     }
 
-    /// A sync has failed: the node ends, and comes back.
+    /// A write or a sync has failed: the node ends, and comes back.
     private func diskFailed(_ id: NodeID, _ error: LogError) { end(id, "\(error)") }
 
     private func end(_ id: NodeID, _ reason: String) {
@@ -289,13 +289,12 @@ final class SimulatedCluster: @unchecked Sendable {
         log.transfer(shard, to: heirs[world.random { Int($0.pick(0...Int64(heirs.count - 1))) }])
     }
 
-    func failNextSync(of id: NodeID) { machines[id]?.disk.failsNextSync = true }
-
     /// Starts the check of promise 4 across queues. A word needs a commit and a link each way, and a lost one is said
     /// again after two seconds: between shards that had no such time in peace nothing is promised.
     ///
     /// - Parameter followed: the keys of entities whose decisions go into the trace.
     func watchOrder(following followed: Set<String>) {
+        ledger.isFollowed = !followed.isEmpty
         let isQuick = settings.longestCommit <= .milliseconds(6) && settings.slowSyncs == 0
         OrderLedger.begin(
             now: { [world] in world.now },
@@ -379,7 +378,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 parts[number] = ClusterSnapshot.Part($0, of: leader, after: known)
             }
         }
-        let started = machines.mapValues { max($0.started, network.blockedUntil[$0.id] ?? .zero) }
+        let started = machines.mapValues { max($0.started, $0.disk.hangsUntil, network.blockedUntil[$0.id] ?? .zero) }
         let snapshot = ClusterSnapshot(parts, map: map, started: started, after: lastLook?.snapshot)
         lastLook = (snapshot, world.now)
         return snapshot

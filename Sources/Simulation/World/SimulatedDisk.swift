@@ -53,6 +53,10 @@ final class SimulatedDisk: Disk {
     var isFull = false
     /// The next sync fails, and leaves behind what it will.
     var failsNextSync = false
+    /// The next write fails when half of it is done.
+    var failsNextWrite = false
+    /// No sync ends before then; whoever waits for one heeds it.
+    var hangsUntil = Instant.zero
 
     func open(_ path: String, creating: Bool) throws(DiskError) -> any DiskFile {
         if let content = files[path] { return SimulatedFile(content, of: self) }
@@ -94,6 +98,11 @@ final class SimulatedDisk: Disk {
     /// The process is gone; what it wrote is in the operating system's hands.
     func release() { isLocked = false }
 
+    /// It is as good as new, but for what it holds.
+    func mend(at now: Instant) {
+        (isFull, failsNextSync, failsNextWrite, hangsUntil) = (false, false, false, min(hangsUntil, now))
+    }
+
     /// Power is lost.
     func losePower(_ random: inout SeededRandom) {
         isLocked = false
@@ -120,7 +129,7 @@ final class SimulatedDisk: Disk {
     }
 
     /// What is on the platters goes bad while nobody looks: a few bits flip, a sector lands in the place of another, or
-    /// a file loses its end.
+    /// a file loses its end, or has zeros there.
     /// - Returns: what was done, for the trace.
     func decay(_ random: inout SeededRandom) -> String {
         let names = files.paths.filter { (files[$0]?.bytes.count ?? 0) > 0 }
@@ -131,7 +140,7 @@ final class SimulatedDisk: Disk {
         let used = max(1, (content.bytes.lastIndex { $0 != 0 } ?? 0) + 1)
         let place = Int(random.pick(0...Int64(used - 1)))
         defer { content.synced = content.bytes }
-        switch random.pick(0...2) {
+        switch random.pick(0...3) {
         case 0:
             for _ in 0..<random.pick(1...3) {
                 content.bytes[min(used - 1, place + Int(random.pick(0...63)))] ^= 1 << UInt8(random.pick(0...7))
@@ -142,6 +151,9 @@ final class SimulatedDisk: Disk {
             let sector = Array(content.bytes[from..<min(from + 512, content.bytes.count)])
             content.put(sector[...], at: place / 512 * 512, into: &content.bytes)
             return "wrote the sector of \(from) to \(place / 512 * 512) of \(name)"
+        case 2:
+            for index in place..<used { content.bytes[index] = 0 }
+            return "zeroed \(name) from \(place)"
         default:
             content.bytes.removeSubrange(place...)
             return "cut \(name) at \(place)"
@@ -182,8 +194,12 @@ private final class SimulatedFile: DiskFile {
 
     func write(_ bytes: [UInt8], at offset: UInt64) throws(DiskError) {
         if disk.isFull, Int(offset) + bytes.count > content.bytes.count { throw .full("write") }
-        content.put(bytes[...], at: Int(offset), into: &content.bytes)
-        content.unsynced.append((Int(offset), bytes))
+        let written = disk.failsNextWrite ? Array(bytes.prefix(bytes.count / 2)) : bytes
+        content.put(written[...], at: Int(offset), into: &content.bytes)
+        content.unsynced.append((Int(offset), written))
+        guard disk.failsNextWrite else { return }
+        disk.failsNextWrite = false
+        throw .failed(operation: "write", path: "a file", reason: "Input/output error")
     }
 
     func sync() throws(DiskError) {

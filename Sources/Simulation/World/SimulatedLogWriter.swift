@@ -9,6 +9,7 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
     private let world: SimulatedWorld
     private let life: NodeLife
     private let log: WriteAheadLog
+    private let disk: SimulatedDisk
     /// Longest time of one sync; zero answers at once.
     private let longest: Span
     /// A sync that takes much longer now and then, in thousandths.
@@ -22,12 +23,13 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
 
     /// - Parameter die: the process ends, since nobody knows what the disk holds.
     init(
-        world: SimulatedWorld, life: NodeLife, log: WriteAheadLog, longest: Span, slowPerThousand: Int,
-        die: @escaping (LogError) -> Void
+        world: SimulatedWorld, life: NodeLife, log: WriteAheadLog, disk: SimulatedDisk, longest: Span,
+        slowPerThousand: Int, die: @escaping (LogError) -> Void
     ) {
         self.world = world
         self.life = life
         self.log = log
+        self.disk = disk
         self.longest = longest
         self.slowPerThousand = slowPerThousand
         self.die = die
@@ -88,7 +90,7 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
         carryOut { () throws(LogError) in _ = try log.prepare() }
         var pause = longest > .zero ? world.span(50...max(51, longest.microseconds)) : .microseconds(1)
         if world.chance(slowPerThousand) { pause = pause + world.span(20_000...600_000) }
-        world.after(pause) { [self] in
+        world.at(max(world.now, disk.hangsUntil) + pause) { [self] in
             guard life.isAlive, carryOut({ () throws(LogError) in _ = try log.sync() }) else { return }
             isSyncing = false
             for done in written { done(.durable) }

@@ -8,6 +8,7 @@ internal import Primitives
 final class SimulatedShelf: SnapshotShelf, @unchecked Sendable {
     private let world: SimulatedWorld
     private let life: NodeLife
+    private let disk: SimulatedDisk
     private var files: SnapshotFiles
     private var reader: ArchiveReader
     private var works: [@Sendable (inout SnapshotFiles) -> Void] = []
@@ -15,6 +16,7 @@ final class SimulatedShelf: SnapshotShelf, @unchecked Sendable {
     init(world: SimulatedWorld, life: NodeLife, disk: SimulatedDisk) {
         self.world = world
         self.life = life
+        self.disk = disk
         files = SnapshotFiles(disk)
         reader = ArchiveReader(disk)
     }
@@ -28,7 +30,7 @@ final class SimulatedShelf: SnapshotShelf, @unchecked Sendable {
     func end() { works = [] }
 
     private func next() {
-        world.after(world.span(50...20_000)) { [self] in
+        world.at(max(world.now, disk.hangsUntil) + world.span(50...20_000)) { [self] in
             guard life.isAlive else { return }
             works[0](&files)
             works.removeFirst()

@@ -133,21 +133,21 @@ struct SimulationTotal {
             + "\"faults\":{\(list(faults))},\"traceHash\":\"\(traceHash)\"}"
     }
 
-    /// What entities were asked and logged, and what was never.
-    private var seen: String {
-        let (known, missing) = (Coverage.known.count, coverage.missing)
+    private func seen(of known: Int, but missing: [String]) -> String {
         let rest = missing.isEmpty ? "" : "; never: \(missing.joined(separator: ", "))"
-        return "commands and events: \(known - missing.count) of \(known) occurred\(rest)"
+        return "\(known - missing.count) of \(known) occurred\(rest)"
     }
 
     var text: String {
-        """
-        \(seeds) seeds, \(violations) violations; \(commands) commands, \(hours) simulated hours
-        faults: \(list(faults))
-        snapshots: \(list(snapshots)); leaderships: \(leaderships); undecided registers: \(undecided)
-        conversations: \(list(ended))
-        \(seen)
-        trace hash \(traceHash)
-        """
+        let kinds = SimulationRun.Report.kindsOfFault
+        return """
+            \(seeds) seeds, \(violations) violations; \(commands) commands, \(hours) simulated hours
+            faults: \(list(faults))
+            snapshots: \(list(snapshots)); leaderships: \(leaderships); undecided registers: \(undecided)
+            conversations: \(list(ended))
+            kinds of fault: \(seen(of: kinds.count, but: kinds.filter { faults[$0] == nil }))
+            commands and events: \(seen(of: Coverage.known.count, but: coverage.missing))
+            trace hash \(traceHash)
+            """
     }
 }
