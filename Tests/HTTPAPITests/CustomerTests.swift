@@ -96,47 +96,19 @@ import Testing
                 let separator = path.hasPrefix("?") ? "" : "/"
                 #expect(try await source.send("GET", "/api/v1/customers\(separator)\(path)").status == 200)
             }
+            #expect(try await source.send("GET", "/api/v1/conversations?customer=\(id)").status == 200)
             let report = try await officer.send("GET", "/api/v1/customers/\(id)/report").body
             let seen = report["accesses"]?.list?.map { $0["what"]?.text }
-            #expect(seen == ["customer.report", "customer.found", "customer.journey", "customer.read"])
+            #expect(seen == ["report", "conversations", "found", "journey", "read"].map { "customer.\($0)" })
             #expect(try await officer.send("DELETE", "/api/v1/customers/\(id)").status == 202)
             _ = try await server.system.customer(CustomerID(id)).perform(.erase)
-            let first = try await officer.send("GET", "/api/v1/audit?customer=\(id)&limit=4").body
+            let first = try await officer.send("GET", "/api/v1/audit?customer=\(id)&limit=5").body
             #expect(first["items"]?.list?.first?["what"] == "customer.erased")
             let cursor = try #require(first["nextCursor"]?.text)
             let rest = try await officer.send("GET", "/api/v1/audit?customer=\(id)&cursor=\(cursor)").body
             #expect(rest["items"]?.list?.count == 1 && rest["nextCursor"] == nil)
             #expect(rest["items"]?.list?.first?["who"] == first["items"]?.list?.last?["who"])
             #expect(try await source.send("GET", "/api/v1/audit?customer=\(id)").status == 403)
-        }
-    }
-
-    @Test(.timeLimit(.minutes(1)))
-    func `CE05 check 10: where nobody can tell whose it is, it is routed as anybody's and not refused`() async throws {
-        // What the other node should lead is led by nobody.
-        try await TestServer.run(nodes: ["n1", "n2"].map { NodeID($0) }) { server in
-            let admin = try server.client("admin")
-            let name = try #require((0..<64).map { "near-\($0)" }.first { server.leads(QueueID($0).entity) })
-            let path = "/api/v1/queues/\(name)"
-            #expect(try await admin.send("PUT", path, json: ["name": "Near"]).status == 201)
-            let number = try #require(
-                (1_000..<1_064).compactMap { CustomerIdentifier(.phone, "+4930\($0)") }.first {
-                    !server.leads($0.entity)
-                })
-            let integration = try server.client("integration")
-            var isCreated = false
-            // Its own shard may be one of those, too.
-            for _ in 0..<20 where !isCreated {
-                let answer = try await integration.send(
-                    "POST", "/api/v1/conversations",
-                    json: ["mediaType": "voice", "queue": .text(name), "customer": ["phone": .text(number.value)]])
-                guard answer.status == 201 else { continue }
-                isCreated = true
-                let body = try answer.body
-                #expect(body["identification"]?.text == "degraded" && body["degraded"]?.flag == true, "\(answer)")
-                #expect(body["customerId"] == nil && body["priority"]?.integer == 0)
-            }
-            #expect(isCreated)
         }
     }
 

@@ -34,6 +34,7 @@ enum ConversationListRoute {
             return try await page(request, services) { $0.created >= from }
         }
         let members = try await CustomerGroup(of: customer, services)?.members.map(\.id) ?? []
+        try await services.accesses.note(.conversations, of: members, by: request, services)
         return try await page(request, services) {
             $0.created >= from && $0.work.identification.customer.map(members.contains) ?? false
         }
