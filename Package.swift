@@ -164,7 +164,7 @@ let package = Package(
             name: "FuzzTargets",
             dependencies: [
                 "Primitives", "NodeLog", "Routing", "Membership", "Cluster", "JSONDocuments", "RuleDocuments", "NodeIO",
-                "SecureTransport", "OperatorCommands",
+                "SecureTransport", "OperatorCommands", "ContactCentre", "HTTPAPI",
             ], path: "Tests/Fuzz/Targets", swiftSettings: strict),
         .testTarget(name: "FuzzTests", dependencies: ["FuzzTargets", "Primitives"], swiftSettings: tests),
         .testTarget(name: "SimulationTests", dependencies: ["Simulation", "Primitives"], swiftSettings: tests),

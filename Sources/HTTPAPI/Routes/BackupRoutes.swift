@@ -49,7 +49,7 @@ enum BackupRoutes {
     ]
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let place = try places.place(in: request) { try BackupPlace(decoding: $0) }
+        let place = try places.place(in: request.query) { try BackupPlace(decoding: $0) }
         if place == nil {
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }

@@ -119,7 +119,7 @@ struct APIResponder: HTTPResponder {
         guard RequestHeaders.accept(headers[.accept], allows: route.contentTypes + ["application/problem+json"]) else {
             throw Problem.notAcceptable(route.contentTypes.joined(separator: ", "))
         }
-        let query = try check(admitted.target.query, route)
+        let query = try route.values(of: admitted.target.query)
         let key = try RequestHeaders.idempotencyKey(route.isKeyed ? headers.value(Self.keyField) : nil)
         let (body, hash) = try await body(request, route)
         let channel = context.channel
@@ -157,26 +157,6 @@ struct APIResponder: HTTPResponder {
         return principal.limited(to: route.roles)
     }
 
-    private func check(_ query: [(name: String, value: String)], _ route: Route) throws(Problem) -> [String: String] {
-        var values: [String: String] = [:]
-        for (name, text) in query {
-            guard let parameter = route.query.first(where: { $0.name == name }) else {
-                throw .malformed("There is no query parameter '\(name.prefix(64))' here")
-            }
-            guard values[name] == nil else { throw .malformed("The query parameter '\(name)' occurs twice") }
-            var value = JSONValue.text(text)
-            if case .integer = parameter.schema, let number = Int64(text) { value = .integer(number) }
-            if let problem = parameter.schema.problems(of: value).first {
-                throw .malformed("The query parameter '\(name)' \(problem.detail)")
-            }
-            values[name] = text
-        }
-        for parameter in route.query where parameter.isRequired && values[parameter.name] == nil {
-            throw .malformed("The query parameter '\(parameter.name)' is missing")
-        }
-        return values
-    }
-
     // MARK: body
 
     private func body(_ request: Request, _ route: Route) async throws -> (JSONValue, UInt64) {
@@ -192,12 +172,7 @@ struct APIResponder: HTTPResponder {
         let bytes = try await bytes(request)
         if bytes.isEmpty, mayBeEmpty { return (.null, StableHash.of(bytes)) }
         try RequestHeaders.require("application/json", contentType: request.head.headerFields[.contentType])
-        guard !bytes.isEmpty else { throw Problem.malformedJSON("The body is empty") }
-        let value: JSONValue
-        do { value = try JSONParser.parse(bytes) } catch { throw Problem.malformedJSON("In the body \(error)") }
-        let problems = schema.problems(of: value)
-        guard problems.isEmpty else { throw Problem.invalid(problems) }
-        return (value, StableHash.of(bytes))
+        return (try Route.document(bytes, fitting: schema), StableHash.of(bytes))
     }
 
     private func lines(_ request: Request) async throws -> (JSONValue, UInt64) {

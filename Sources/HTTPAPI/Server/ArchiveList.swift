@@ -82,7 +82,13 @@ extension ArchiveList.Cursor {
         return PlaceCursor.text(writer.bytes + key.utf8)
     }
 
-    fileprivate init(bytes: [UInt8]) throws(WireError) {
+    /// Nil where the query has none.
+    init?(in query: [String: String]) throws(Problem) {
+        guard let asked = try ArchiveList.form.place(in: query, Self.init(bytes:)) else { return nil }
+        self = asked
+    }
+
+    private init(bytes: [UInt8]) throws(WireError) {
         var reader = ByteReader(bytes)
         let place = ArchivePlace(time: try reader.read(Int64.self), number: try reader.read(UInt64.self))
         self.init(place: place, key: String(decoding: reader.readRest(), as: UTF8.self))
@@ -101,7 +107,6 @@ extension APIRequest {
     func archiveCursor() throws(Problem) -> ArchiveList.Cursor {
         var cursor = ArchiveList.Cursor.start
         if let end = try time("to") { cursor.place = ArchivePlace(time: end.microseconds, number: 0) }
-        let asked = try ArchiveList.form.place(in: self) { try ArchiveList.Cursor(bytes: $0) }
-        return min(cursor, asked ?? cursor)
+        return min(cursor, try ArchiveList.Cursor(in: query) ?? cursor)
     }
 }

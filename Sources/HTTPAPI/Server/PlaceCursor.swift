@@ -17,9 +17,9 @@ struct PlaceCursor {
         bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 
-    /// The place that a request names; nil where it has no cursor.
-    func place<Place>(in request: APIRequest, _ read: ([UInt8]) throws -> Place) throws(Problem) -> Place? {
-        guard let text = request.query["cursor"] else { return nil }
+    /// The place that a query names; nil where it has no cursor.
+    func place<Place>(in query: [String: String], _ read: ([UInt8]) throws -> Place) throws(Problem) -> Place? {
+        guard let text = query["cursor"] else { return nil }
         let digits = text.compactMap(\.hexDigitValue)
         let bytes = stride(from: 1, to: digits.count, by: 2).map { UInt8(digits[$0 - 1] * 16 + digits[$0]) }
         guard text.fits(pattern: pattern), let place = try? read(bytes) else {

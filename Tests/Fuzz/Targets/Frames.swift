@@ -1,6 +1,7 @@
 import Cluster
 import Membership
 import Primitives
+import SecureTransport
 
 /// What comes over a link between nodes: frames, and in them payloads.
 enum Frames {
@@ -29,6 +30,7 @@ enum Frames {
         switch frame.type {
         case .hello, .welcome: try expectStable("hello", frame.payload) { try Hello(decoding: $0).encoded }
         case .gossip: try expectStable("gossip", frame.payload) { try GossipMessage(decoding: $0).encoded }
+        case .join: try expectStable("join", frame.payload) { try JoinFrame(decoding: $0).encoded }
         case .joinAnswer: try expectStable("join answer", frame.payload) { try JoinAnswer(decoding: $0).encoded }
         default: break
         }

@@ -7,7 +7,7 @@ enum Records {
     static func read(_ bytes: [UInt8]) throws(FuzzTarget.Finding) {
         guard let kind = bytes.first else { return }
         let rest = Array(bytes.dropFirst())
-        switch kind % 10 {
+        switch kind % 16 {
         case 0: try expectStable("record", rest) { try PayloadForm.record.rewritten($0) }
         case 1: _ = try? LoggedEntities.changes(inRecord: rest)
         case 2: _ = try? LoggedEntities.states(inSnapshot: rest)
@@ -17,6 +17,12 @@ enum Records {
         case 6: try state(of: ConversationState.self, rest)
         case 7: try state(of: CentreState.self, rest)
         case 8: try state(of: ClusterState.self, rest)
+        case 10: try state(of: CustomerState.self, rest)
+        case 11: try state(of: IdentifierState.self, rest)
+        case 12: try state(of: ErasureState.self, rest)
+        case 13: try state(of: ThreadState.self, rest)
+        case 14: try state(of: AuditState.self, rest)
+        case 15: try state(of: DataKeysState.self, rest)
         default: try state(of: RegisterState.self, rest)
         }
     }

@@ -1,0 +1,62 @@
+internal import JSONDocuments
+
+/// What is read of a request without a connection, a token or a cluster, as one function of its bytes: for fuzzing.
+package enum RequestForm {
+    private static let table = RouteTable(APIRoutes.all)
+
+    /// - Parameter header: read as each of the fields that the API reads.
+    /// - Returns: whether a route would be given this query and this body.
+    @discardableResult
+    package static func fits(method: String, target: String, header: String, body: [UInt8]) -> Bool {
+        _ = RequestTrace(continuing: header)
+        _ = RequestHeaders.accept(header, allows: ["application/json"])
+        _ = try? RequestHeaders.bearer(header)
+        _ = try? RequestHeaders.idempotencyKey(header)
+        try? RequestHeaders.require("application/json", contentType: header)
+        guard let target = try? RequestTarget(target),
+            case .found(let route, _) = table.match(method: method, path: target.path),
+            let query = try? route.values(of: target.query)
+        else { return false }
+        for text in query.values { _ = Timestamp.instant(text) }
+        _ = try? ArchiveList.Cursor(in: query)
+        switch route.body {
+        case .unread: return true
+        case .empty: return (try? Route.document(body, fitting: .noFields)) != nil
+        case .json(let schema), .optional(let schema), .lines(let schema):
+            return (try? Route.document(body, fitting: schema)) != nil
+        }
+    }
+}
+
+extension Route {
+    /// - Throws: a 400 problem that names the first parameter which is unknown, doubled, wrong or missing.
+    func values(of given: [(name: String, value: String)]) throws(Problem) -> [String: String] {
+        var values: [String: String] = [:]
+        for (name, text) in given {
+            guard let parameter = query.first(where: { $0.name == name }) else {
+                throw .malformed("There is no query parameter '\(name.prefix(64))' here")
+            }
+            guard values[name] == nil else { throw .malformed("The query parameter '\(name)' occurs twice") }
+            var value = JSONValue.text(text)
+            if case .integer = parameter.schema, let number = Int64(text) { value = .integer(number) }
+            if let problem = parameter.schema.problems(of: value).first {
+                throw .malformed("The query parameter '\(name)' \(problem.detail)")
+            }
+            values[name] = text
+        }
+        for parameter in query where parameter.isRequired && values[parameter.name] == nil {
+            throw .malformed("The query parameter '\(parameter.name)' is missing")
+        }
+        return values
+    }
+
+    /// - Throws: a 400 problem where it is no JSON, a 422 problem with every field that does not fit.
+    static func document(_ bytes: [UInt8], fitting schema: Schema) throws(Problem) -> JSONValue {
+        guard !bytes.isEmpty else { throw .malformedJSON("The body is empty") }
+        let value: JSONValue
+        do { value = try JSONParser.parse(bytes) } catch { throw .malformedJSON("In the body \(error)") }
+        let problems = schema.problems(of: value)
+        guard problems.isEmpty else { throw .invalid(problems) }
+        return value
+    }
+}
