@@ -8,6 +8,8 @@ import Testing
     private static let (secret, number) = ("zq7xk29vwp4", "4930738291645")
     /// Told only in a journey's event.
     private static let card = "zq7card4410"
+    /// A customer who stays.
+    private static let bystander = "zq7bystander"
     /// Of nobody, so it stays; only who decompresses finds it.
     private static let refrain = String(repeating: "la", count: 1_000)
     let cluster = ProcessCluster(4)
@@ -20,9 +22,12 @@ import Testing
         try await plantInThread(cluster.centre(["n1"]), cluster.centre(["n2"]))
         let merged = try await plantCallback(mergedInto: customer, centre)
         try await plantAnonymously(centre)
+        try await plantTransfer(centre)
         try await fillArchive(of: customer, saying: Self.secret)
+        let bystander = try await centre.get("integration", "POST", "/customers", ["name": .text(Self.bystander)])
         _ = try await cluster.control("backup", "create", "before.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
         let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") }
+        let keptKey = try cluster.key(of: try #require(bystander["id"]?.text), in: "keys.jsonl")
         let traces = keys + [Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
             for (place, trace) in (traces + [Data(Self.refrain.utf8)]).enumerated() {
@@ -33,12 +38,9 @@ import Testing
         }
         for node in Self.nodes {
             #expect(try cluster.files(in: "data/\(node)", holding: Self.card) == [], "it reaches no log unsealed")
-            // The groups share the files of the log, not their snapshots: 64 shards, the registry, the key store.
-            let keeping = try cluster.files(in: "data/\(node)", holdingAnyOf: keys)
-            #expect(keeping.allSatisfy { $0.hasSuffix(".wal") || $0.contains("/00000041-") }, "\(keeping)")
         }
         let report = try await centre.wait("the report has all", "/customers/\(customer)/report") {
-            $0["conversations"]?.list.count == 5
+            $0["conversations"]?.list.count == 6
         }
         #expect(report["isWhole"] == .flag(true))
         #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.card])
@@ -71,6 +73,11 @@ import Testing
             // What is there would be found.
             #expect(try !cluster.files(in: "data/\(node)/snapshots", holding: Self.refrain).isEmpty)
             #expect(try !cluster.files(in: "data/\(node)/archive", holding: Self.filler).isEmpty)
+            // The purge has left snapshots of all groups: eight shards, the registry, the key store.
+            let keeping = try cluster.files(in: "data/\(node)/snapshots", holdingAnyOf: [keptKey])
+            let naming = try cluster.files(in: "data/\(node)/snapshots", holding: Self.bystander)
+            #expect(!keeping.isEmpty && keeping.allSatisfy { $0.contains("/00000009-") }, "\(keeping)")
+            #expect(!naming.isEmpty && Set(naming).isDisjoint(with: keeping), "\(naming)")
         }
         // All else is as it was.
         for node in Self.nodes { try cluster.start(node) }
@@ -112,6 +119,16 @@ import Testing
         }
         try await centre.get("admin", "POST", "/customers/\(customer)/merge", ["customer": .text(other)])
         return other
+    }
+
+    /// The customer calls, and is put through to its own number.
+    private func plantTransfer(_ centre: Centre) async throws {
+        try await centre.queue("calls", ["callback": ["enabled": true, "allowedNumbers": ["+49"]]], of: ["ann"])
+        let call = try await centre.call("calls", ["customer": ["externalId": .text(Self.secret)]])
+        #expect(try await centre.accept("ann") == call)
+        try await centre.get(
+            "agent:ann", "POST", "/conversations/\(call)/transfer", ["external": .text("+\(Self.number)")])
+        try await centre.wait("it ends", "/conversations/\(call)") { $0["state"] == "ended" }
     }
 
     /// A chat knows nobody by a handle, nor a callback by the number to call: no journey has these.
@@ -158,7 +175,11 @@ import Testing
             ["name": "Greeting", "messageTemplate": "Dear {{name}}", "agentMessage": "Be kind"])
         let created = try await centre.ask(
             "integration", "POST", "/customers",
-            ["name": secret, "attributes": ["note": secret], "handles": [.text("@\(Self.secret)")]],
+            [
+                "name": secret, "attributes": ["note": secret], "handles": [.text("@\(Self.secret)")],
+                "emails": [.text("\(Self.secret)@example.test")], "externalIds": [secret],
+                "consents": [["purpose": "sms", "granted": true, "source": secret]],
+            ],
             key: "new-\(Self.secret)")
         let customer = try #require(created.body["id"]?.text, "\(created)")
         try await centre.wait("it is found", "/customers?handle=@\(Self.secret)") { $0["items"]?.list.count == 1 }

@@ -99,6 +99,18 @@ struct CE05Tests {
         #expect(refused.status == 422 && refused.body["errors"]?.list.first?["pointer"] == "/emails/0", "\(refused)")
     }
 
+    @Test func `an external id says whose it is, and whose a call is`() async throws {
+        let centre = try Centre.running
+        try await centre.queue("call-x")
+        let known: JSON = ["externalId": "crm-4711"]
+        #expect(try await centre.get("admin", "POST", "/customers/resolve", known) == ["match": "none"])
+        let id = try #require(try await centre.get("admin", "POST", "/customers", ["externalIds": ["crm-4711"]])["id"])
+        try await centre.wait("it is found", "/customers?externalId=crm-4711") { $0["items"]?.list.count == 1 }
+        let resolved = try await centre.get("admin", "POST", "/customers/resolve", known)
+        #expect(resolved["match"] == "one" && resolved["customer"]?["id"] == id, "\(resolved)")
+        #expect(try await write("voice", to: "call-x", from: known)["customerId"] == id)
+    }
+
     func journey(_ customer: String, _ filter: String = "") async throws -> [JSON] {
         try await Centre.running.get("admin", "GET", "/customers/\(customer)/journey\(filter)")["items"]?.list ?? []
     }
@@ -111,7 +123,9 @@ struct CE05Tests {
             "admin", "POST", "/customers", ["name": "Joy", "segment": "gold", "emails": ["joy@example.test"]])
         let id = try #require(created["id"]?.text)
         try await centre.wait("joy is found", "/customers?email=joy@example.test") { $0["items"]?.list.count == 1 }
-        try await centre.get("integration", "POST", "/customers/\(id)/journey", ["type": "order.placed"])
+        for type: JSON in ["forgotten", "visit", "order.placed"] {
+            try await centre.get("integration", "POST", "/customers/\(id)/journey", ["type": type])
+        }
         let lost = try #require(try await write("email", to: "mail-j", from: ["email": "joy@example.test"])["id"]?.text)
         try await centre.get("integration", "POST", "/conversations/\(lost)/abandon")
         _ = try await write("email", to: "mail-j", from: ["email": "joy@example.test"])
@@ -125,7 +139,9 @@ struct CE05Tests {
         #expect(customer["id"]?.text == id && customer["name"] == "Joy" && customer["segment"] == "gold")
         #expect(customer["facts"]?["pendingInteractions"] == 1, "the offered one is not pending: \(customer)")
         let types = customer["journey"]?.list.compactMap { $0["type"]?.text } ?? []
-        #expect(types.count == 9 && types.last == "order.placed" && types.contains("customerEndEvent"), "\(types)")
+        #expect(
+            types.count == 10 && types.suffix(2) == ["order.placed", "visit"] && types.contains("customerEndEvent"),
+            "\(types)")
     }
 
     @Test func `CE05 check 8: a chat that is linked to a customer stands in the customer's history`() async throws {

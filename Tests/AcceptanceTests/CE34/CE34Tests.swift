@@ -13,14 +13,6 @@ struct CE34Tests {
             ["mediaType": "message", "queue": .text(queue), "threadKey": .text("zoe \(queue)")], key: key)
     }
 
-    /// The agent answers, and the contact ends.
-    private func serve(_ conversation: String, by agent: String) async throws {
-        let centre = try Centre.running
-        #expect(try await centre.accept(agent) == conversation)
-        try await centre.end(conversation, by: agent)
-        try await centre.wait("it ends", "/conversations/\(conversation)") { $0["state"] == "ended" }
-    }
-
     @Test func `CE34 check 3: who writes again within the window has the last agent in the same conversation`()
         async throws
     {
@@ -35,16 +27,16 @@ struct CE34Tests {
         // What is written meanwhile belongs to it, too.
         let more = try await write(to: "text-3")
         #expect(more.status == 200 && more.body["id"]?.text == id, "\(more)")
-        try await serve(id, by: "ann-3")
+        try await centre.serve(id, by: "ann-3")
         // He is free for longer than she.
         try await centre.goOnQueue("bob-3")
         let again = try await write(to: "text-3")
         #expect(again.status == 200 && again.body["id"]?.text == id, "\(again)")
-        try await serve(id, by: "ann-3")
+        try await centre.serve(id, by: "ann-3")
         try await centre.get(
             "agent:ann-3", "PUT", "/agents/ann-3/presence", ["presence": "available", "onQueue": .flag(false)])
         #expect(try await write(to: "text-3").body["id"]?.text == id)
-        try await serve(id, by: "bob-3")
+        try await centre.serve(id, by: "bob-3")
         #expect(try await centre.conversation(id)["segments"]?.list.count == 3)
     }
 
@@ -54,7 +46,7 @@ struct CE34Tests {
         try await centre.queue("text-4", ["threadingHours": ["message": .number(Self.second)]], of: ["ann-4"])
         try await centre.goOnQueue("ann-4")
         let id = try #require(try await write(to: "text-4").body["id"]?.text)
-        try await serve(id, by: "ann-4")
+        try await centre.serve(id, by: "ann-4")
         try await Task.sleep(for: .seconds(2))
         let late = try await write(to: "text-4", key: "late")
         #expect(late.status == 201 && late.body["id"]?.text != id, "\(late)")

@@ -169,4 +169,11 @@ struct Centre: Sendable {
     func end(_ id: String, by agent: String) async throws {
         try await get("agent:\(agent)", "POST", "/conversations/\(id)/end")
     }
+
+    /// The agent answers, and the contact ends.
+    func serve(_ conversation: String, by agent: String) async throws {
+        #expect(try await accept(agent) == conversation)
+        try await end(conversation, by: agent)
+        try await wait("it ends", "/conversations/\(conversation)") { $0["state"] == "ended" }
+    }
 }

@@ -27,10 +27,10 @@ final class ProcessCluster {
     private var nodes: [String: RunningProgram] = [:]
     private var commands = 0
 
-    /// - Parameter number: 0 to 6; clusters that run at once have different ones.
+    /// - Parameter number: 0 to 14; clusters that run at once have different ones.
     init(_ number: Int32 = 0) {
         let process = ProcessInfo.processInfo.processIdentifier
-        address = "127.\(32 * (number + 1) | process >> 16 & 31).\(process >> 8 & 255).\(process & 255)"
+        address = "127.\(16 * (number + 1) | process >> 16 & 15).\(process >> 8 & 255).\(process & 255)"
         folder = FileManager.default.temporaryDirectory.appending(path: "tandem-\(UUID().uuidString)")
     }
 
