@@ -47,8 +47,8 @@ test-planted: setup
 	@swift build -c release --build-tests
 	@echo '== Planting each bug in whole nodes and looking whether it is caught within 60 seeds'
 	@.build/release/tandem-lab planted
-	@echo '== The same for faults of Raft alone, within 400 seeds'
-	@swift test -c release --skip-build --disable-xctest --filter 'ConsensusTests.ChaosTests/.*planted'
+	@echo '== The same for faults of Raft alone, within 400 seeds, and of the log on disk'
+	@swift test -c release --skip-build --disable-xctest --filter '(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
 
 fuzz: setup
 	@Scripts/fuzz $(or $(SECONDS),60)

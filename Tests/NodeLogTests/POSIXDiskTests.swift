@@ -88,6 +88,24 @@ import Testing
         #expect(recovered.groups.allSatisfy { $0.entries.count == 300 })
     }
 
+    @Test(arguments: [LogFault.none, .acknowledgeBeforeDurable])
+    func `what a sync has failed for is acknowledged only by a planted bug`(fault: LogFault) throws {
+        func failing() throws -> sending WriteAheadLog {
+            let disk = MemoryDisk()
+            let log = try Sample.open(disk).log
+            try #require(disk.files[LogPath.segment(1)]).failsSync = true
+            return log
+        }
+        let results = Results()
+        let thread = LogThread(log: try failing(), fault: fault) { error in results.deaths.withLock { $0.append(error) }
+        }
+        #expect(thread.submit([.entries(group: 1, [Sample.entry(1, term: 1)])]) { results.add($0) } == .accepted)
+        thread.start()
+        thread.stop()
+        #expect(results.died == [.disk(.failedSync(LogPath.segment(1)))])
+        #expect(results.all == (fault == .none ? [] : [.durable]))
+    }
+
     @Test func `the queue is bounded, and one bad submission harms no other`() throws {
         let folder = Folder()
         let results = Results()

@@ -30,6 +30,19 @@ import Testing
         #expect(findings.isEmpty, "\(findings.report)")
     }
 
+    @Test func `nothing that puts a real node together can plant a bug`() {
+        let targets = ["tandem-node", "NodeAssembly", "NodeIO", "HTTPAPI", "SecureTransport", "ContactCentre"]
+        // The log's thread heeds one, and takes it from whoever makes it.
+        let files = Self.project.sources.filter {
+            targets.contains($0.target ?? "") && !$0.path.hasSuffix("/LogThread.swift")
+        }
+        #expect(Set(files.compactMap(\.target)).count == targets.count)
+        let findings = Self.findings(files, CodeRules.planting)
+        #expect(findings.isEmpty, "\(findings.report)")
+        let planted = "settings.planted = .late\nlet log = LogSettings(fault: .skipFsync)\n// planted"
+        #expect(CodeRules.planting(in: ProjectFile("Sources/NodeAssembly/Planted.swift", planted)).count == 2)
+    }
+
     @Test func `files have at most 400 lines`() {
         let findings = Self.findings(Self.project.swift, CodeRules.overlong)
         #expect(findings.isEmpty, "\(findings.report)")

@@ -61,6 +61,14 @@ enum CodeRules {
         }
     }
 
+    /// Any word for a planted bug: they are off unless whoever puts a node together names one.
+    static func planting(in file: ProjectFile) -> [Finding] {
+        file.codeLines.enumerated().compactMap { index, line in
+            line.contains(/[Pp]lant(?:ed|ing)|\bfault\b|\bLogFault\b/)
+                ? Finding(file.path, index + 1, "a real node names no planted bug") : nil
+        }
+    }
+
     /// Work that was left for later belongs into an issue.
     static func leftovers(in file: ProjectFile) -> [Finding] {
         file.lines.enumerated().compactMap { index, line in
