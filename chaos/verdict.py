@@ -96,7 +96,7 @@ def verdict(cluster, tally, paths, strangers, placement):
 
 
 def show(scenario, seed, span, tally, figures, writers):
-    """The verdict first. Returns the lines of the table."""
+    """The verdict first. Returns the lines of both tables."""
     print()
     print(f"BROKEN: {len(tally.broken)} promises" if tally.broken else
           "All promises held: nothing lost, nothing doubled, everything where it belongs")
@@ -104,8 +104,10 @@ def show(scenario, seed, span, tally, figures, writers):
         print(f"  - {text}")
     print()
     print(f"  {'nemesis':<16}{'times':>6}{'seconds':>9}{'longest gap of writes':>24}{'slowest write':>16}")
+    worst = []
     for name, (gap, slowest) in suffered(tally, writers).items():
         print(f"  {name:<16}{tally.strikes[name]:>6}{tally.seconds[name]:>9.0f}{gap:>22.2f} s{slowest:>14.2f} s")
+        worst.append((f"nemesis {name}", f"{tally.strikes[name]} times; longest gap of writes {gap:.2f} s, slowest write {slowest:.2f} s"))
     lines = [("scenario", f"{scenario}, seed {seed}, {span[1] - span[0]:.0f} s")]
     if figures is not None:
         lines += seen(figures, span, writers)
@@ -115,7 +117,7 @@ def show(scenario, seed, span, tally, figures, writers):
     print()
     for name, value in lines:
         print(f"  {name:<52}{value}")
-    return lines
+    return worst + lines
 
 
 def suffered(tally, writers):
