@@ -23,11 +23,14 @@ struct JourneyLoad: Sendable {
 
     let system: TandemSystem
 
-    /// `tell FIRST COUNT CUSTOMERS AT_ONCE`, `look|cold COUNT CONTACTS CUSTOMERS`: the newest 50 events of those who have the most.
+    /// `tell|seal FIRST COUNT CUSTOMERS AT_ONCE`: whole contacts, or one more event of each from outside.
+    /// `look|cold COUNT CONTACTS CUSTOMERS`: the newest 50 events of those who have the most.
     func carryOut(_ name: String, _ numbers: [Double]) async throws -> Commands.Answer? {
         let numbers = numbers.map { Int($0) }
         switch (name, numbers.count) {
-        case ("tell", 4): return try await tell(numbers[0]..<numbers[0] + numbers[1], numbers[2], atOnce: numbers[3])
+        case ("tell", 4), ("seal", 4):
+            return try await load(
+                numbers[0]..<numbers[0] + numbers[1], numbers[2], atOnce: numbers[3], isSealed: name == "seal")
         case ("look", 3): return try await look(numbers[0], among: numbers[1], numbers[2], isCold: false)
         case ("cold", 3):
             return try await look(min(numbers[0], PageCache.coldLookups), among: numbers[1], numbers[2], isCold: true)
@@ -35,7 +38,9 @@ struct JourneyLoad: Sendable {
         }
     }
 
-    private func tell(_ contacts: Range<Int>, _ customers: Int, atOnce width: Int) async throws -> Commands.Answer {
+    private func load(
+        _ contacts: Range<Int>, _ customers: Int, atOnce width: Int, isSealed: Bool
+    ) async throws -> Commands.Answer {
         let journeys = Journeys(customers: customers)
         let began = ContinuousClock.now
         let bytes = try await withThrowingTaskGroup(of: Int.self) { group in
@@ -44,8 +49,10 @@ struct JourneyLoad: Sendable {
                     var bytes = 0
                     for number in stride(from: contacts.lowerBound + lane, to: contacts.upperBound, by: width) {
                         let contact = journeys.contact(number)
-                        try await tell(contact)
-                        for event in contact.events { bytes += Journeys.lineBytes(event, of: contact.customer) }
+                        let events = try await persisting {
+                            isSealed ? try await seal(contact) : try await tell(contact)
+                        }
+                        for event in events { bytes += Journeys.lineBytes(event, of: contact.customer) }
                     }
                     return bytes
                 }
@@ -58,16 +65,27 @@ struct JourneyLoad: Sendable {
     }
 
     /// Whose shard has no leader at the moment, or is busy, is told again.
-    private func tell(_ contact: Journeys.Contact) async throws {
-        let step = contact.events[0].conversation.map { ContactStep.ended($0, isAbandoned: false, agent: nil) }
-        for attempt in 1... {
-            do {
-                _ = try await system.customer(Journeys.customer(contact.customer)).perform(.tell(contact.events, step))
-                return
-            } catch is CallError where attempt < Self.tries {
-                try await Task.sleep(for: .milliseconds(50))
-            }
+    private func persisting(_ tell: () async throws -> [JourneyEvent]) async throws -> [JourneyEvent] {
+        for _ in 1..<Self.tries {
+            do { return try await tell() } catch is CallError { try await Task.sleep(for: .milliseconds(50)) }
         }
+        return try await tell()
+    }
+
+    private func tell(_ contact: Journeys.Contact) async throws -> [JourneyEvent] {
+        let step = contact.events[0].conversation.map { ContactStep.ended($0, isAbandoned: false, agent: nil) }
+        _ = try await system.customer(Journeys.customer(contact.customer)).perform(.tell(contact.events, step))
+        return contact.events
+    }
+
+    /// As the API does with an event that has attributes.
+    private func seal(_ contact: Journeys.Contact) async throws -> [JourneyEvent] {
+        let (customer, event) = (Journeys.customer(contact.customer), contact.events[Journeys.told[0]])
+        guard let sealed = try await KeyStore(system).seal(event, for: customer), sealed.isSealed else {
+            throw BenchError("\(customer) has got no key")
+        }
+        _ = try await system.customer(customer).perform(.add(sealed))
+        return [event]
     }
 
     private func look(_ count: Int, among contacts: Int, _ customers: Int, isCold: Bool) async throws -> Commands.Answer
