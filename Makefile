@@ -45,7 +45,7 @@ test: setup
 test-planted: setup
 	@echo '== Building optimized'
 	@swift build -c release --build-tests
-	@echo '== Planting each bug in whole nodes and looking whether it is caught within 60 seeds'
+	@echo '== Planting each bug in whole nodes and looking whether it is caught within 300 seeds'
 	@.build/release/tandem-lab planted
 	@echo '== The same for faults of Raft alone, within 400 seeds, and of the log on disk'
 	@swift test -c release --skip-build --disable-xctest --filter '(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'

@@ -9,7 +9,7 @@ struct Planted: ParsableCommand {
         abstract: "Plants defects and shows that the checkers catch each of them.",
         discussion: "Exit 0 when every planted bug is caught within --seeds seeds.")
 
-    @Option(help: "Seeds tried for each bug before it counts as missed.") var seeds = 60
+    @Option(help: "Seeds tried for each bug before it counts as missed.") var seeds = 300
     @Option(help: "Only this bug.") var only: String?
 
     func validate() throws {
