@@ -83,6 +83,11 @@ import Testing
         // They know of each other that neither is fit, and do not wait for somebody who is.
         cluster.run(.seconds(4))
         #expect(!cluster.leaders.contains("n2") && !cluster.leaders.contains("-"))
+        // Nor does an operator have to.
+        let (leader, heir) = cluster.leaders[0] == "n1" ? ("n1", "n3") : ("n3", "n1")
+        cluster[leader].log?.transfer(ShardID(0), to: NodeID(heir))
+        cluster.run(.milliseconds(300))
+        #expect(cluster.leaders[0] == heir)
     }
 
     @Test func `no write waits for a transfer to a node that says it should not lead`() throws {

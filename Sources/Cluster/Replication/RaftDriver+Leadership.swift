@@ -122,11 +122,12 @@ extension RaftDriver {
     /// Begins to hand a group over.
     /// - Returns: false when this node does not lead it, or the heir is not ready for it.
     @discardableResult func transfer(_ shard: ShardID, to heir: NodeID) -> Bool {
-        // One that should not lead lets the offer pass, and proposals would wait until it is given up.
-        guard heir != settings.node, !offDuty.contains(heir) else { return false }
+        guard heir != settings.node else { return false }
         var isBegun = false
         touch(shard) { group in
-            guard let target = group.replica(on: heir) else { return }
+            // One that should not lead lets the offer pass while another is fit, and proposals would wait until it is given up.
+            let letsPass = offDuty.contains(heir) && (isOnDuty || hasFitPeer(group))
+            guard !letsPass, let target = group.replica(on: heir) else { return }
             isBegun = (try? group.raft.transferLeadership(to: target)) != nil
         }
         return isBegun
