@@ -5,9 +5,7 @@ package enum RequestForm {
     private static let table = RouteTable(APIRoutes.all)
 
     /// - Parameter header: read as each of the fields that the API reads.
-    /// - Returns: whether a route would be given this query and this body.
-    @discardableResult
-    package static func fits(method: String, target: String, header: String, body: [UInt8]) -> Bool {
+    package static func read(method: String, target: String, header: String, body: [UInt8]) {
         _ = RequestTrace(continuing: header)
         _ = RequestHeaders.accept(header, allows: ["application/json"])
         _ = try? RequestHeaders.bearer(header)
@@ -16,14 +14,17 @@ package enum RequestForm {
         guard let target = try? RequestTarget(target),
             case .found(let route, _) = table.match(method: method, path: target.path),
             let query = try? route.values(of: target.query)
-        else { return false }
+        else { return }
         for text in query.values { _ = Timestamp.instant(text) }
         _ = try? ArchiveList.Cursor(in: query)
         switch route.body {
-        case .unread: return true
-        case .empty: return (try? Route.document(body, fitting: .noFields)) != nil
-        case .json(let schema), .optional(let schema), .lines(let schema):
-            return (try? Route.document(body, fitting: schema)) != nil
+        case .unread: break
+        case .empty: _ = try? Route.document(body, fitting: .noFields)
+        case .json(let schema), .optional(let schema): _ = try? Route.document(body, fitting: schema)
+        case .lines(let schema):
+            for line in body.split(separator: UInt8(ascii: "\n")) {
+                _ = try? Route.document(Array(line), fitting: schema)
+            }
         }
     }
 }

@@ -35,6 +35,7 @@ extension CE05ClusterTests {
         let (plain, treated) = (mails.filter { $0["degraded"] == true }, mails.filter { $0["degraded"] != true })
         try #require(!plain.isEmpty && !treated.isEmpty)
         #expect(plain.allSatisfy { $0["priority"] == 0 && $0["treatment"] == nil }, "\(plain)")
+        #expect(plain.contains { $0["identification"] == "degraded" && $0["customerId"] == nil }, "\(plain)")
         #expect(treated.allSatisfy { $0["priority"] == 100 && $0["treatment"]?["id"] == "gold" }, "\(treated)")
 
         try await centre.goOnQueue("ann")

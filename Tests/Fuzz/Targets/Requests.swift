@@ -9,7 +9,7 @@ enum Requests {
         guard lines.count == 3 else { return }
         let words = String(decoding: lines[0], as: UTF8.self).split(separator: " ", maxSplits: 1)
         guard words.count == 2 else { return }
-        RequestForm.fits(
+        RequestForm.read(
             method: String(words[0]), target: String(words[1]), header: String(decoding: lines[1], as: UTF8.self),
             body: Array(lines[2]))
         try expectStable("place in a backup", Array(lines[2])) { try BackupPlace(decoding: $0).encoded }
