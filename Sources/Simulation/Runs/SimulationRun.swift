@@ -185,11 +185,11 @@ public struct SimulationRun {
         state.violation =
             cluster.ledger.violation ?? cluster.differingReplicas() ?? cluster.wrongMembership()
             ?? cluster.misplaced() ?? toldWrongly
-        var left = cluster.inspect()
+        var left = lookAtAll()
         if cluster.wipes == 0, left.underWay != nil {
             // A leader that has just changed does not know yet what was acknowledged.
             world.run(until: world.now + .seconds(10)) { false }
-            left = cluster.inspect()
+            left = lookAtAll()
             if left.underWay != nil { cluster.noteUnsettled() }
         }
         if cluster.wipes == 0 {
@@ -206,6 +206,18 @@ public struct SimulationRun {
         for queue in left.queues where !queue.tickets.isEmpty {
             state.violation = state.violation ?? "I4: \(queue.id) holds \(queue.tickets.keys.sorted()) at the end"
         }
+    }
+
+    /// A group that is being handed over just then has no leader to look at: it is waited for.
+    private func lookAtAll() -> ClusterSnapshot {
+        let end = world.now + .seconds(5)
+        var look = cluster.inspect()
+        while !look.unseen.isEmpty, world.now < end {
+            world.show("nobody leads the groups \(look.unseen)")
+            world.run(until: world.now + .milliseconds(100)) { false }
+            look = cluster.inspect()
+        }
+        return look
     }
 
     /// What a client was told and must not have been. A log that began anew keeps no promise about the old one.

@@ -125,6 +125,8 @@ final class ClusterSnapshot {
         return (part.inspection.entities[id.entity] as? Counted<ConversationState>).map { Shared($0.state) }
     }
 
+    /// The groups that had no leader to look at.
+    var unseen: [Int] { parts.indices.filter { parts[$0] == nil } }
     var registry: ClusterState? { parts.lazy.compactMap { $0?.entities.registry }.first?.value }
     /// The shards that wait for an acknowledgement, in order.
     var unsettled: [ShardInspection] { parts.compactMap { $0?.inspection }.filter { !$0.unsettled.isEmpty } }
