@@ -44,8 +44,9 @@ def after_call(context, case, response):
     if response.status_code != 200 or response.headers.get("content-type") != [LINES]:
         return
     result = read_line(context, response)
-    # A valid line may name a customer who is not there; that is no status of the batch itself.
-    if result["status"] < 400 or result["status"] == 404 and case.meta.generation.mode.is_positive:
+    # A valid line may name a customer who is not there, or restore one who was forgotten; that is no status of the batch itself.
+    missing = (404, 410) if case.path.endswith("/cluster/backups") else (404,)
+    if result["status"] < 400 or result["status"] in missing and case.meta.generation.mode.is_positive:
         return
     problem = {"type": "about:blank", "title": f"Line {result.pop('line')} of an answer with 200", **result}
     problem["traceId"] = response.headers["traceparent"][0].split("-")[1]
