@@ -151,11 +151,15 @@ final class SimulatedCentre: @unchecked Sendable {
 
     /// Runs until everything is over, or for `patience` behind the last rest of a conversation: one that five offers did not
     /// place is kept from everybody until a time that its queue has written down (routing-semantics 5), and no longer.
+    ///
+    /// An offer that a desktop has ignored by now is waited for as well: after a wipe a queue lets it ring for the usual minutes.
     func runToEnd(within patience: Span, unless isStopped: () -> Bool) {
-        var end = world.now + patience
+        let begin = world.now
+        var end = begin + patience
         while !isStopped(), !isOver, world.now < end {
             world.run(until: min(end, world.now + Self.lookAtRests)) { isStopped() || isOver }
-            if let rest = cluster.inspect().latestRest { end = max(end, rest + patience) }
+            let look = cluster.inspect()
+            for case let time? in [look.latestRest, look.latestAlert(before: begin)] { end = max(end, time + patience) }
         }
     }
 

@@ -176,6 +176,14 @@ final class ClusterSnapshot {
         queues.flatMap { $0.tickets.values.compactMap(\.exclusions.retryAt) }.max()
     }
 
+    /// Until when the last of the offers rings that were made before then.
+    func latestAlert(before time: Instant) -> Instant? {
+        queues.flatMap(\.tickets.values).compactMap { queued -> Instant? in
+            guard case .alerting(let attempt, let until) = queued.state, attempt.offered < time else { return nil }
+            return until
+        }.max()
+    }
+
     /// Where these conversations stand, and how the agents are: for the log of a run that does not end.
     func summary(of ids: [ConversationID]) -> [String] {
         var lines = ids.map { id -> String in
