@@ -4,7 +4,7 @@ internal import Primitives
 public import Routing
 
 /// Reads what a cluster keeps for long, page by page, while it goes on working: its configuration, its customers with all that has
-/// happened, and its conversations.
+/// happened, and its conversations with their messages.
 ///
 /// Each thing is as it was when its page was read. What waits and who talks is no part of it but by its conversation, which waits
 /// anew when it comes back.
@@ -17,8 +17,11 @@ public struct BackupReader: Sendable {
     private static let events = 200
     /// A page ends behind so many bytes.
     private static let bytes = 1 << 20
-    /// A journey is cut into records of about so many.
+    /// A journey or a transcript is cut into records of about so many.
     private static let recordBytes = 128 << 10
+
+    /// Records of one entity, and where more of them are.
+    private typealias Part = (records: [BackupRecord], rest: BackupPlace.Rest?)
 
     private let system: TandemSystem
     private var node: ClusterNode { system.node }
@@ -29,15 +32,23 @@ public struct BackupReader: Sendable {
     /// The records behind a place, and where the next ones are; nil behind the last one.
     /// - Throws: ``CallError`` when a shard does not answer.
     public func page(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
+        if let rest = place.rest, place.part != .documents {
+            let part =
+                if place.part == .customers {
+                    try await journey(of: CustomerID(place.after), before: rest)
+                } else {
+                    try await conversation(ConversationID(place.after), before: rest)
+                }
+            return (part.records, BackupPlace(place.part, after: place.after, rest: part.rest))
+        }
         switch place.part {
         case .documents: return try await documents(after: place)
         case .customers:
-            if let rest = place.rest { return try await journey(of: CustomerID(place.after), before: rest) }
             return try await entities(.customer, place, then: nil) { key in try await customer(CustomerID(key)) }
         case .conversations:
             // Before their customers: whoever has one in the backup is there with it, and with what the journey says of it.
             return try await entities(.conversation, place, then: BackupPlace(.customers)) { key in
-                (try await conversation(ConversationID(key)), nil)
+                try await conversation(ConversationID(key))
             }
         }
     }
@@ -76,7 +87,7 @@ public struct BackupReader: Sendable {
     /// A page of entities, in the order of their keys; it ends behind one of which more is to come.
     private func entities(
         _ kind: EntityKind, _ place: BackupPlace, then next: BackupPlace?,
-        read: @escaping @Sendable (String) async throws -> ([BackupRecord], BackupPlace.Rest?)
+        read: @escaping @Sendable (String) async throws -> Part
     ) async throws -> (records: [BackupRecord], next: BackupPlace?) {
         let keys = try await node.keys(of: kind, after: place.after, limit: Self.entities)
         guard !keys.isEmpty else { return ([], next) }
@@ -103,32 +114,29 @@ public struct BackupReader: Sendable {
         }
     }
 
-    // MARK: customers
+    // MARK: records
 
-    private func customer(_ id: CustomerID) async throws -> ([BackupRecord], BackupPlace.Rest?) {
-        // It may have been forgotten since it was listed. The keys come first: those that are made after an erasure seal nothing.
-        guard let keys = try await store.sealingKeys(of: id),
-            case .copy(let state) = try await system.customer(id).perform(.copy)
-        else { return ([], nil) }
-        let sealed = node.world.sealer.seal(state, with: keys.lasting)
-        let (events, rest) = try await journey(of: id, before: .init(time: .max, number: .max), keys)
-        return ([BackupRecord(.customer, id: id.key, customer: id, content: sealed)] + events, rest)
+    /// A customer with the keys that seal what concerns it.
+    private typealias Owner = (id: CustomerID, keys: CustomerKeys)
+
+    private func record(_ kind: BackupRecord.Kind, of key: String, _ content: [UInt8], _ owner: Owner?) -> BackupRecord
+    {
+        let sealed = owner.map { node.world.sealer.seal(content, with: $0.keys.lasting) }
+        return BackupRecord(kind, id: key, customer: owner?.id, content: sealed ?? content)
     }
 
-    private func journey(
-        of id: CustomerID, before rest: BackupPlace.Rest
-    ) async throws -> (records: [BackupRecord], next: BackupPlace?) {
-        let next = BackupPlace(.customers, after: id.key)
-        guard let keys = try await keys(of: id) else { return ([], next) }
-        let (records, rest) = try await journey(of: id, before: rest, keys)
-        return (records, BackupPlace(.customers, after: id.key, rest: rest))
-    }
-
-    private func journey(
-        of id: CustomerID, before rest: BackupPlace.Rest, _ keys: CustomerKeys
-    ) async throws -> ([BackupRecord], BackupPlace.Rest?) {
+    /// A page of what an entity has put aside, and where older things are.
+    private func archive(
+        _ kind: BackupRecord.Kind, of entity: EntityID, before rest: BackupPlace.Rest, upTo newest: Instant? = nil,
+        _ owner: Owner?
+    ) async throws -> Part {
         let place = ArchivePlace(time: rest.time, number: rest.number)
-        let entries = try await node.archived(Self.events, of: id.entity, before: place)
+        let entries =
+            if let newest {
+                try await node.archived(Self.events, of: entity, before: place, upTo: newest)
+            } else {
+                try await node.archived(Self.events, of: entity, before: place)
+            }
         var parts: [[Archived]] = []
         var size = Int.max / 2
         for entry in entries.reversed() {
@@ -139,29 +147,53 @@ public struct BackupReader: Sendable {
         let records = parts.map { items in
             var writer = ByteWriter()
             writer.write(items)
-            let sealed = node.world.sealer.seal(writer.bytes, with: keys.lasting)
-            return BackupRecord(.journey, id: id.key, customer: id, content: sealed)
+            return record(kind, of: entity.key, writer.bytes, owner)
         }
         // A node ends a page early where it is long.
         let isWhole = entries.count < Self.events && parts.count < 2
         return (records, isWhole ? nil : entries.last.map { .init(time: $0.place.time, number: $0.place.number) })
     }
 
+    // MARK: customers
+
+    private func customer(_ id: CustomerID) async throws -> Part {
+        // It may have been forgotten since it was listed. The keys come first: those that are made after an erasure seal nothing.
+        guard let keys = try await store.sealingKeys(of: id),
+            case .copy(let state) = try await system.customer(id).perform(.copy)
+        else { return ([], nil) }
+        let journey = try await archive(.journey, of: id.entity, before: .init(time: .max, number: .max), (id, keys))
+        return ([record(.customer, of: id.key, state, (id, keys))] + journey.records, journey.rest)
+    }
+
+    private func journey(of id: CustomerID, before rest: BackupPlace.Rest) async throws -> Part {
+        guard let keys = try await keys(of: id) else { return ([], nil) }
+        return try await archive(.journey, of: id.entity, before: rest, (id, keys))
+    }
+
     // MARK: conversations
 
-    private func conversation(_ id: ConversationID) async throws -> [BackupRecord] {
-        guard case .copy(let state) = try await system.conversation(id).perform(.copy) else { return [] }
-        var reader = ByteReader(state)
-        let known = try ConversationState(key: id.key, decodingState: &reader)
-        guard let customer = try await whose(known) else {
-            return [BackupRecord(.conversation, id: id.key, content: state)]
+    /// - Parameter rest: where its messages go on; nil: it begins with the conversation itself.
+    private func conversation(_ id: ConversationID, before rest: BackupPlace.Rest? = nil) async throws -> Part {
+        guard var copy = try await copy(of: id) else { return ([], nil) }
+        var owner: Owner?
+        if let customer = try await whose(copy.state) {
+            owner = try await store.sealingKeys(of: customer).map { (customer, $0) }
+            // Again, since it forgets before its customer does. One who is still named and not there was lost with its shard.
+            guard let later = try await self.copy(of: id) else { return ([], nil) }
+            copy = later
         }
-        let keys = try await store.sealingKeys(of: customer)
-        // Again, since it forgets before its customer does. One who is still named and not there was lost with its shard.
-        guard case .copy(let later) = try await system.conversation(id).perform(.copy) else { return [] }
-        guard let keys else { return [BackupRecord(.conversation, id: id.key, content: later)] }
-        let sealed = node.world.sealer.seal(later, with: keys.lasting)
-        return [BackupRecord(.conversation, id: id.key, customer: customer, content: sealed)]
+        let own = rest == nil ? [record(.conversation, of: id.key, copy.bytes, owner)] : []
+        guard let transcript = copy.state.transcript else { return (own, nil) }
+        // No message that the copy has not counted: its number would be given again.
+        let end = rest ?? .init(time: transcript.last.microseconds, number: .max)
+        let messages = try await archive(.transcript, of: id.entity, before: end, upTo: transcript.last, owner)
+        return (own + messages.records, messages.rest)
+    }
+
+    private func copy(of id: ConversationID) async throws -> (bytes: [UInt8], state: ConversationState)? {
+        guard case .copy(let bytes) = try await system.conversation(id).perform(.copy) else { return nil }
+        var reader = ByteReader(bytes)
+        return (bytes, try ConversationState(key: id.key, decodingState: &reader))
     }
 
     /// Whose erasure would take it along.

@@ -11,6 +11,8 @@ public struct BackupRecord: Sendable, Equatable {
         /// Some of what has happened with a customer, the oldest first.
         case journey
         case conversation
+        /// Some of the messages of a conversation, the oldest first.
+        case transcript
     }
 
     public let kind: Kind
@@ -36,7 +38,7 @@ public struct BackupPlace: Sendable, Equatable, WireValue {
     public var part: Part
     /// A key; of documents, a version.
     public var after = ""
-    /// Within what has happened with the customer `after`: before this time and number.
+    /// Within what the entity `after` has put aside: before this time and number.
     var rest: Rest?
 
     struct Rest: Sendable, Equatable {

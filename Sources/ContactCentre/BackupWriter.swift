@@ -43,11 +43,23 @@ public struct BackupWriter: Sendable {
             }
         case .journey:
             guard let keys, let content = open(record, keys) else { return Self.sealed }
-            return try await restore(content, of: CustomerID(record.id))
-        case .conversation:
-            guard let state = record.customer == nil ? record.content : keys.flatMap({ open(record, $0) }) else {
-                return Self.sealed
+            let id = CustomerID(record.id)
+            guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
+            if items.isEmpty { return .known }
+            let reply = try await system.customer(id).perform(.putAside(items))
+            return reply == .done ? .restored : .refused("There is no such customer, or these are not its events")
+        case .transcript:
+            guard let content = content(of: record, keys) else { return Self.sealed }
+            let id = ConversationID(record.id)
+            guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
+            if items.isEmpty { return .known }
+            switch try await system.conversation(id).perform(.putAside(items)) {
+            case .done: return .restored
+            case .view: return .known
+            default: return .refused("There is no such conversation, or these are not its messages")
             }
+        case .conversation:
+            guard let state = content(of: record, keys) else { return Self.sealed }
             switch try await system.conversation(ConversationID(record.id)).perform(.restore(state)) {
             case .done: return .restored
             case .created: return .known
@@ -56,25 +68,31 @@ public struct BackupWriter: Sendable {
         }
     }
 
-    private func restore(_ journey: [UInt8], of customer: CustomerID) async throws -> Outcome {
-        var reader = ByteReader(journey)
-        guard let items = try? reader.readList(Archived.self, limit: CustomerState.toldLimit), let newest = items.last,
-            (try? reader.finish()) != nil
-        else { return Self.unreadable }
-        // All of them were put aside at once, or none.
-        let (next, isAfter) = newest.time.microseconds.addingReportingOverflow(1)
-        guard !isAfter else { return Self.unreadable }
-        let there = try await system.node.archived(
-            200, of: customer.entity, before: ArchivePlace(time: next, number: 0))
-        if there.contains(where: { $0.place.time == newest.time.microseconds && $0.content == newest.content }) {
-            return .known
+    /// What the entity has not put aside of these; another backup may have had some of them. Nil where they cannot be read.
+    private func missing(_ content: [UInt8], of entity: EntityID) async throws -> [Archived]? {
+        var reader = ByteReader(content)
+        guard var items = try? reader.readList(Archived.self, limit: CustomerState.toldLimit),
+            (try? reader.finish()) != nil, let oldest = items.map(\.time).min(), let newest = items.map(\.time).max()
+        else { return nil }
+        var place = ArchivePlace(time: newest.microseconds, number: .max)
+        while !items.isEmpty, place.time >= oldest.microseconds {
+            let there = try await system.node.archivedByLeader(200, of: entity, before: place)
+            guard let last = there.last else { break }
+            items.removeAll { item in
+                there.contains { $0.place.time == item.time.microseconds && $0.content == item.content }
+            }
+            place = last.place
         }
-        let reply = try await system.customer(customer).perform(.putAside(items))
-        return reply == .done ? .restored : .refused("There is no such customer, or these are not its events")
+        return items
     }
 
     private static let unreadable = Outcome.refused("The content is not what this version writes")
     private static let sealed = Outcome.refused("The content is sealed, and this is not the key of its customer")
+
+    /// Of what may be nobody's.
+    private func content(of record: BackupRecord, _ keys: CustomerKeys?) -> [UInt8]? {
+        record.customer == nil ? record.content : keys.flatMap { open(record, $0) }
+    }
 
     private func open(_ record: BackupRecord, _ keys: CustomerKeys) -> [UInt8]? {
         system.node.world.sealer.open(record.content, with: keys.lasting)

@@ -6,15 +6,6 @@ import Testing
 @Suite struct DataKeysTests {
     private let day = Span.seconds(86_400)
 
-    /// Seals for the test alone: with a byte over all others, and that byte in front.
-    private struct Mask: Sealer {
-        func newKey() -> [UInt8] { [7] }
-        func seal(_ content: [UInt8], with key: [UInt8]) -> [UInt8] { ([0] + content).map { $0 ^ key[0] } }
-        func open(_ sealed: [UInt8], with key: [UInt8]) -> [UInt8]? {
-            sealed.first != nil && sealed.first == key.first ? sealed.dropFirst().map { $0 ^ key[0] } : nil
-        }
-    }
-
     private func store() -> Bench<DataKeysState> {
         var bench = Bench<DataKeysState>(Samples.zoe.key)
         bench.sealer = Mask()

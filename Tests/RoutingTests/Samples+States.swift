@@ -129,6 +129,7 @@ extension Samples {
             NamedState(
                 "called in vain", key: "c1",
                 firstTurn + connected + [.callbackAgreed(callback), .dialled(.busy, retryAt: time + .seconds(300))]),
+            NamedState("written in", key: "c1", firstTurn + [.transcriptBegun(key: [7]), .posted(at: time)]),
             NamedState("withdrawn", key: "c1", Array(firstTurn.dropLast()).map(asMove)),
             NamedState("transferred and connected", key: "c1", firstTurn + connected),
             NamedState(

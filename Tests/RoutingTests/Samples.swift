@@ -278,7 +278,9 @@ enum Samples {
         .change(ConversationChange(number: "+49", due: time)),
         .create(NewConversation(queue: sales, media: .callback, callback: callback)), .create(treated),
         .join(Participation(ben, as: .conference, isOwn: true), by: ann), .leave(segment, by: nil), .copy,
-        .restore([4]),
+        .restore([4]), .post(MessageContent(from: .customer, "hello")), .post(MessageContent(from: .system, "")),
+        .post(MessageContent(from: .agent(ann), "a", attachments: [.init(name: "n", contentType: "t", url: "u")])),
+        .putAside([Archived(at: time, [4])]),
     ]
     static let conversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
@@ -294,6 +296,7 @@ enum Samples {
         .dismissed(3), .handedOver, .merged(3), .listened(4, .coach, ben), .stoppedListening(segment),
         .wrapUpRequested(segment), .identified(zoe), .erased,
         .connectionFailed, .callbackAgreed(callback), .dialled(.busy, retryAt: time), .ended(.exhausted),
+        .transcriptBegun(key: [7]), .posted(at: time),
     ]
     static var conversationReplies: [ConversationReply] {
         var bench = Bench.conversation()
@@ -305,7 +308,7 @@ enum Samples {
             .done, .unknown, .alreadyConnected, .alreadyEnded, .notOwner, .unknownSegment, .segmentOpen,
             .notConnected, .leaving, .agentOffQueue, .handledOtherwise(.held), .consulting, .notConsulting, .isCallback,
             .dialing, .notDialing, .crowded, .located(ticket, sales), .copy([4]), .mediumOpen, .referred(nil),
-            .referred(ConversationID("c2")),
+            .referred(ConversationID("c2")), .posted(2, at: time), .notWritten,
         ]
         if let view = bench.view {
             replies += [.created(view, isNew: true), .created(view, isNew: false), .view(view)]

@@ -124,6 +124,24 @@ extension ClusterNode {
         return entries
     }
 
+    /// As ``archived(_:of:before:)``, with all that the entity had put aside up to its entry of this time: a replica stands in
+    /// for the leader only where it has that one.
+    public func archived(
+        _ limit: Int, of entity: EntityID, before place: ArchivePlace, upTo newest: Instant
+    ) async throws -> [ArchivedEntry] {
+        if let entries = try? await archivedByLeader(limit, of: entity, before: place) { return entries }
+        let probe = ArchivePage(entity, before: ArchivePlace(time: newest.microseconds, number: .max), count: 1)
+        for peer in map.replicas(of: settings.map.shard(of: entity)) {
+            guard let found = try? await ask(.archived(probe), of: peer),
+                Self.entries(found)?.first?.place.time == newest.microseconds,
+                let answer = try? await ask(.archived(ArchivePage(entity, before: place, count: limit)), of: peer),
+                let entries = Self.entries(answer)
+            else { continue }
+            return entries
+        }
+        throw CallError.notExecuted(.notConnected)
+    }
+
     func readAsLeader(_ page: ArchivePage, _ give: @escaping @Sendable ([UInt8]) -> Void) {
         confirm(settings.map.shard(of: page.entity)) { [self] progress in
             if progress == nil { give(Self.answer(nil)) } else { read(page, give) }

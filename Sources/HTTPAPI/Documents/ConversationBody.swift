@@ -61,7 +61,7 @@ struct ConversationBody {
                 "label": work.label.map { .text($0) }, "externalId": work.externalID.map { .text($0) },
                 "callback": work.callback.map(callback),
                 "partOf": work.partOf.map { .text($0.key) },
-                "addedInteractions": addedNames,
+                "addedInteractions": addedNames, "messageCount": messageCount,
                 "skills": .list(work.routing.skills.map(Self.skill)),
                 "identification": .text(work.identification.name),
                 "customerId": work.identification.customer.map { .text($0.key) },
@@ -76,6 +76,8 @@ struct ConversationBody {
     }
 
     private var addedNames: JSONValue? { view.added.isEmpty ? nil : .list(view.added.map { .text($0.id.key) }) }
+
+    private var messageCount: JSONValue? { view.transcript.map { .integer(Int64(clamping: $0.count)) } }
 
     private func named(_ interaction: [JSONValue.Member]) -> JSONValue {
         .object([JSONValue.Member("id", .text(view.id.key))] + interaction)

@@ -154,14 +154,16 @@ extension ConversationRoutes {
         return asked.problems.isEmpty ? copy : try await services.centre()
     }
 
+    /// - Returns: the reply, where it is no refusal.
+    @discardableResult
     static func perform(
         _ command: ConversationCommand, on id: ConversationID, _ request: APIRequest, _ services: APIServices
-    ) async throws {
+    ) async throws -> ConversationReply {
         let reply = try await CallContext.$current.withValue(request.context(keyed: request.method == "POST")) {
             try await services.system.conversation(id).perform(command)
         }
         switch reply {
-        case .done: break
+        case .done, .posted: return reply
         case .unknown: throw missing(id.key)
         case .alreadyEnded: throw Problem.conflict("The conversation has ended already")
         case .alreadyConnected:
@@ -193,6 +195,7 @@ extension ConversationRoutes {
         case .isCallback: throw Problem.conflict("The customer is called back already")
         case .dialing: throw Problem.conflict("The customer is being called: say first how that went")
         case .notDialing: throw Problem.conflict("Nobody is being called")
+        case .notWritten: throw Problem.conflict("Only a chat, a message, an email and a social post have messages")
         case .unknownSegment: throw Problem.notFound("such participant")
         case .created, .view, .segmentOpen, .located, .copy: throw Problem.failure()
         }

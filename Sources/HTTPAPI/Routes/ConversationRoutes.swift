@@ -127,7 +127,8 @@ enum ConversationRoutes {
         case .isCallback: return try await shown(text, request, services)
         case .referred(let other): throw Referral(interaction: other)
         case .created, .view, .unknownSegment, .segmentOpen, .notConnected, .leaving, .agentOffQueue, .handledOtherwise,
-            .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen:
+            .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen, .posted,
+            .notWritten:
             throw Problem.failure()
         }
         // The queue's word that the ticket is out of its line takes a moment.

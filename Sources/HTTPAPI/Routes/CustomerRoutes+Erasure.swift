@@ -10,6 +10,7 @@ extension CustomerRoutes {
     static let officers: [Role] = [.admin, .compliance]
     /// Of which a report tells; the journey has the rest.
     private static let reportedEvents = 10_000
+    private static let reportedMessages = TranscriptReader.Room(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
     /// How long an answer waits for entities to forget; the driver looks for work once a second.
     private static let erasingPatience = Span.seconds(3)
@@ -99,7 +100,8 @@ extension CustomerRoutes {
             journey.append(JourneyBody.view(next.event))
             types.insert(next.event.type)
         }
-        var (told, reasons): ([JSONValue], [JSONValue]) = ([], [])
+        var (told, reasons, transcripts): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
+        var room = reportedMessages
         let members = group.members.map(\.id)
         let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
         for conversation in conversations.union(mentioning).sorted() {
@@ -109,6 +111,11 @@ extension CustomerRoutes {
             else { continue }
             told.append(ConversationBody(view, services).body)
             reasons += view.reasons.map { ["conversation": .text(conversation.key), "reason": .text($0.value)] }
+            let (messages, rest) = try await TranscriptReader(view, services.node).page(from: .start, in: &room)
+            if rest != nil { isWhole = false }
+            if messages.isEmpty { continue }
+            transcripts.append(
+                ["conversation": .text(conversation.key), "messages": .list(messages.map(MessageBody.view))])
         }
         var (accesses, seen) = (
             try await AuditRoutes.list(of: group.primary.id, after: .start, count: 200, services), [JSONValue]()
@@ -127,7 +134,8 @@ extension CustomerRoutes {
             200,
             [
                 "customer": CustomerBody.view(group.whole, at: services.now), "journey": .list(journey),
-                "isWhole": .flag(isWhole), "conversations": .list(told), "eventTypes": .list(purposes),
+                "isWhole": .flag(isWhole), "conversations": .list(told), "transcripts": .list(transcripts),
+                "eventTypes": .list(purposes),
                 "reasons": .list(reasons), "accesses": .list(seen), "asOf": .time(services.now),
             ])
     }

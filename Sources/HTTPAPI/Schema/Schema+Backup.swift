@@ -4,7 +4,7 @@ package import JSONDocuments
 extension Schema {
     private static let content = Schema.text(0...1_048_576, "^[A-Za-z0-9_-]*$")
     private static let recordFields: [Field] = [
-        .required("kind", .choice(["document", "customer", "journey", "conversation"])),
+        .required("kind", .choice(["document", "customer", "journey", "conversation", "transcript"])),
         .required("id", .text(1...512)),
         .optional("customer", .text(1...64), "With whose key the content is sealed, or whose journey it is."),
         .required("content", content, "Base64 for URLs; what is in it is the cluster's own form."),

@@ -180,6 +180,7 @@ extension Schema {
             .optional("customerId", anyText),
             .optional("degraded", .flag, "What is known of the customer came too late: it is routed as anybody's."),
             .optional("treatment", appliedTreatment),
+            .optional("messageCount", count, "The number of its newest message; GET …/messages has them."),
             .optional("partOf", anyText, "The conversation to which this was added as a second medium."),
             .optional("addedInteractions", .list(anyText), "The ids of those in a second medium, the oldest first."),
             .required(
@@ -215,8 +216,8 @@ extension Schema {
 
     package static let customerReport = Schema.object([
         .required("customer", customerView), .required("journey", .list(journeyEventView), "The newest first."),
-        .required("isWhole", .flag, "False where the journey is longer: GET …/journey tells the rest."),
-        .required("conversations", .list(conversation)),
+        .required("isWhole", .flag, "False where there is more: GET …/journey and …/messages tell the rest."),
+        .required("conversations", .list(conversation)), .required("transcripts", .list(transcript)),
         .required(
             "reasons", .list(.object([.required("conversation", anyText), .required("reason", anyText)])),
             "Why supervisors have intervened in them."),

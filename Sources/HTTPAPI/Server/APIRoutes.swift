@@ -12,7 +12,7 @@ package enum APIRoutes {
             AgentRoutes.routes,
             [ConversationListRoute.route], ConversationRoutes.routes,
             ConversationRoutes.routing + ConversationRoutes.consults + ConversationRoutes.participants,
-            ConversationRoutes.explanations, [ConversationRoutes.secondMedium],
+            ConversationRoutes.explanations, [ConversationRoutes.secondMedium], ConversationRoutes.messages,
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
             [AuditRoutes.route],
             WorkItemRoutes.routes + [WorkItemRoutes.batch],

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Notes who asks for what is kept of customers, or changes it, before that is done: where no note can be kept, nothing is done.
 final class AccessLog: Sendable {
-    enum Deed: String { case read, found, journey, conversations, report, changed, merged, unmerged, erased }
+    enum Deed: String { case read, found, journey, conversations, messages, report, changed, merged, unmerged, erased }
 
     private struct Note: Hashable {
         let customer: CustomerID
@@ -37,7 +37,7 @@ final class AccessLog: Sendable {
 
     private func isReading(_ deed: Deed) -> Bool {
         switch deed {
-        case .read, .found, .journey, .conversations: true
+        case .read, .found, .journey, .conversations, .messages: true
         case .report, .changed, .merged, .unmerged, .erased: false
         }
     }

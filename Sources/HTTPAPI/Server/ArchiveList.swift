@@ -37,11 +37,14 @@ struct ArchiveList {
 
     private let node: ClusterNode
     private let count: Int
+    private let newest: Instant?
     private var sources: [Source]
 
-    /// - Parameter count: entries to be read at once of each entity.
-    init(_ entities: [EntityID], after cursor: Cursor, count: Int, _ node: ClusterNode) {
-        (self.node, self.count) = (node, count)
+    /// - Parameters:
+    ///   - count: entries to be read at once of each entity.
+    ///   - newest: the time of an entry up to which nothing may be missing.
+    init(_ entities: [EntityID], after cursor: Cursor, count: Int, upTo newest: Instant? = nil, _ node: ClusterNode) {
+        (self.node, self.count, self.newest) = (node, count, newest)
         sources = entities.map { entity in
             var before = cursor.place
             // Of two with the same place, the other entity's was told before this one's.
@@ -56,7 +59,9 @@ struct ArchiveList {
         for index in sources.indices where sources[index].entries.isEmpty && !sources[index].isOver {
             let source = sources[index]
             let page =
-                if WritePositions.isAsked {
+                if let time = self.newest {
+                    try await node.archived(count, of: source.entity, before: source.before, upTo: time)
+                } else if WritePositions.isAsked {
                     try await node.archivedByLeader(count, of: source.entity, before: source.before)
                 } else {
                     try await node.archived(count, of: source.entity, before: source.before)

@@ -123,6 +123,12 @@ extension ConversationCommand {
         case .refer(let id):
             writer.write(UInt8(34))
             writer.write(id)
+        case .post(let content):
+            writer.write(UInt8(37))
+            writer.write(content)
+        case .putAside(let items):
+            writer.write(UInt8(38))
+            writer.write(items)
         case .copy: writer.write(UInt8(31))
         case .restore(let state):
             writer.write(UInt8(32))
@@ -178,6 +184,8 @@ extension ConversationCommand {
         case 34: self = .refer(try reader.readOptional())
         case 35: self = .giveReason(try reader.read())
         case 36: self = .transferOut(try reader.readString(), by: try reader.readOptional())
+        case 37: self = .post(try reader.read())
+        case 38: self = .putAside(try reader.readList(limit: CustomerState.toldLimit))
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
         case let tag: throw .unknownTag("conversation command", Int(tag))
@@ -225,6 +233,11 @@ extension ConversationReply {
         case .referred(let id):
             writer.write(UInt8(22))
             writer.write(id)
+        case .posted(let number, let time):
+            writer.write(UInt8(23))
+            writer.writeVariable(number)
+            writer.write(time)
+        case .notWritten: writer.write(UInt8(24))
         }
     }
 
@@ -253,6 +266,8 @@ extension ConversationReply {
         case 20: self = .copy(try reader.readBytes())
         case 21: self = .mediumOpen
         case 22: self = .referred(try reader.readOptional())
+        case 23: self = .posted(try reader.readVariable(), at: try reader.readInstant())
+        case 24: self = .notWritten
         case let tag: throw .unknownTag("conversation reply", Int(tag))
         }
     }

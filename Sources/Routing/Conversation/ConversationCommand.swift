@@ -64,12 +64,16 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case refer(ConversationID?)
     /// Why a supervisor intervenes, under the name by which the audit knows it.
     case giveReason(Attribute)
+    /// Somebody writes in it; an agent, only while the customer is with it.
+    indirect case post(MessageContent)
     // Questions.
     case view
     /// All that it is, for a backup.
     case copy
     /// As a backup has it; answered with what is there where it is known.
     case restore([UInt8])
+    /// Some of its messages, as a backup has them.
+    case putAside([Archived])
     // From the node.
     case due
     case recovered(ShardID)
@@ -312,6 +316,10 @@ public enum ConversationReply: EntityMessage, Equatable {
     case mediumOpen
     /// The request means this added interaction; nil: two are open. Nothing changed.
     case referred(ConversationID?)
+    /// The place that a message was given. Never its words: answers are kept for repetitions, unsealed.
+    case posted(UInt64, at: Instant)
+    /// Nobody writes in its medium; nothing changed.
+    case notWritten
 }
 
 /// Why a conversation ended.

@@ -52,6 +52,10 @@ public enum ConversationEvent: WireValue, Equatable {
     case reasonGiven(Attribute)
     /// It goes to this number outside, and ends when its queue has let go.
     case transferredOut(String)
+    /// Its messages are sealed with this.
+    case transcriptBegun(key: [UInt8])
+    /// The next message is put aside, under this time.
+    case posted(at: Instant)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -149,6 +153,12 @@ public enum ConversationEvent: WireValue, Equatable {
         case .added(let id):
             writer.write(UInt8(28))
             writer.write(id)
+        case .transcriptBegun(let key):
+            writer.write(UInt8(31))
+            writer.write(bytes: key)
+        case .posted(let time):
+            writer.write(UInt8(32))
+            writer.write(time)
         }
     }
 
@@ -190,6 +200,8 @@ public enum ConversationEvent: WireValue, Equatable {
         case 28: self = .added(try reader.read())
         case 29: self = .reasonGiven(try reader.read())
         case 30: self = .transferredOut(try reader.readString())
+        case 31: self = .transcriptBegun(key: try reader.readBytes())
+        case 32: self = .posted(at: try reader.readInstant())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

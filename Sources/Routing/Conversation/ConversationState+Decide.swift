@@ -12,6 +12,7 @@ extension ConversationState {
         turn.tellAdded(since: self)
         return Decision(
             reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
+            archived: turn.archived,
             forgetsAnswers: turn.events.contains { if case .erased = $0 { true } else { false } })
     }
 }
@@ -23,6 +24,7 @@ struct ConversationTurn {
     var events: [ConversationEvent] = []
     var outgoing: [Outgoing] = []
     var notices: [Notice] = []
+    var archived: [Archived] = []
 
     init(_ state: ConversationState, context: DecisionContext) {
         self.state = state
@@ -64,6 +66,8 @@ struct ConversationTurn {
             if state.isForgotten || state.reasons.contains(reason) { return .done }
             guard state.reasons.count < ConversationState.reasonLimit else { return .crowded }
             log(.reasonGiven(reason))
+        case .post(let content): return post(content)
+        case .putAside(let items): return putAside(items)
         case .refer(let id): return .referred(id)
         case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.line)
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown

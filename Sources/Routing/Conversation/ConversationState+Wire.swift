@@ -45,6 +45,7 @@ extension ConversationState {
         writer.write(next)
         writer.write(added)
         writer.write(reasons)
+        writer.write(transcript)
         writer.write(waitingSince, since: created)
         if let owner { writer.write(owner) }
         if let ended, let endReason {
@@ -76,6 +77,7 @@ extension ConversationState {
         next = try reader.readOptional()
         added = try reader.readList(limit: AddedInteraction.limit)
         reasons = try reader.readList(limit: ConversationState.reasonLimit)
+        transcript = try reader.readOptional()
         waitingSince = try reader.readInstant(since: created)
         if parts.contains(.owner) { owner = try reader.read(Owner.self) }
         if parts.contains(.ended) {

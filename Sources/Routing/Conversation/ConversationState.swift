@@ -66,6 +66,8 @@ public struct ConversationState: Entity, Equatable {
     /// Why supervisors have intervened. The audit has only their names, since they may speak of the customer.
     var reasons: [Attribute] = []
     public static let reasonLimit = 100
+    /// Nil until somebody has written, and once it is forgotten.
+    public internal(set) var transcript: Transcript?
     var pending: Pending?
     var wish: EndReason?
     /// What its customer has written since the end was wished for.
@@ -105,6 +107,8 @@ public struct ConversationState: Entity, Equatable {
             self.work = work
             (created, began) = (time, time)
         case .reasonGiven(let reason): reasons.append(reason)
+        case .transcriptBegun(let key): transcript = Transcript(key: key)
+        case .posted(let time): transcript?.note(at: time)
         case .added(let id): added.append(AddedInteraction(id: id, time: time))
         case .followed(let next): self.next = next
         case .restored(let state): self = restored(from: state) ?? self
@@ -223,7 +227,7 @@ public struct ConversationState: Entity, Equatable {
 
     private mutating func erase() {
         work?.erase()
-        (reasons, transferredTo) = ([], nil)
+        (reasons, transferredTo, transcript) = ([], nil, nil)
         for index in segments.indices { segments[index].notes = nil }
     }
 

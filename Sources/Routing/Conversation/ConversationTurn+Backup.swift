@@ -4,7 +4,9 @@ internal import Primitives
 extension ConversationTurn {
     mutating func restore(_ bytes: [UInt8]) -> ConversationReply {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
-        guard state.restored(from: bytes) != nil else { return .unknown }
+        guard let after = state.restored(from: bytes), after.transcript?.canGoOn(with: context.sealer) ?? true else {
+            return .unknown
+        }
         log(.restored(bytes))
         for participant in state.participants { over(participant, []) }
         guard state.isOpen, let media = state.work?.media else { return .done }
@@ -29,6 +31,7 @@ extension ConversationState {
         guard var state = try? ConversationState(key: id.key, decodingState: &reader), (try? reader.finish()) != nil,
             state.work != nil, state.lastTicket < .max / 2
         else { return nil }
+        state.transcript?.inherit()
         // Nobody knows how long these went on, and no agent has them in hand.
         for index in state.segments.indices {
             let segment = state.segments[index]

@@ -26,6 +26,8 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     public var added: [AddedInteraction]
     /// Why supervisors have intervened, by the names that the audit has.
     public var reasons: [Attribute]
+    /// Nil where nothing was written, or is forgotten.
+    public var transcript: Transcript?
 
     /// The owner asks somebody; true once they talk.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
@@ -50,6 +52,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         writer.write(segments)
         writer.write(added)
         writer.write(reasons)
+        writer.write(transcript)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -69,6 +72,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         segments = try reader.readList(limit: 1_000)
         added = try reader.readList(limit: AddedInteraction.limit)
         reasons = try reader.readList(limit: ConversationState.reasonLimit)
+        transcript = try reader.readOptional()
     }
 
     init(_ state: ConversationState, work: NewConversation) {
@@ -86,6 +90,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {
         segments = state.segments
         added = state.added
         reasons = state.reasons
+        transcript = state.transcript
     }
 }
 

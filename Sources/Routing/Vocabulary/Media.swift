@@ -13,6 +13,14 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
     /// In which work comes to a queue. Whether it calls back is another rule.
     public static let routed: [MediaType] = [.voice, .chat, .message, .email, .social, .workitem]
 
+    /// Whether customer and agent exchange messages in it.
+    public var isWritten: Bool {
+        switch self {
+        case .chat, .message, .email, .social: true
+        case .voice, .callback, .workitem: false
+        }
+    }
+
     public var description: String {
         switch self {
         case .voice: "voice"

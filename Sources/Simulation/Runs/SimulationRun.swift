@@ -62,6 +62,7 @@ public struct SimulationRun {
     private let hasSupervisor: Bool
     private let operating: SimulatedOperator
     private let source: CustomerSource
+    private let correspondent: Correspondent
 
     public init(seed: UInt64, settings: Settings = Settings()) {
         self.seed = seed
@@ -122,6 +123,7 @@ public struct SimulationRun {
         registers = RegisterClients(calls: self.centre.calls, world: world)
         supervisor = SimulatedSupervisor(centre: self.centre, seed: seed)
         source = CustomerSource(centre: self.centre, seed: seed)
+        correspondent = Correspondent(centre: self.centre, seed: seed)
         operating = SimulatedOperator(cluster: self.cluster, seed: seed)
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
     }
@@ -136,6 +138,7 @@ public struct SimulationRun {
         let state = Progress()
         if !settings.isFaultFree { nemesis.begin(until: begin + settings.faults) }
         if centre.settings.knowsCustomers { source.open(until: begin + settings.faults) }
+        if seed % 2 == 1, !settings.isFaultFree { correspondent.open(until: begin + settings.faults) }
         if hasSupervisor { supervisor.open(until: begin + settings.faults) }
         if cluster.settings.isOperated { operating.open(until: begin + settings.faults) }
         check(state)
@@ -193,11 +196,10 @@ public struct SimulationRun {
             if left.underWay != nil { cluster.noteUnsettled() }
         }
         if cluster.wipes == 0 {
+            let judges = registers.judges + (centre.settings.knowsCustomers ? source.judges : []) + correspondent.judges
             state.violation =
                 state.violation ?? left.differingFigures ?? left.underWay
-                ?? ArchiveChecker.firstViolation(
-                    in: cluster, by: registers.judges + (centre.settings.knowsCustomers ? source.judges : []),
-                    within: settings.patience)
+                ?? ArchiveChecker.firstViolation(in: cluster, by: judges, within: settings.patience)
         }
         for agent in left.agents where !agent.slots.isEmpty {
             state.violation =

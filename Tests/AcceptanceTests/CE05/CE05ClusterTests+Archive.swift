@@ -13,7 +13,24 @@ extension CE05ClusterTests {
     {
         let centre = try await startFounders()
         let customer = try #require(try await centre.get("admin", "POST", "/customers", ["name": "Ada"])["id"]?.text)
-        let file = try await fillArchive(of: customer, saying: "hello")
+        try await damage(try await fillArchive(of: customer, saying: "hello")) {
+            try await exported(customer) == Self.numbers
+        }
+    }
+
+    @Test func `a transcript is served whole by a leader whose archive is damaged, and the file is repaired`()
+        async throws
+    {
+        let centre = try await startFounders()
+        try await centre.queue("line")
+        let chat = try await centre.call("line", ["mediaType": "chat"])
+        let said = (1...12).map { "\($0) \(String(repeating: "x", count: 32_000))" }
+        for text in said { try await centre.say(text, in: chat) }
+        try await damage(try await archiveFile()) { try await cluster.centre(["n1"]).transcript(of: chat) == said }
+    }
+
+    /// - Parameter isServed: reads all through n1, and says whether it is whole.
+    private func damage(_ file: String, isServed: () async throws -> Bool) async throws {
         let shard = try #require(Int(file.prefix(8), radix: 16))
         try await lead(shard, by: "n1")
         let path = "data/n1/archive/\(file)"
@@ -23,12 +40,11 @@ extension CE05ClusterTests {
         // Only who reads finds damage, and the leader is asked first: once is enough unless an election comes between.
         try await cluster.wait("the damage is found") {
             try await lead(shard, by: "n1")
-            let served = try await exported(customer)
-            try #require(served == Self.numbers)
+            try #require(try await isServed())
             return try cluster.files(in: "data/n1/archive").contains("\(path).damaged")
         }
         try await cluster.wait("the file is as it was") { (try? cluster.contents(of: path)) == whole }
-        #expect(try await exported(customer) == Self.numbers)
+        #expect(try await isServed())
         try await stop(Self.nodes)
     }
 
@@ -88,6 +104,10 @@ extension CE05ClusterTests {
     /// - Returns: its path below `archive`, which begins with the shard.
     @discardableResult func fillArchive(of customer: String, saying word: String) async throws -> String {
         try await fillJourney(of: customer, saying: word)
+        return try await archiveFile()
+    }
+
+    private func archiveFile() async throws -> String {
         var file: String?
         for node in Self.nodes {
             try await cluster.wait("\(node) has an archive file") {

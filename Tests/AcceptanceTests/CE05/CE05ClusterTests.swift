@@ -6,7 +6,7 @@ import Testing
     static let nodes = ["n1", "n2", "n3"]
     /// Nobody else writes these.
     private static let (secret, number) = ("zq7xk29vwp4", "4930738291645")
-    /// Told only in a journey's event.
+    /// Told only in a journey's event, and in messages.
     private static let card = "zq7card4410"
     /// A customer who stays.
     private static let bystander = "zq7bystander"
@@ -23,12 +23,13 @@ import Testing
         let merged = try await plantCallback(mergedInto: customer, centre)
         try await plantAnonymously(centre)
         try await plantTransfer(centre)
+        let chatKey = try await plantChat(linkedTo: customer, centre)
         try await fillArchive(of: customer, saying: Self.secret)
         let bystander = try await centre.get("integration", "POST", "/customers", ["name": .text(Self.bystander)])
         _ = try await cluster.control("backup", "create", "before.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
         let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") }
         let keptKey = try cluster.key(of: try #require(bystander["id"]?.text), in: "keys.jsonl")
-        let traces = keys + [Data(Self.secret.utf8), Data(Self.number.utf8)]
+        let traces = keys + [chatKey, Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
             for (place, trace) in (traces + [Data(Self.refrain.utf8)]).enumerated() {
                 try await cluster.wait("\(node) has trace \(place)") {
@@ -40,10 +41,12 @@ import Testing
             #expect(try cluster.files(in: "data/\(node)", holding: Self.card) == [], "it reaches no log unsealed")
         }
         let report = try await centre.wait("the report has all", "/customers/\(customer)/report") {
-            $0["conversations"]?.list.count == 6
+            $0["conversations"]?.list.count == 7
         }
         #expect(report["isWhole"] == .flag(true))
         #expect(report["journey"]?.list.compactMap { $0["attributes"]?["card"]?.text } == [Self.card])
+        #expect(report["transcripts"]?.list.count == 3, "of the post and of both chats")
+        #expect(try await centre.transcript(of: conversation) == ["\(Self.secret) \(Self.card)"])
         #expect(report["reasons"]?.list.first?["reason"]?.text == Self.secret)
 
         cluster.signal(SIGKILL, "n3")
@@ -58,6 +61,9 @@ import Testing
         #expect(try await others.get("admin", "GET", "/customers?handle=@\(Self.secret)")["items"]?.list == [])
         let left = try await others.conversation(conversation)
         #expect(left["state"] == "ended" && left["customer"] == [:] && left["attributes"] == [:], "\(left)")
+        for transcript in report["transcripts"]?.list ?? [] {
+            #expect(try await others.transcript(of: try #require(transcript["conversation"]?.text)) == [])
+        }
 
         try await cluster.startAndWait("n3")
         try await centre.wait("disks forget", operation, within: .seconds(60)) { $0["state"] == "awaitingBackup" }
@@ -131,6 +137,17 @@ import Testing
         try await centre.wait("it ends", "/conversations/\(call)") { $0["state"] == "ended" }
     }
 
+    /// An anonymous chat turns out to be the customer's.
+    /// - Returns: the key of its messages, which a backup shows while it is nobody's.
+    private func plantChat(linkedTo customer: String, _ centre: Centre) async throws -> Data {
+        let chat = try await centre.call("later", ["mediaType": "chat"])
+        try await centre.say(Self.card, in: chat)
+        _ = try await cluster.control("backup", "create", "early.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        try await centre.get("integration", "PUT", "/conversations/\(chat)/customer", ["customer": .text(customer)])
+        try await centre.get("integration", "POST", "/conversations/\(chat)/abandon")
+        return try cluster.transcriptKey(of: chat, in: "early.jsonl")
+    }
+
     /// A chat knows nobody by a handle, nor a callback by the number to call: no journey has these.
     private func plantAnonymously(_ centre: Centre) async throws {
         let bodies: [String: JSON] = [
@@ -141,8 +158,9 @@ import Testing
             let made = try await centre.get(
                 "integration", "POST", path, body.with(["queue": "later", "attributes": ["text": .text(Self.secret)]]))
             #expect(made["identification"] == "anonymous", "\(made)")
-            try await centre.get(
-                "admin", "POST", "/conversations/\(try #require(made["id"]?.text))/end", ["reason": .text(Self.secret)])
+            let id = try #require(made["id"]?.text)
+            if made["mediaType"] == "chat" { try await centre.say("\(Self.secret) \(Self.card)", in: id) }
+            try await centre.get("admin", "POST", "/conversations/\(id)/end", ["reason": .text(Self.secret)])
         }
     }
 
@@ -194,6 +212,7 @@ import Testing
             ], key: "post-\(Self.secret)")
         #expect(post.body["treatment"]?["message"]?.text == "Dear \(Self.secret)", "\(post)")
         let conversation = try #require(post.body["id"]?.text)
+        try await centre.say("\(Self.secret) \(Self.card)", in: conversation)
         try await centre.goOnQueue("ann")
         try await centre.accept("ann")
         try await centre.end(conversation, by: "ann")

@@ -144,13 +144,15 @@ struct CE05Tests {
             "\(types)")
     }
 
-    @Test func `CE05 check 8: a chat that is linked to a customer stands in the customer's history`() async throws {
+    @Test func `CE05 check 8: the transcript of a chat that is linked stands in the customer's history`() async throws {
         let centre = try Centre.running
         try await centre.agents("ann-8", "bob-8")
         try await centre.queue("chat-8", of: ["ann-8"])
         try await centre.goOnQueue("ann-8")
         let chat = try #require(try await write("chat", to: "chat-8", from: [:])["id"]?.text)
+        try await centre.say("Where is my parcel?", in: chat)
         #expect(try await centre.accept("ann-8") == chat)
+        try await centre.say("Who is asking?", in: chat, as: "agent:ann-8")
         let id = try #require(try await centre.get("admin", "POST", "/customers", ["name": "Eve"])["id"]?.text)
         let other = try #require(try await centre.get("admin", "POST", "/customers", ["name": "Fay"])["id"]?.text)
         #expect(
@@ -162,6 +164,7 @@ struct CE05Tests {
         let refused = try await centre.ask(
             "admin", "PUT", "/conversations/\(chat)/customer", ["customer": .text(other)])
         #expect(refused.status == 409, "\(refused)")
+        try await centre.say("It comes today, Eve.", in: chat, as: "agent:ann-8")
         try await centre.end(chat, by: "ann-8")
         try await centre.wait("the end is in the journey", "/customers/\(id)/journey?conversation=\(chat)") {
             $0["items"]?.list.first?["type"] == "customerEndEvent"
@@ -173,6 +176,15 @@ struct CE05Tests {
                     "customerStartEvent",
                 ])
         #expect(try await journey(other).isEmpty)
+        let said = ["Where is my parcel?", "Who is asking?", "It comes today, Eve."]
+        let named = try #require(try await journey(id).last?["conversation"]?.text)
+        #expect(try await centre.transcript(of: named, as: "supervisor") == said)
+        let report = try await centre.get("admin", "GET", "/customers/\(id)/report")
+        let transcript = try #require(report["transcripts"]?.list.first, "\(report)")
+        #expect(transcript["conversation"]?.text == chat)
+        #expect(transcript["messages"]?.list.reversed().compactMap { $0["text"]?.text } == said)
+        #expect(report["accesses"]?.list.contains { $0["what"] == "customer.messages" } == true)
+        #expect(try await centre.get("admin", "GET", "/customers/\(other)/report")["transcripts"]?.list == [])
     }
 
     @Test func `a journey is read page by page, by time, type and conversation, and each event is kept once`()

@@ -8,6 +8,8 @@ import Testing
     private static let (forgotten, kept) = ("qx83zvk1forgotten", "qx83zvk1kept")
     /// Stands in the configuration alone.
     private static let document = "qx83zvk1queue"
+    /// More than a page of the backup.
+    private static let said = (1...12).map { "\($0) \(String(repeating: "€", count: 32_000))" } + ["qx83zvk1said"]
     private let cluster = ProcessCluster(5)
 
     private func centre() async throws -> Centre {
@@ -33,6 +35,7 @@ import Testing
                 "attributes": ["text": .text(word)],
             ])
         let id = try #require(message["id"]?.text)
+        for text in Self.said { try await centre.say(text, in: id) }
         try await centre.wait("the journey has it", "/customers/\(customer)/journey") { $0["items"]?.list.count == 4 }
         return (customer, id)
     }
@@ -53,6 +56,9 @@ import Testing
         #expect(told.contains("the keys of 2 customers"), "\(told)")
         #expect(try cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.document.utf8)]), "the queue can be read")
         #expect(try !cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.forgotten.utf8)]), "it is sealed")
+
+        try await centre.say("Only the newer backup has this", in: there.message)
+        _ = try await cluster.control("backup", "create", "newer.jsonl", "--keys", "keys.jsonl", of: ["n1"])
 
         // An open conversation would hold it up.
         try await centre.get("integration", "POST", "/conversations/\(gone.message)/abandon")
@@ -95,5 +101,11 @@ import Testing
         #expect(lost["state"] == "ended" && lost["endReason"] == "failed", "\(lost)")
         try await centre.goOnQueue("ann")
         #expect(try await centre.accept("ann") == there.message)
+        try await centre.say("Sorry for the wait", in: there.message, as: "agent:ann")
+        // What has gone on stays as it is.
+        _ = try await cluster.control("backup", "restore", "newer.jsonl", "--keys", "keys.jsonl", "--yes", of: ["n1"])
+        let isWhole = try await centre.transcript(of: there.message) == Self.said + ["Sorry for the wait"]
+        #expect(isWhole)
+        #expect(try await centre.ask("admin", "GET", "/conversations/\(gone.message)/messages").status == 404)
     }
 }

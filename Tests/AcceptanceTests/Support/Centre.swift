@@ -170,6 +170,22 @@ struct Centre: Sendable {
         try await get("agent:\(agent)", "POST", "/conversations/\(id)/end")
     }
 
+    /// - Parameter who: an agent, or the integration for the customer.
+    func say(_ text: String, in conversation: String, as who: String = "integration") async throws {
+        try await get(who, "POST", "/conversations/\(conversation)/messages", ["text": .text(text)])
+    }
+
+    /// The texts of all messages, the oldest first.
+    func transcript(of conversation: String, as who: String = "admin") async throws -> [String] {
+        var (texts, cursor) = ([String](), "")
+        while true {
+            let page = try await get(who, "GET", "/conversations/\(conversation)/messages\(cursor)")
+            texts += (page["items"]?.list ?? []).compactMap { $0["text"]?.text }
+            guard let next = page["nextCursor"]?.text else { return texts.reversed() }
+            cursor = "?cursor=\(next)"
+        }
+    }
+
     /// The agent answers, and the contact ends.
     func serve(_ conversation: String, by agent: String) async throws {
         #expect(try await accept(agent) == conversation)

@@ -12,6 +12,17 @@ extension ProcessCluster {
         return Data(keys.dropFirst().prefix(32))
     }
 
+    /// With what the one message of an anonymous conversation is sealed.
+    func transcriptKey(of conversation: String, in path: String) throws -> Data {
+        let lines = try JSON.lines(of: contents(of: path))
+        let line = lines.first { $0["kind"] == "conversation" && $0["id"]?.text == conversation }
+        let state = try #require(line?["content"]?.bytes)
+        // Three parts that it does not have, the one that it has, the length of the key; behind that the count.
+        let rest = state[try #require(state.range(of: Data([0, 0, 0, 1, 32]))).upperBound...]
+        try #require(rest.dropFirst(32).first == 1)
+        return Data(rest.prefix(32))
+    }
+
     /// As it stands there, or within base64.
     func backup(_ path: String, holdsAnyOf sought: [Data]) throws -> Bool {
         let text = try contents(of: path)

@@ -16,7 +16,8 @@ enum Backups {
         case 3: try expectStable("customer", rest) { try Records.rewritten(CustomerState.self, $0) }
         case 4: try expectStable("keys", rest) { try CustomerKeys(decoding: $0).encoded }
         default:
-            try expectStable("journey", rest) { bytes in
+            try expectStable("message", rest) { try PostedMessage(decoding: $0).encoded }
+            try expectStable("journey or transcript", rest) { bytes in
                 var (reader, writer) = (ByteReader(bytes), ByteWriter())
                 writer.write(try reader.readList(Archived.self, limit: CustomerState.toldLimit))
                 return writer.bytes

@@ -1,0 +1,45 @@
+internal import JSONDocuments
+import Primitives
+import Routing
+
+/// A message in JSON.
+enum MessageBody {
+    static func view(_ message: PostedMessage) -> JSONValue {
+        let content = message.content
+        return .fields([
+            "number": .integer(Int64(clamping: message.number)), "time": .time(message.time),
+            "from": .text(content.sender.name), "agent": content.sender.agent.map { .text($0.key) },
+            "text": .text(content.text),
+            "attachments": .list(
+                content.attachments.map {
+                    ["name": .text($0.name), "contentType": .text($0.contentType), "url": .text($0.url)]
+                }),
+        ])
+    }
+
+    /// - Throws: a 403 problem for who writes in another's name; 422 where nothing is said, or an address is none.
+    static func read(_ body: JSONValue, by principal: Principal) throws(Problem) -> MessageContent {
+        let attachments = (body["attachments"]?.list ?? []).map {
+            MessageContent.Attachment(
+                name: $0["name"]?.text ?? "", contentType: $0["contentType"]?.text ?? "", url: $0["url"]?.text ?? "")
+        }
+        let text = body["text"]?.text ?? ""
+        var problems = attachments.indices.filter { !attachments[$0].url.fits(pattern: Schema.attachmentAddress) }.map {
+            FieldProblem("/attachments/\($0)/url", "must begin with https://, and have only visible ASCII characters")
+        }
+        if text.isEmpty, attachments.isEmpty {
+            problems.append(FieldProblem("/text", "may be empty only with attachments"))
+        }
+        guard problems.isEmpty else { throw .invalid(problems) }
+        return MessageContent(from: try sender(body["from"]?.text, principal), text, attachments: attachments)
+    }
+
+    private static func sender(_ named: String?, _ principal: Principal) throws(Problem) -> MessageContent.Sender {
+        let relays = !principal.roles.isDisjoint(with: [.admin, .integration])
+        if named == nil, principal.roles == [.admin] { throw .invalid("/from", "must be said by an admin") }
+        let name = named ?? (principal.roles == [.integration] ? "customer" : "agent")
+        if name == "agent" { return .agent(AgentID(principal.subject)) }
+        guard relays else { throw .forbidden("Only an integration writes for the \(name)") }
+        return name == "customer" ? .customer : .system
+    }
+}

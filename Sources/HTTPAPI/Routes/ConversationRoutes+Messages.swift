@@ -1,0 +1,80 @@
+import Cluster
+internal import JSONDocuments
+import Primitives
+import Routing
+
+/// What is written in a chat, a message thread, an email or a social post (decision 0033).
+extension ConversationRoutes {
+    private static let transcript = "\(Route.base)/conversations/{id}/messages"
+    /// A page ends behind so much text.
+    private static let pageBytes = 1 << 20
+
+    static let messages: [Route] = [
+        Route(
+            method: "POST", template: transcript, summary: "Write in a conversation that goes on",
+            roles: [.admin, .supervisor, .integration, .agent], body: .json(.newMessage),
+            answers: [.init(status: 201, note: "Kept; committed before the answer.", schema: .message)], handler: post),
+        Route(
+            method: "GET", template: transcript, summary: "Read what was written, the newest first",
+            roles: [.admin, .supervisor, .integration, .compliance, .agent],
+            query: ArchiveList.page + [
+                .init(name: "after", schema: .integer(0...Int64.max), note: "Only those with a higher number.")
+            ],
+            answers: [
+                .init(
+                    status: 200, note: "A page; long messages make it shorter than the limit.", schema: .page(.message))
+            ], handler: readMessages),
+    ]
+
+    private static func post(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let text = request.parameter("id")
+        guard let id = ConversationName.id(text) else { throw missing(text) }
+        let content = try MessageBody.read(request.body, by: request.principal)
+        let watch = EntityWatch(id.entity, services)
+        defer { watch.end() }
+        guard var seen = try await view(id, services) else { throw missing(text) }
+        try await awaitConnection(of: content.sender.agent, id, request, services, watch, seen: seen)
+        let looked = ContinuousClock.now
+        while let agent = content.sender.agent, seen.isAbout(toAdmit: agent), try await watch.next(since: looked) {
+            seen = try await view(id, services) ?? seen
+        }
+        guard case .posted(let number, let time) = try await perform(.post(content), on: id, request, services) else {
+            throw Problem.failure()
+        }
+        return APIAnswer(201, MessageBody.view(PostedMessage(number, at: time, content)))
+    }
+
+    private static func readMessages(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let began = services.now
+        let cursor = try request.archiveCursor()
+        let found = try await body(request.parameter("id"), request, services)
+        let (view, principal) = (found.view, request.principal)
+        let oversees = !principal.isOnlyAgent && principal.sees(division: view.work.division)
+        guard oversees || principal.agent.map(found.concerns) ?? false else {
+            throw Problem.forbidden("Only an agent who has or had the customer, or is asked to, reads its messages")
+        }
+        if let customer = view.work.identification.customer {
+            try await services.accesses.note(.messages, of: [customer], by: request, services)
+        }
+        var room = TranscriptReader.Room(messages: Paging(request).limit, bytes: pageBytes)
+        let seen = request.query["after"].flatMap { UInt64($0) } ?? 0
+        let page = try await TranscriptReader(view, services.node).page(from: cursor, after: seen, in: &room)
+        return .page(page.messages.map(MessageBody.view), page.next, asOf: began)
+    }
+}
+
+extension ConversationView {
+    /// The agent may know already that it has the customer: it has accepted to join, or the owner has let go.
+    fileprivate func isAbout(toAdmit agent: AgentID) -> Bool {
+        participants.contains { $0.agent == agent && ($0.role == .conference ? !$0.talks : isLeaving) }
+    }
+}
+
+extension ConversationBody {
+    /// Not one who has only declined it, or let it ring.
+    fileprivate func concerns(_ agent: AgentID) -> Bool {
+        if let live, live.agent == agent, live.state == .alerting || live.state == .connected { return true }
+        return view.participants.contains { $0.agent == agent }
+            || view.segments.contains { $0.agent == agent && $0.connected != nil }
+    }
+}
