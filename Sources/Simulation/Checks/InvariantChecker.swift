@@ -120,7 +120,8 @@ struct InvariantChecker {
             let far = until > now + clockError + .seconds(3_600)
             return late || far ? "promise 7: the timer of \(queued.ticket) in \(queue.id) is lost" : nil
         case .scheduled:
-            let late = isLate(queued.waitingSince, in: queue.id)
+            // Word of a call in vain may come when the time of the next one is over already.
+            let late = isLate(max(queued.waitingSince, queued.finished.last?.ended ?? .zero), in: queue.id)
             return late ? "promise 7: the callback \(queued.ticket) in \(queue.id) is forgotten" : nil
         case .waiting, .connected: return nil
         }
