@@ -196,6 +196,18 @@ import Testing
         for wrong in [old, 99] { #expect(list.give(.wroteKeys(wrong)).reply.last == nil) }
     }
 
+    @Test func `keys that were read while entities still had to forget do not end an erasure`() throws {
+        var list = Bench<ErasureState>("all")
+        list.give(.ask([Samples.zoe]))
+        list.give(.ask([ben]))
+        list.give(.note(2, .purging, openConversations: 0))
+        let read = try #require(list.give(.readKeys).reply.last)
+        list.give(.note(1, .purging, openConversations: 0))
+        for number: UInt64 in [1, 2] { list.give(.note(number, .done, openConversations: 0)) }
+        list.give(.wroteKeys(read))
+        #expect([1, 2].flatMap { list.give(.find($0)).reply.erasures.map(\.stage) } == [.awaitingBackup, .done])
+    }
+
     @Test func `what was held up is purged after whatever was purged before`() {
         var list = Bench<ErasureState>("all")
         list.give(.ask([Samples.zoe]))

@@ -8,7 +8,7 @@ public struct Erasure: Sendable, Equatable, WireValue {
         /// No entity knows them; what disks hold from before is being removed. A late word of a conversation may bring one back:
         /// then this begins anew.
         case purging = 1
-        /// No node has anything, but the file of keys that goes with the backups was read before the wish, and opens them.
+        /// No node has anything, but the file of keys that goes with the backups was read before entities had forgotten, and may open them.
         case awaitingBackup = 3
         case done = 2
 
@@ -86,7 +86,7 @@ public struct ErasureState: Entity, Equatable {
     private var last: UInt64 = 0
     /// In the order in which they were asked for.
     private var erasures: [Erasure] = []
-    /// Who was wished away behind this number may be in the backups' file of keys; nil: there is no such file.
+    /// Whose entities had not forgotten by this number may be in the backups' file of keys; nil: there is no such file.
     private var backedUp: UInt64?
 
     public init(key: String) {}
@@ -128,12 +128,14 @@ public struct ErasureState: Entity, Equatable {
             erasures.append(Erasure(last, customers, at: time))
         case .noted(let number, let stage, let open):
             guard let place = erasures.firstIndex(where: { $0.number == number }) else { return }
-            begin(stage == .done && number > backedUp ?? .max ? .awaitingBackup : stage, at: place, time)
+            // Not by the wish: until purging begins, more conversations may turn out to be theirs.
+            let isInBackups = erasures[place].step > backedUp ?? .max
+            begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: place, time)
             erasures[place].openConversations = open
         case .backedUp(let number):
             backedUp = number
             for place in erasures.indices where erasures[place].stage == .awaitingBackup {
-                if erasures[place].number <= number { begin(.done, at: place, time) }
+                if erasures[place].step <= number { begin(.done, at: place, time) }
             }
         }
         for (stage, limit) in Self.limits where erasures.count > limit {
@@ -228,7 +230,7 @@ public enum ErasureCommand: EntityCommand, Equatable {
 public enum ErasureEvent: WireValue, Equatable {
     case asked([CustomerID])
     case noted(UInt64, Erasure.Stage, openConversations: UInt64)
-    /// The backups' file of keys has nobody of an erasure up to this number, and may have anybody else.
+    /// The backups' file of keys has nobody whose entities had forgotten by this number, and may have anybody else.
     case backedUp(UInt64)
 
     public func encode(into writer: inout ByteWriter) {
@@ -262,7 +264,7 @@ public enum ErasureEvent: WireValue, Equatable {
 
 public struct ErasureReply: EntityMessage, Equatable {
     public let erasures: [Erasure]
-    /// For who reads or writes keys: of no erasure up to this number are they among them.
+    /// For who reads or writes keys: nobody whose entities had forgotten by this number is among them.
     public let last: UInt64?
 
     public init(_ erasures: [Erasure], last: UInt64? = nil) { (self.erasures, self.last) = (erasures, last) }
