@@ -53,24 +53,34 @@ public struct BackupReader: Sendable {
         }
     }
 
-    /// The keys of customers behind one, without those who are to be forgotten.
-    public func keys(after: String) async throws -> (keys: [(CustomerID, CustomerKeys)], next: String?) {
+    /// The keys behind a name: of customers, then of conversations; without those who were or are to be forgotten.
+    public func keys(after: String) async throws -> (keys: [(KeyHolder, CustomerKeys)], next: String?) {
         let leaving = Set(try await system.erasures.perform(.pending).erasures.flatMap(\.customers))
-        let ids = try await node.keys(of: .customer, after: after, limit: Self.entities)
-        var keys: [(CustomerID, CustomerKeys)] = []
-        for start in stride(from: 0, to: ids.count, by: Self.width) {
-            let group = ids[start..<min(start + Self.width, ids.count)].map { CustomerID($0) }
-            let found = try await each(group.filter { !leaving.contains($0) }) { id in
-                (id, try await self.keys(of: id))
-            }
-            keys += found.compactMap { id, keys in keys.map { (id, $0) } }
+        let areCustomers = !after.hasPrefix(KeyHolder.conversations)
+        let names = try await node.keys(of: areCustomers ? .customer : .keys, after: after, limit: Self.entities)
+            .filter { areCustomers || $0.hasPrefix(KeyHolder.conversations) }
+        var keys: [(KeyHolder, CustomerKeys)] = []
+        for start in stride(from: 0, to: names.count, by: Self.width) {
+            let group = names[start..<min(start + Self.width, names.count)].map { KeyHolder(name: $0) }
+            keys += try await each(group) { holder -> (KeyHolder, CustomerKeys)? in
+                guard try await stays(holder, without: leaving) else { return nil }
+                return try await self.keys(of: holder).map { (holder, $0) }
+            }.compactMap(\.self)
         }
-        return (keys, ids.last)
+        return (keys, names.last ?? (areCustomers ? KeyHolder.conversations : nil))
     }
 
-    private func keys(of id: CustomerID) async throws -> CustomerKeys? {
-        let keys = try await store.keys(of: id)
+    private func keys(of holder: KeyHolder) async throws -> CustomerKeys? {
+        let keys = try await store.keys(of: holder)
         return keys.lasting.isEmpty ? nil : keys
+    }
+
+    /// What was lost with its shard counts as forgotten: no erasure would find it.
+    private func stays(_ holder: KeyHolder, without leaving: Set<CustomerID>) async throws -> Bool {
+        switch holder {
+        case .customer(let id): !leaving.contains(id)
+        case .conversation(let id): try await system.copy(of: id)?.state.isForgotten == false
+        }
     }
 
     private func documents(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
@@ -116,13 +126,13 @@ public struct BackupReader: Sendable {
 
     // MARK: records
 
-    /// A customer with the keys that seal what concerns it.
-    private typealias Owner = (id: CustomerID, keys: CustomerKeys)
+    /// The keys that seal a record, and whose they are.
+    private typealias Owner = (holder: KeyHolder, keys: CustomerKeys)
 
     private func record(_ kind: BackupRecord.Kind, of key: String, _ content: [UInt8], _ owner: Owner?) -> BackupRecord
     {
         let sealed = owner.map { node.world.sealer.seal(content, with: $0.keys.lasting) }
-        return BackupRecord(kind, id: key, customer: owner?.id, content: sealed ?? content)
+        return BackupRecord(kind, id: key, holder: owner?.holder, content: sealed ?? content)
     }
 
     /// A page of what an entity has put aside, and where older things are.
@@ -161,27 +171,25 @@ public struct BackupReader: Sendable {
         guard let keys = try await store.sealingKeys(of: id),
             case .copy(let state) = try await system.customer(id).perform(.copy)
         else { return ([], nil) }
-        let journey = try await archive(.journey, of: id.entity, before: .init(time: .max, number: .max), (id, keys))
-        return ([record(.customer, of: id.key, state, (id, keys))] + journey.records, journey.rest)
+        let owner: Owner = (.customer(id), keys)
+        let journey = try await archive(.journey, of: id.entity, before: .init(time: .max, number: .max), owner)
+        return ([record(.customer, of: id.key, state, owner)] + journey.records, journey.rest)
     }
 
     private func journey(of id: CustomerID, before rest: BackupPlace.Rest) async throws -> Part {
-        guard let keys = try await keys(of: id) else { return ([], nil) }
-        return try await archive(.journey, of: id.entity, before: rest, (id, keys))
+        guard let keys = try await keys(of: .customer(id)) else { return ([], nil) }
+        return try await archive(.journey, of: id.entity, before: rest, (.customer(id), keys))
     }
 
     // MARK: conversations
 
     /// - Parameter rest: where its messages go on; nil: it begins with the conversation itself.
     private func conversation(_ id: ConversationID, before rest: BackupPlace.Rest? = nil) async throws -> Part {
-        guard var copy = try await copy(of: id) else { return ([], nil) }
-        var owner: Owner?
-        if let customer = try await whose(copy.state) {
-            owner = try await store.sealingKeys(of: customer).map { (customer, $0) }
-            // Again, since it forgets before its customer does. One who is still named and not there was lost with its shard.
-            guard let later = try await self.copy(of: id) else { return ([], nil) }
-            copy = later
-        }
+        guard let first = try await system.copy(of: id) else { return ([], nil) }
+        let sealing = try await self.owner(of: first.state)
+        // Again, since it forgets before keys go: those that are made after an erasure seal nothing.
+        guard let copy = try await system.copy(of: id) else { return ([], nil) }
+        let owner = copy.state.isForgotten ? nil : sealing
         let own = rest == nil ? [record(.conversation, of: id.key, copy.bytes, owner)] : []
         guard let transcript = copy.state.transcript else { return (own, nil) }
         // No message that the copy has not counted: its number would be given again.
@@ -190,18 +198,13 @@ public struct BackupReader: Sendable {
         return (own + messages.records, messages.rest)
     }
 
-    private func copy(of id: ConversationID) async throws -> (bytes: [UInt8], state: ConversationState)? {
-        guard case .copy(let bytes) = try await system.conversation(id).perform(.copy) else { return nil }
-        var reader = ByteReader(bytes)
-        return (bytes, try ConversationState(key: id.key, decodingState: &reader))
-    }
-
-    /// Whose erasure would take it along.
-    private func whose(_ conversation: ConversationState) async throws -> CustomerID? {
-        for identifier in conversation.mentioned.sorted() {
-            let holders = try await system.identifier(identifier).perform(.holders).holders
-            if holders.count == 1 { return holders[0] }
+    /// Its customer, who never becomes another, else itself; nil where it has forgotten.
+    private func owner(of conversation: ConversationState) async throws -> Owner? {
+        guard !conversation.isForgotten else { return nil }
+        // One who is named and not there was lost with its shard.
+        if let id = conversation.work?.identification.customer, let keys = try await store.sealingKeys(of: id) {
+            return (.customer(id), keys)
         }
-        return conversation.work?.identification.customer
+        return (.conversation(conversation.id), try await store.sealingKeys(of: conversation.id))
     }
 }

@@ -1,7 +1,6 @@
 public import Primitives
-public import Routing
 
-/// One thing of a backup. What concerns a customer is sealed with its key, which a backup keeps apart: a key that is thrown away
+/// One thing of a backup. What concerns somebody is sealed with a key that a backup keeps apart: a key that is thrown away
 /// takes everything with it, however many copies there are.
 public struct BackupRecord: Sendable, Equatable {
     public enum Kind: String, Sendable, CaseIterable {
@@ -18,12 +17,12 @@ public struct BackupRecord: Sendable, Equatable {
     public let kind: Kind
     /// Of the customer or the conversation; what a document is called.
     public let id: String
-    /// With whose key the content is sealed; nil where it belongs to nobody.
-    public let customer: CustomerID?
+    /// With whose key the content is sealed; nil where it concerns nobody: a document, or a conversation that has forgotten.
+    public let holder: KeyHolder?
     public let content: [UInt8]
 
-    public init(_ kind: Kind, id: String, customer: CustomerID? = nil, content: [UInt8]) {
-        (self.kind, self.id, self.customer, self.content) = (kind, id, customer, content)
+    public init(_ kind: Kind, id: String, holder: KeyHolder? = nil, content: [UInt8]) {
+        (self.kind, self.id, self.holder, self.content) = (kind, id, holder, content)
     }
 }
 

@@ -9,6 +9,8 @@ public struct BackupWriter: Sendable {
         case restored
         /// The cluster has one of that name; it stays as it is.
         case known
+        /// The cluster has erased the conversation, though whoever restores still has its key.
+        case forgotten
         /// Nothing was done.
         case refused(String)
     }
@@ -17,9 +19,12 @@ public struct BackupWriter: Sendable {
 
     public init(_ system: TandemSystem) { self.system = system }
 
-    /// - Parameter keys: those of the record's customer; nil where it has none, or was forgotten since.
+    /// - Parameter keys: those of the record's holder; nil where it has none, or was forgotten since.
     /// - Throws: ``CallError`` when the shard does not answer.
     public func restore(_ record: BackupRecord, keys: CustomerKeys?) async throws -> Outcome {
+        if case .conversation(let id) = record.holder, try await system.copy(of: id)?.state.isForgotten ?? false {
+            return .forgotten
+        }
         switch record.kind {
         case .document:
             guard let what = try? CentreChange.What(decoding: record.content) else { return Self.unreadable }
@@ -32,6 +37,7 @@ public struct BackupWriter: Sendable {
             }
         case .customer:
             guard let keys, let state = open(record, keys) else { return Self.sealed }
+            guard KeyHolder(name: record.id).customer != nil else { return .refused("No customer has such an id") }
             // First, so that nobody makes others for it.
             guard try await KeyStore(system).restore(keys, of: CustomerID(record.id)) else {
                 return .refused("The cluster has other keys for this customer, or these are none")
@@ -87,11 +93,11 @@ public struct BackupWriter: Sendable {
     }
 
     private static let unreadable = Outcome.refused("The content is not what this version writes")
-    private static let sealed = Outcome.refused("The content is sealed, and this is not the key of its customer")
+    private static let sealed = Outcome.refused("The content is sealed, and this is not its key")
 
-    /// Of what may be nobody's.
+    /// Of what may be unsealed.
     private func content(of record: BackupRecord, _ keys: CustomerKeys?) -> [UInt8]? {
-        record.customer == nil ? record.content : keys.flatMap { open(record, $0) }
+        record.holder == nil ? record.content : keys.flatMap { open(record, $0) }
     }
 
     private func open(_ record: BackupRecord, _ keys: CustomerKeys) -> [UInt8]? {

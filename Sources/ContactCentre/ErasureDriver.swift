@@ -59,7 +59,7 @@ public struct ErasureDriver: Sendable {
             for customer in erasure.customers {
                 let own = try await erase(customer, with: pending.flatMap(\.customers))
                 // Last: keys are made only for a customer who is there.
-                if own.isEmpty { try await KeyStore(system).erase(customer) }
+                if own.isEmpty { try await KeyStore(system).erase(.customer(customer)) }
                 open.formUnion(own)
             }
             let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
@@ -95,27 +95,52 @@ public struct ErasureDriver: Sendable {
         let customer = try system.customer(id)
         guard case .view(let view) = try await customer.perform(.view) else { return [] }
         var open: Set<ConversationID> = []
-        var found: [(ConversationID, of: CustomerID?)] = try await conversations(of: view).map { ($0, id) }
-        found += try await system.conversations(mentioning: view.identifiers, heldBy: others).map { ($0, nil) }
-        for (conversation, whose) in found {
-            if case .view = try await system.conversation(conversation).perform(.erase(whose)) {
-                open.insert(conversation)
-            }
+        let (named, begun) = try await conversations(of: view)
+        // One that has begun in the journey is nobody's where a backup of before its linking has brought it back.
+        let anonymous = begun.union(try await system.conversations(mentioning: view.identifiers, heldBy: others))
+        for conversation in named.union(anonymous) {
+            let isDone = try await erase(conversation, of: anonymous.contains(conversation) ? [id, nil] : [id])
+            if !isDone { open.insert(conversation) }
         }
         if open.isEmpty { _ = try await customer.perform(.erase) }
         return open
     }
 
-    private func conversations(of customer: CustomerView) async throws -> Set<ConversationID> {
-        var all = Set(customer.history.open)
+    /// Takes from a conversation what was written in it, and from the key store what opens it in backups.
+    /// - Parameter owners: whose it may be, nil for nobody's. Anybody else's stays as it is.
+    /// - Returns: false while it goes on.
+    private func erase(_ id: ConversationID, of owners: [CustomerID?]) async throws -> Bool {
+        let store = KeyStore(system)
+        if let state = try await system.copy(of: id)?.state, !state.isForgotten {
+            let owner = state.work?.identification.customer
+            guard owners.contains(owner) else { return true }
+            guard state.canForget else { return false }
+            // Before: once it has forgotten, no address leads to it, and a node that goes on here would not find its key.
+            try await store.erase(.conversation(id))
+            _ = try await system.conversation(id).perform(.erase(owner))
+            // It may have been reopened or linked meanwhile: the next round sees what it is.
+            guard try await system.copy(of: id)?.state.isForgotten ?? true else { return false }
+        }
+        // And after: a backup may have made another key in between.
+        try await store.erase(.conversation(id))
+        return true
+    }
+
+    /// Those that any event of the journey names, and those that have begun in it.
+    private func conversations(
+        of customer: CustomerView
+    ) async throws -> (named: Set<ConversationID>, begun: Set<ConversationID>) {
+        var (named, begun) = (Set(customer.history.open), Set<ConversationID>())
         var place = ArchivePlace.end
         while true {
             let page = try await node.archived(200, of: customer.id.entity, before: place)
             for entry in page {
                 let event = try JourneyEvent(archived: entry.content)
-                if let conversation = event.conversation { all.insert(conversation) }
+                guard let conversation = event.conversation else { continue }
+                named.insert(conversation)
+                if event.type == JourneyEvent.Kind.customerStartEvent.rawValue { begun.insert(conversation) }
             }
-            guard let last = page.last else { return all }
+            guard let last = page.last else { return (named, begun) }
             place = last.place
         }
     }

@@ -103,8 +103,8 @@ extension TandemSystem {
         try ConversationThread.resolve(id: id.entity, using: self)
     }
     public func customer(_ id: CustomerID) throws -> Customer { try Customer.resolve(id: id.entity, using: self) }
-    func dataKeys(of customer: CustomerID) throws -> DataKeys {
-        try DataKeys.resolve(id: DataKeysState.id(of: customer), using: self)
+    func dataKeys(of holder: KeyHolder) throws -> DataKeys {
+        try DataKeys.resolve(id: EntityID(.keys, holder.name), using: self)
     }
     public func identifier(_ id: CustomerIdentifier) throws -> Identifier {
         try Identifier.resolve(id: id.entity, using: self)

@@ -14,11 +14,13 @@ public struct KeyStore: Sendable {
 
     /// Another one after the store was lost and has begun anew: drawn from a key that is no customer's, and seals nothing.
     public func origin() async throws -> UInt64 {
-        StableHash.of(try await ask(.make(from: .zero, until: nil), CustomerID("origin")).lasting)
+        StableHash.of(try await ask(.make(from: .zero, until: nil), .customer(CustomerID("origin"))).lasting)
     }
 
     /// Empty ones where nothing of the customer was ever sealed, or it was forgotten.
-    public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await ask(.view, customer) }
+    public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await keys(of: .customer(customer)) }
+
+    func keys(of holder: KeyHolder) async throws -> CustomerKeys { try await ask(.view, holder) }
 
     /// Nil where there is no such customer. Two reads and a commit for a key that is new, else one read.
     public func seal(_ event: JourneyEvent, for customer: CustomerID) async throws -> JourneyEvent? {
@@ -42,23 +44,30 @@ public struct KeyStore: Sendable {
         try await keys(for: customer, from: .zero, until: nil)
     }
 
-    /// - Returns: whether these are the customer's keys now; false where it has others.
-    func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
-        try await ask(.restore(keys), customer).lasting == keys.lasting
+    /// With the one key of a conversation, made if need be.
+    func sealingKeys(of conversation: ConversationID) async throws -> CustomerKeys {
+        let known = try await keys(of: .conversation(conversation))
+        return known.lasting.isEmpty
+            ? try await ask(.make(from: .zero, until: nil), .conversation(conversation)) : known
     }
 
-    func erase(_ customer: CustomerID) async throws { _ = try await ask(.erase, customer) }
+    /// - Returns: whether these are the customer's keys now; false where it has others.
+    func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
+        try await ask(.restore(keys), .customer(customer)).lasting == keys.lasting
+    }
+
+    func erase(_ holder: KeyHolder) async throws { _ = try await ask(.erase, holder) }
 
     private func keys(for customer: CustomerID, from time: Instant, until: Instant?) async throws -> CustomerKeys? {
         let known = try await keys(of: customer)
         if !known.lasting.isEmpty, known.lackingEnd(from: time, until: until) == nil { return known }
         // Or anybody could fill the store with the keys of nobody.
         guard case .view = try await unkeyed({ try await system.customer(customer).perform(.view) }) else { return nil }
-        return try await ask(.make(from: time, until: until), customer)
+        return try await ask(.make(from: time, until: until), .customer(customer))
     }
 
-    private func ask(_ command: DataKeysCommand, _ customer: CustomerID) async throws -> CustomerKeys {
-        try await unkeyed { try await system.dataKeys(of: customer).perform(command) }
+    private func ask(_ command: DataKeysCommand, _ holder: KeyHolder) async throws -> CustomerKeys {
+        try await unkeyed { try await system.dataKeys(of: holder).perform(command) }
     }
 
     /// The answer to a keyed request would be kept, and the keys in it.

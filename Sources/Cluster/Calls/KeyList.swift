@@ -32,8 +32,8 @@ extension ClusterNode {
     public func keys(of kind: EntityKind, after: String, limit: Int) async throws -> [String] {
         var all: [String] = []
         try await withThrowingTaskGroup(of: [String].self) { group in
-            for number in 0..<settings.map.shardCount {
-                group.addTask { try await self.keys(of: kind, after: after, limit: limit, on: ShardID(number)) }
+            for shard in kind == .keys ? [settings.map.keyStore] : settings.map.shards {
+                group.addTask { try await self.keys(of: kind, after: after, limit: limit, on: shard) }
             }
             for try await some in group { all += some }
         }

@@ -5,7 +5,7 @@ import Logging
 import Primitives
 import Routing
 
-/// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys of customers go apart from the rest.
+/// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys go apart from the rest.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
     private static let places = PlaceCursor(numbers: "0[0-2]0[01][0-9a-f]{32}")
@@ -22,7 +22,7 @@ enum BackupRoutes {
                     schema: .backup(.backupRecord))
             ], handler: read),
         Route(
-            method: "GET", template: "\(path)/keys", summary: "Read the next keys of customers, which open a backup",
+            method: "GET", template: "\(path)/keys", summary: "Read the next keys, which open a backup",
             roles: [.admin], query: [cursor],
             answers: [
                 .init(
@@ -62,8 +62,12 @@ enum BackupRoutes {
         // Before any key leaves: from now on erasures wait for the file.
         let last = cursor == nil ? try await services.system.erasures.perform(.readKeys).last : nil
         let (keys, next) = try await BackupReader(services.system).keys(after: cursor ?? "")
-        let items = keys.map { customer, keys -> JSONValue in
-            ["customer": .text(customer.key), "keys": .text(Base64URL.encode(keys.encoded))]
+        let items = keys.map { holder, keys -> JSONValue in
+            .fields([
+                "customer": holder.customer.map { .text($0.key) },
+                "conversation": holder.conversation.map { .text($0.key) },
+                "keys": .text(Base64URL.encode(keys.encoded)),
+            ])
         }
         return try await page(items, next, lastErasure: last, services)
     }
@@ -92,7 +96,9 @@ enum BackupRoutes {
     private static func view(_ record: BackupRecord) -> JSONValue {
         .fields([
             "kind": .text(record.kind.rawValue), "id": .text(record.id),
-            "customer": record.customer.map { .text($0.key) }, "content": .text(Base64URL.encode(record.content)),
+            "customer": record.holder?.customer.map { .text($0.key) },
+            "conversation": record.holder?.conversation.map { .text($0.key) },
+            "content": .text(Base64URL.encode(record.content)),
         ])
     }
 
@@ -102,13 +108,15 @@ enum BackupRoutes {
         let forgotten = Set(try await services.system.erasures.perform(.readKeys).erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
             let (record, keys) = try record(line.body)
-            if record.customer.map(forgotten.contains) ?? false { throw Problem.gone("Its customer was forgotten") }
+            let gone = Problem.gone("Its customer was forgotten")
+            if record.holder?.customer.map(forgotten.contains) ?? false { throw gone }
             let outcome = try await CallContext.$current.withValue(line.context(keyed: true)) {
                 try await writer.restore(record, keys: keys)
             }
             switch outcome {
             case .restored: return (201, nil)
             case .known: return (200, nil)
+            case .forgotten: throw gone
             case .refused(let reason): throw Problem.invalid("/content", "cannot be restored: \(reason)")
             }
         }
@@ -119,11 +127,13 @@ enum BackupRoutes {
         guard let kind = BackupRecord.Kind(rawValue: body["kind"]?.text ?? ""),
             let content = Base64URL.decode(body["content"]?.text ?? "")
         else { throw Problem.invalid("/content", "is no base64 for URLs") }
-        let record = BackupRecord(
-            kind, id: body["id"]?.text ?? "", customer: body["customer"]?.text.map { CustomerID($0) }, content: content)
+        let holder: KeyHolder? =
+            body["customer"]?.text.map { .customer(CustomerID($0)) }
+            ?? body["conversation"]?.text.map { .conversation(ConversationID($0)) }
+        let record = BackupRecord(kind, id: body["id"]?.text ?? "", holder: holder, content: content)
         guard let text = body["keys"]?.text else { return (record, nil) }
         guard let keys = Base64URL.decode(text).flatMap({ try? CustomerKeys(decoding: $0) }) else {
-            throw Problem.invalid("/keys", "are no keys of a customer")
+            throw Problem.invalid("/keys", "are no keys")
         }
         return (record, keys)
     }

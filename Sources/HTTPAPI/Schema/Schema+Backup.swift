@@ -7,6 +7,7 @@ extension Schema {
         .required("kind", .choice(["document", "customer", "journey", "conversation", "transcript"])),
         .required("id", .text(1...512)),
         .optional("customer", .text(1...64), "With whose key the content is sealed, or whose journey it is."),
+        .optional("conversation", .text(1...64), "In place of customer: it was nobody's, and has a key of its own."),
         .required("content", content, "Base64 for URLs; what is in it is the cluster's own form."),
     ]
 
@@ -28,6 +29,11 @@ extension Schema {
     package static let backupRecord = Schema.object(recordFields)
     /// A record with the keys that are kept apart.
     package static let restoredRecord = Schema.object(
-        recordFields + [.optional("keys", content, "Those of its customer; who has none was forgotten.")])
-    package static let backupKeys = Schema.object([.required("customer", .text(1...64)), .required("keys", content)])
+        recordFields + [
+            .optional("keys", content, "Those of its customer or conversation; who has none was forgotten.")
+        ])
+    package static let backupKeys = Schema.object([
+        .optional("customer", .text(1...64)), .optional("conversation", .text(1...64), "In place of customer."),
+        .required("keys", content),
+    ])
 }

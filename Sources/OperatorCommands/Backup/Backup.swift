@@ -8,7 +8,7 @@ struct Backup: AsyncParsableCommand {
         abstract: "Write what a cluster keeps for long into files, and give it to a new cluster.",
         discussion: """
             A backup is two files. The first has the configuration, the customers with all that has happened, and the \
-            conversations; what concerns a customer is sealed there. The second has the customers' keys. Whoever is forgotten \
+            conversations; all but the configuration is sealed there. The second has the keys. Whoever is forgotten \
             is missing in the keys that are written afterwards, and with those no backup brings it back, however old: so keep \
             one file of keys for all backups, write it often, and keep no other. An erasure is done only when that is written anew.
             """,
@@ -53,7 +53,7 @@ struct Backup: AsyncParsableCommand {
     }
 
     /// Writes the file of keys anew, and tells the erasures that wait for it.
-    /// - Returns: of how many customers it has the keys.
+    /// - Returns: of how many customers and conversations it has the keys.
     static func writeKeys(_ path: String, _ options: ServerOptions) async throws -> Int {
         // Of two at once, the older keys could come to stand last.
         let lock = try PrivateFile.lockFolder(of: path)
@@ -81,7 +81,7 @@ struct Backup: AsyncParsableCommand {
 /// `tandemctl backup create`.
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Write a backup, and the keys of its customers.",
+        commandName: "create", abstract: "Write a backup, and the keys that open it.",
         discussion: "The cluster goes on working meanwhile. Each thing is as it was when it was read.")
 
     @Argument(help: "The file to write, in place of one that is there.", completion: .file()) var file: String
@@ -93,9 +93,10 @@ struct BackupCreate: AsyncParsableCommand {
         try await Backup.expectKeys(keys, from: client)
         let records = try await Backup.write(file, .records, of: "backups", from: client).count
         // Afterwards: whoever is in the backup has its key here.
-        let customers = try await Backup.writeKeys(keys, options)
+        let holders = try await Backup.writeKeys(keys, options)
         Console.say(
-            "\(file) has \(records) records, and \(keys) the keys of \(customers) customers. Keep them apart, and leave no other file of keys."
+            "\(file) has \(records) records, and \(keys) the keys of \(holders) customers and anonymous conversations. "
+                + "Keep them apart, and leave no other file of keys."
         )
     }
 }
@@ -103,14 +104,16 @@ struct BackupCreate: AsyncParsableCommand {
 /// `tandemctl backup keys`.
 struct BackupKeys: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "keys", abstract: "Write the keys of all customers anew, without those who were forgotten.",
+        commandName: "keys", abstract: "Write all keys anew, without those who were forgotten.",
         discussion: "Erasures are in the state awaitingBackup until then.")
 
     @Argument(help: "The file of keys for all backups.", completion: .file()) var file: String
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
-        let customers = try await Backup.writeKeys(file, options)
-        Console.say("\(file) has the keys of \(customers) customers. No other file of keys should be left.")
+        let holders = try await Backup.writeKeys(file, options)
+        Console.say(
+            "\(file) has the keys of \(holders) customers and anonymous conversations. No other file of keys should be left."
+        )
     }
 }

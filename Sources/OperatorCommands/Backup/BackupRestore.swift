@@ -8,7 +8,7 @@ struct BackupRestore: AsyncParsableCommand {
         commandName: "restore", abstract: "Give a cluster what a backup has.",
         discussion: """
             Meant for a new cluster, before customers come to it. What is there already stays as it is, so that this may be run \
-            again after it was interrupted. Customers without a key were forgotten and do not come back. \
+            again after it was interrupted. Whatever has no key was forgotten and does not come back. \
             Interactions that waited wait again; calls and chats of that time are over.
             """)
 
@@ -19,7 +19,7 @@ struct BackupRestore: AsyncParsableCommand {
 
     func run() async throws {
         var known: [String: JSONValue] = [:]
-        let cluster = try await BackupFile.read(keys, .keys) { known[$0["customer"]?.text ?? ""] = $0["keys"] }
+        let cluster = try await BackupFile.read(keys, .keys) { known[RestoreRun.holder(of: $0) ?? ""] = $0["keys"] }
         // The whole file is looked at before anything is done.
         var count = 0
         guard try await BackupFile.read(file, .records, each: { _ in count += 1 }) == cluster else {
@@ -77,10 +77,18 @@ struct RestoreRun {
 
     init(keys: [String: JSONValue], client: APIClient) { (self.keys, self.client) = (keys, client) }
 
+    /// Whose keys a line of either file has or needs.
+    static func holder(of line: JSONValue) -> String? {
+        for kind in ["customer", "conversation"] {
+            if let id = line[kind]?.text { return "\(kind) \(id)" }
+        }
+        return nil
+    }
+
     mutating func take(_ record: JSONValue) async throws {
         guard case .object(var fields) = record else { return }
-        if let customer = fields["customer"]?.text {
-            guard let keys = keys[customer] else { return tally.forgotten += 1 }
+        if let holder = Self.holder(of: record) {
+            guard let keys = keys[holder] else { return tally.forgotten += 1 }
             fields["keys"] = keys
         }
         let line = try JSONValue.object(fields).json()

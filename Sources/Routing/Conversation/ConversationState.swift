@@ -92,7 +92,7 @@ public struct ConversationState: Entity, Equatable {
     }
     public var isOpen: Bool { work != nil && ended == nil }
     /// Nothing that is written about it is kept any more.
-    var isForgotten: Bool { work?.identification == .forgotten }
+    public var isForgotten: Bool { work?.identification == .forgotten }
     /// The customer is not on the line yet: it is called once an agent has accepted.
     public var isToBeCalled: Bool { work?.callback.map { !$0.isReached } ?? false }
     /// An agent calls the customer.

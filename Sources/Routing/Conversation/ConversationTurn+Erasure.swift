@@ -7,8 +7,7 @@ extension ConversationTurn {
     mutating func erase(of customer: CustomerID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard work.identification.customer == customer, !state.isForgotten else { return .done }
-        // The ticket of somebody who took part names the customer in its queue, and may be withdrawn only after the end.
-        guard state.ended != nil, state.participants.isEmpty else { return take(.view) }
+        guard state.canForget else { return take(.view) }
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
         return .done
@@ -33,6 +32,9 @@ extension ConversationTurn {
 }
 
 extension ConversationState {
+    /// It has ended. The ticket of somebody who took part names the customer in its queue, and may be withdrawn only after the end.
+    public var canForget: Bool { ended != nil && participants.isEmpty }
+
     /// The addresses and numbers that it came with, while it is nobody's.
     public var mentioned: Set<CustomerIdentifier> {
         guard let work, work.identification.customer == nil else { return [] }

@@ -23,11 +23,11 @@ import Testing
         let merged = try await plantCallback(mergedInto: customer, centre)
         try await plantAnonymously(centre)
         try await plantTransfer(centre)
-        let chatKey = try await plantChat(linkedTo: customer, centre)
+        let (backupKey, chatKey) = try await plantChat(linkedTo: customer, centre)
         try await fillArchive(of: customer, saying: Self.secret)
         let bystander = try await centre.get("integration", "POST", "/customers", ["name": .text(Self.bystander)])
         _ = try await cluster.control("backup", "create", "before.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
-        let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") }
+        let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") } + [backupKey]
         let keptKey = try cluster.key(of: try #require(bystander["id"]?.text), in: "keys.jsonl")
         let traces = keys + [chatKey, Data(Self.secret.utf8), Data(Self.number.utf8)]
         for node in Self.nodes {
@@ -70,7 +70,7 @@ import Testing
         #expect(try cluster.backup("keys.jsonl", holdsAnyOf: keys))
         _ = try await cluster.control("backup", "create", "after.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
-        for file in ["before.jsonl", "after.jsonl", "keys.jsonl"] {
+        for file in ["early.jsonl", "before.jsonl", "after.jsonl", "keys.jsonl"] {
             #expect(try !cluster.backup(file, holdsAnyOf: traces), "\(file)")
         }
         try await stop(Self.nodes)
@@ -138,14 +138,15 @@ import Testing
     }
 
     /// An anonymous chat turns out to be the customer's.
-    /// - Returns: the key of its messages, which a backup shows while it is nobody's.
-    private func plantChat(linkedTo customer: String, _ centre: Centre) async throws -> Data {
+    /// - Returns: the key that opens it in a backup of before, and that of its messages.
+    private func plantChat(linkedTo customer: String, _ centre: Centre) async throws -> (Data, Data) {
         let chat = try await centre.call("later", ["mediaType": "chat"])
         try await centre.say(Self.card, in: chat)
         _ = try await cluster.control("backup", "create", "early.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
         try await centre.get("integration", "PUT", "/conversations/\(chat)/customer", ["customer": .text(customer)])
         try await centre.get("integration", "POST", "/conversations/\(chat)/abandon")
-        return try cluster.transcriptKey(of: chat, in: "early.jsonl")
+        let key = try cluster.key(of: chat, in: "keys.jsonl")
+        return (key, try cluster.transcriptKey(of: chat, in: "early.jsonl", openedBy: key))
     }
 
     /// A chat knows nobody by a handle, nor a callback by the number to call: no journey has these.

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A cluster is lost with all its disks, and a new one takes its place (docs/operations.md, "Backups").
-@Suite(.timeLimit(.minutes(3))) struct BackupTests {
+@Suite(.serialized, .timeLimit(.minutes(3))) struct BackupTests {
     private static let data = "n1"
     /// Nobody else writes these.
     private static let (forgotten, kept) = ("qx83zvk1forgotten", "qx83zvk1kept")
@@ -40,6 +40,53 @@ import Testing
         return (customer, id)
     }
 
+    /// - Returns: a chat of nobody, in which this was written.
+    private func chat(saying word: String, _ centre: Centre) async throws -> String {
+        let chat = try await centre.call("line", ["mediaType": "chat", "attributes": ["text": .text(word)]])
+        try await centre.say(word, in: chat)
+        return chat
+    }
+
+    @Test func `an erasure is done only when no key opens what turned out to be the customer's while it waited`()
+        async throws
+    {
+        try await cluster.prepare(agents: ["ann"])
+        try await cluster.prepareFounder("n1")
+        let centre = try await centre()
+        try await centre.queue("line")
+        let address = JSON.text("\(Self.forgotten)@example.org")
+        let mentioning = try await centre.call("line", ["customer": ["email": address]])
+        let (linked, other) = (
+            try await chat(saying: Self.forgotten, centre), try await chat(saying: Self.kept, centre)
+        )
+        _ = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
+        let keys = try [mentioning, linked].map { try cluster.key(of: $0, in: "keys.jsonl") }
+        let keptKey = try cluster.key(of: other, in: "keys.jsonl")
+
+        let created = try await centre.get("integration", "POST", "/customers", ["emails": [address]])
+        let customer = try #require(created["id"]?.text)
+        try await centre.wait("it is found", "/customers?email=\(Self.forgotten)@example.org") {
+            $0["items"]?.list.count == 1
+        }
+        let erasure = try await centre.get("compliance", "DELETE", "/customers/\(customer)")
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        try await centre.get("integration", "PUT", "/conversations/\(linked)/customer", ["customer": .text(customer)])
+        try await centre.wait("the journey has it", "/customers/\(customer)/journey?types=customerStartEvent") {
+            $0["items"]?.list.count == 1
+        }
+        for id in [linked, mentioning] { try await centre.get("integration", "POST", "/conversations/\(id)/abandon") }
+        let operation = "/cluster/operations/\(erasure["id"]?.text ?? "")"
+        try await centre.wait("the node has forgotten", operation) { $0["state"] == "awaitingBackup" }
+        #expect(try cluster.backup("keys.jsonl", holdsAnyOf: keys))
+
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
+        #expect(try !cluster.backup("keys.jsonl", holdsAnyOf: keys))
+        #expect(try cluster.key(of: other, in: "keys.jsonl") == keptKey)
+        #expect(try cluster.files(in: Self.data, holdingAnyOf: keys).isEmpty)
+        #expect(try !cluster.files(in: Self.data, holdingAnyOf: [keptKey]).isEmpty, "what is there would be found")
+    }
+
     @Test func `a new cluster has what the lost one had, but nothing of who was forgotten since`() async throws {
         try await cluster.prepare(agents: ["ann"])
         try await cluster.prepareFounder("n1")
@@ -52,16 +99,27 @@ import Testing
         let anonymous = try await centre.call("line", ["customer": ["email": .text("\(Self.forgotten)@example.org")]])
         try await centre.get("integration", "POST", "/conversations/\(anonymous)/abandon")
         let call = try await centre.call("line")
+        let (linked, other) = (
+            try await chat(saying: Self.forgotten, centre), try await chat(saying: Self.kept, centre)
+        )
         let told = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
-        #expect(told.contains("the keys of 2 customers"), "\(told)")
+        #expect(told.contains("the keys of 6 customers and anonymous conversations"), "\(told)")
         #expect(try cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.document.utf8)]), "the queue can be read")
         #expect(try !cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.forgotten.utf8)]), "it is sealed")
 
         try await centre.say("Only the newer backup has this", in: there.message)
+        try await centre.get(
+            "integration", "PUT", "/conversations/\(other)/customer", ["customer": .text(there.customer)])
+        try await centre.wait("the journey has it", "/customers/\(there.customer)/journey?types=customerStartEvent") {
+            $0["items"]?.list.count == 2
+        }
         _ = try await cluster.control("backup", "create", "newer.jsonl", "--keys", "keys.jsonl", of: ["n1"])
 
+        // It was nobody's in both backups.
+        try await centre.get(
+            "integration", "PUT", "/conversations/\(linked)/customer", ["customer": .text(gone.customer)])
         // An open conversation would hold it up.
-        try await centre.get("integration", "POST", "/conversations/\(gone.message)/abandon")
+        for id in [gone.message, linked] { try await centre.get("integration", "POST", "/conversations/\(id)/abandon") }
         let erasure = try await centre.get("compliance", "DELETE", "/customers/\(gone.customer)")
         let operation = "/cluster/operations/\(erasure["id"]?.text ?? "")"
         try await centre.wait("the node has forgotten", operation) { $0["state"] == "awaitingBackup" }
@@ -70,6 +128,7 @@ import Testing
         _ = try await cluster.control(words, of: ["n1"])
         #expect(
             try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404, "though with its key")
+        #expect(try await centre.transcript(of: linked) == [])
         _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         #expect(try cluster.files(in: "keys.jsonl", holding: gone.customer).isEmpty)
@@ -86,6 +145,10 @@ import Testing
         for _ in 1...2 { _ = try await cluster.control(words, of: ["n1"]) }
 
         #expect(try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404)
+        for id in [linked, anonymous] {
+            #expect(try await centre.ask("admin", "GET", "/conversations/\(id)").status == 404)
+        }
+        #expect(try await centre.transcript(of: other) == [Self.kept])
         #expect(try cluster.files(in: Self.data, holding: Self.forgotten).isEmpty)
         #expect(try cluster.files(in: Self.data, holdingAnyOf: [key]).isEmpty)
         for trace in [Data(Self.kept.utf8), try cluster.key(of: there.customer, in: "keys.jsonl")] {
@@ -107,5 +170,10 @@ import Testing
         let isWhole = try await centre.transcript(of: there.message) == Self.said + ["Sorry for the wait"]
         #expect(isWhole)
         #expect(try await centre.ask("admin", "GET", "/conversations/\(gone.message)/messages").status == 404)
+
+        // The older backup has brought the chat back as nobody's; only the journey of the newer one says whose it is.
+        try await centre.end(there.message, by: "ann")
+        try await centre.get("compliance", "DELETE", "/customers/\(there.customer)")
+        try await centre.wait("the chat forgets", "/conversations/\(other)/messages") { $0["items"]?.list == [] }
     }
 }
