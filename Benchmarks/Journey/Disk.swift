@@ -16,10 +16,19 @@ struct Disk: ParsableCommand {
             all files (root), the node has not. JSON=1 prints one JSON line per figure.
             """)
 
+    enum Sealed: String, CaseIterable, ExpressibleByArgument {
+        case none
+        /// As nodes do: what was told from outside.
+        case told
+        /// As if every attribute of every event were personal.
+        case all
+    }
+
     @Option(help: "Events in all.") var events = 10_000_000
     @Option(help: "Customers who have them.") var customers = 1_000_000
     @Option(help: "Customers who are looked up.") var lookups = 2_000
-    @Flag(help: "Seal nothing.") var unsealed = false
+    @Option(help: "Of which events the attributes are sealed. With none or all, only the size is measured.")
+    var sealed = Sealed.told
     @Option(help: "Folder on the disk that is measured; it is emptied.") var data = ".build/bench-journey"
 
     private var sealer: DataSealer { DataSealer() }
@@ -31,8 +40,11 @@ struct Disk: ParsableCommand {
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: data) }
         let journeys = Journeys(customers: customers)
-        let (parts, jsonBytes) = try write(journeys)
+        let (parts, jsonBytes, spent) = try write(journeys)
         let stored = try size()
+        report("journey.size.sealed_\(sealed)", Double(stored) / Double(jsonBytes), "1", "bytes on disk to JSON lines")
+        guard sealed == .told else { return }
+        report("journey.append", Double(events) / (spent / .seconds(1)), "1/s", "written and merged, one thread")
         report("journey.compression.ratio", Double(jsonBytes) / Double(stored), "1", "JSON lines to bytes on disk")
         report("journey.bytes_per_event", Double(stored) / Double(events), "B")
         var reader = ArchiveReader(try POSIXDisk(root: data))
@@ -55,8 +67,8 @@ struct Disk: ParsableCommand {
             })
     }
 
-    /// - Returns: the parts of each group, and what the events take as lines of JSON.
-    private func write(_ journeys: Journeys) throws -> (parts: [UInt64], jsonBytes: Int) {
+    /// - Returns: the parts of each group, what the events take as lines of JSON, and how long the disk took.
+    private func write(_ journeys: Journeys) throws -> (parts: [UInt64], jsonBytes: Int, spent: Duration) {
         var store = ArchiveStore(try POSIXDisk(root: data))
         var open = [[ArchivedEntry]](repeating: [], count: Int(Self.groups))
         var bytes = [Int](repeating: 0, count: open.count)
@@ -77,7 +89,8 @@ struct Disk: ParsableCommand {
             for (step, event) in contact.events.enumerated() {
                 number += 1
                 jsonBytes += Journeys.lineBytes(event, of: contact.customer)
-                let kept = !unsealed && Journeys.told.contains(step) ? event.sealed(with: keys, by: sealer) : event
+                let isSealed = sealed == .all || sealed == .told && Journeys.told.contains(step)
+                let kept = isSealed ? event.sealed(with: keys, by: sealer) : event
                 let entry = ArchivedEntry(
                     owner: customer.entity.description,
                     place: ArchivePlace(time: event.time.microseconds, number: number),
@@ -89,10 +102,7 @@ struct Disk: ParsableCommand {
         }
         // A node keeps these in memory; here they are looked for as well.
         for group in open.indices where !open[group].isEmpty { endPart(of: group) }
-        report(
-            "journey.append", Double(events) / Self.milliseconds(spent) * 1_000, "1/s", "written and merged, one thread"
-        )
-        return (parts, jsonBytes)
+        return (parts, jsonBytes, spent)
     }
 
     private func look(
