@@ -84,7 +84,8 @@ enum CodeRules {
     /// Places of one machine; written in pieces, so that this file does not break its own rule.
     static func machinePaths(in file: ProjectFile) -> [Finding] {
         let folders = ["work", "home", "root", "Users", "tmp", "var/folders"].map { "/\($0)/" }
-        return file.lines.enumerated().flatMap { index, line in
+        let slashed = file.lines.enumerated().filter { $0.element.utf8.contains(UInt8(ascii: "/")) }
+        return slashed.flatMap { index, line in
             folders.filter { startsPath($0, in: line) }
                 .map { Finding(file.path, index + 1, "the path of a machine, \($0)") }
         }
