@@ -3,13 +3,6 @@ import Testing
 
 /// Architecture, section 7: a batch that nobody was told of disappears without a trace; nothing else does.
 @Suite struct TornWriteTests {
-    #if DEBUG
-        // Optimized builds have the others.
-        private static let seeds: UInt64 = 60
-    #else
-        private static let seeds: UInt64 = 300
-    #endif
-
     static let last: [LogItem] = [
         .hardState(group: 1, StoredHardState(term: 3, vote: 9, commit: 5)),
         .entries(group: 1, Sample.entries(6...7, term: 3)),
@@ -167,7 +160,7 @@ import Testing
     }
 
     @Test func `of the last batch any sectors may be lost`() throws {
-        for seed in 0..<Self.seeds {
+        for seed in 0..<300 as Range<UInt64> {
             var random = TestRandom(seed: seed)
             let disk = MemoryDisk()
             let (log, model) = try Sample.written(to: disk)
@@ -181,7 +174,7 @@ import Testing
     }
 
     @Test func `sectors torn inside are never taken for whole`() throws {
-        for seed in 0..<Self.seeds {
+        for seed in 0..<300 as Range<UInt64> {
             var random = TestRandom(seed: seed)
             let disk = MemoryDisk()
             let (log, model) = try Sample.written(to: disk)
