@@ -158,8 +158,13 @@ public final class WriteAheadLog {
 
     private func flush() throws(LogError) {
         guard !buffer.isEmpty else { return }
+        let end = current.offset + buffer.count
+        // A page is begun by writing all of it, with the zeros that are there. Where the system does not have it in memory
+        // any more, it would otherwise read it from the disk first, while everybody waits for this batch.
+        let pageEnd = (end + LogLimits.page - 1) / LogLimits.page * LogLimits.page
+        if current.offset <= pageEnd - LogLimits.page { buffer += repeatElement(0, count: pageEnd - end) }
         try LogError.onDisk { () throws(DiskError) in try current.file.write(buffer, at: UInt64(current.offset)) }
-        current.offset += buffer.count
+        current.offset = end
         buffer.removeAll(keepingCapacity: true)
         isDirty = true
     }

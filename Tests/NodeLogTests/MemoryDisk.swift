@@ -150,7 +150,11 @@ final class MemoryFile: DiskFile {
     }
 
     func write(_ bytes: [UInt8], at offset: UInt64) throws(DiskError) {
-        if disk.ignoresZeros, bytes.isZero(in: bytes.indices) { return }
+        var bytes = bytes
+        // Also those that fill a page; a record ends at a multiple of eight.
+        while disk.ignoresZeros, !bytes.isEmpty, bytes.suffix(8).allSatisfy({ $0 == 0 }) {
+            bytes.removeLast(min(8, bytes.count))
+        }
         let end = Int(offset) + bytes.count
         if end > content.bytes.count, disk.used + UInt64(end - content.bytes.count) > disk.capacity {
             throw .full(path)

@@ -152,6 +152,19 @@ import Testing
         #expect(strict.pieces.count < lax.pieces.count, "the fault would take them for records")
     }
 
+    @Test func `a batch that begins a page writes all of it, and the next one only itself`() throws {
+        let disk = MemoryDisk()
+        let log = try Sample.open(disk).log
+        var ends: [Int] = []
+        for term: UInt64 in 1...2 {
+            try log.append([.hardState(group: 1, StoredHardState(term: term, vote: 1))])
+            let write = try #require(disk.files[LogPath.segment(log.current.use.number)]?.unsynced.last)
+            ends.append(write.offset + write.bytes.count)
+        }
+        #expect(ends == [2 * LogLimits.page, log.current.offset])
+        #expect(log.current.offset < 2 * LogLimits.page)
+    }
+
     @Test func `a lost segment in the middle is noticed`() throws {
         let disk = MemoryDisk()
         let log = try Sample.open(disk).log
