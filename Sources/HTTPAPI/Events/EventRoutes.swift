@@ -58,7 +58,8 @@ enum EventRoutes {
         let requestBody = request.connection.requestBody
         let body = ResponseBody { writer in
             defer { leave() }
-            try await withTaskExecutorPreference(globalConcurrentExecutor) {
+            // A desktop hears little, and waits for it: each change of thread waits for a core (decision 0003).
+            try await withTaskExecutorPreference(sight.isOfOneAgent ? nil : globalConcurrentExecutor) {
                 try await stream.write(to: &writer, reading: requestBody)
             }
         }

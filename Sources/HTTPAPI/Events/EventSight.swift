@@ -13,6 +13,8 @@ struct EventSight: Sendable {
         countedQueues = Set(topics.filter(\.isOfFigures).compactMap { $0.key.map { QueueID($0) } })
     }
 
+    var isOfOneAgent: Bool { topics.count == 1 && topics[0].kind == .agent && topics[0].key != nil }
+
     /// Whether a notice is of interest, to be told or to look at what it may have changed.
     func concerns(_ notice: Notice) -> Bool {
         if notice.entity.kind == .queue, countedQueues.contains(QueueID(notice.entity.key)) { return true }

@@ -57,6 +57,8 @@ struct EventStream: Sendable {
                 await live?.take(batch)
                 let contexts = await session?.contexts(of: batch) ?? [:]
                 if let buffer = events.events(of: batch, contexts: contexts) { try await out.write(buffer) }
+                // It runs on a loop: what it has missed goes in portions.
+                if sight.isOfOneAgent { await Task.yield() }
             case .reset(let position):
                 await live?.touchAll()
                 try await out.write(events.reset(to: position))
