@@ -8,7 +8,8 @@ struct Backup: AsyncParsableCommand {
         abstract: "Write what a cluster keeps for long into files, and give it to a new cluster.",
         discussion: """
             A backup is two files. The first has the configuration, the customers with all that has happened, and the \
-            conversations; all but the configuration is sealed there. The second has the keys. Whoever is forgotten \
+            conversations; all is sealed there but the configuration and what an erasure has left of a conversation. \
+            The second has the keys. Whoever is forgotten \
             is missing in the keys that are written afterwards, and with those no backup brings it back, however old: so keep \
             one file of keys for all backups, write it often, and keep no other. An erasure is done only when that is written anew.
             """,
