@@ -30,10 +30,14 @@ import Testing
     @Test func `what is created within the bid window of an agent waits for a commit more`() {
         var trace = CommitTrace()
         trace.follow(.conversation("c1", Self.create))
-        #expect(trace.rings.isEmpty)
-        trace.wait(AgentState.bidWindow)
-        trace.follow(.queue(.due))
-        #expect(trace.rings == [["sales due", "ann reserve"]], "behind create and enqueue")
+        #expect(trace.rings == [["c1 create", "sales enqueue", "sales due", "ann reserve"]])
+    }
+
+    @Test func `where the queue's timer never comes it rings all the same, after two commits more`() {
+        var trace = CommitTrace()
+        trace.timers = [.agent(.due)]
+        trace.follow(.conversation("c1", Self.create))
+        #expect(trace.rings == [["c1 create", "sales enqueue", "ann due", "sales award", "ann granted"]])
     }
 }
 
@@ -48,6 +52,8 @@ private struct CommitTrace {
     /// For each ring the commits that led to it, its own the last: who decided which command.
     private(set) var rings: [[String]] = []
     private(set) var offered: OfferedWork?
+    /// What the end of a bid window brings: the queue's began first.
+    var timers: [Word] = [.queue(.due), .agent(.due)]
     private var conversations: [String: Bench<ConversationState>] = [:]
     private var queue = Bench.queue("ann")
     private var agent = Bench.agent(onQueue: false)
@@ -76,7 +82,7 @@ private struct CommitTrace {
             }
             if words.isEmpty, let opened = window.take() {
                 wait(AgentState.bidWindow)
-                words = [(.agent(.due), false, opened)]
+                words = timers.map { ($0, false, opened) }
             }
         }
         #expect(words.isEmpty, "the entities never fall silent")

@@ -12,6 +12,47 @@ import Testing
             rules: RankRules(secondsPerPriorityPoint: seconds), queue: QueueID(queue), sequence: sequence)
     }
 
+    // MARK: the bid window
+
+    @Test func `what comes while the clock stands is bid to all who have just got free, if it is their best`() {
+        var queue = Bench.queue("ann", "ben")
+        for agent in ["ann", "ben"] { queue.give(.available(queue.snapshot(agent), awards: 0)) }
+        let first = queue.enqueue("c1")
+        #expect(first.bids(to: "ann") == [Ticket("c1")] && first.bids(to: "ben") == [Ticket("c1")])
+        #expect(queue.enqueue("c2").softToAgents.isEmpty)
+        let higher = queue.enqueue("c3", priority: 1)
+        #expect(higher.bids(to: "ann") == [Ticket("c3")] && higher.bids(to: "ben") == [Ticket("c3")])
+        #expect(higher.toAgents.isEmpty)
+    }
+
+    @Test func `of many who have just got free a ticket is bid to four, and a higher one also to those`() {
+        var queue = Bench.queue("a", "b", "c", "d", "e", "f", "g", "h", "i")
+        for agent in "abcdefghi" { queue.give(.available(queue.snapshot(String(agent)), awards: 0)) }
+        #expect(queue.enqueue("c1").softToAgents.count == 4)
+        #expect(queue.enqueue("c2", priority: 1).softToAgents.count == 8)
+    }
+
+    @Test func `what was gone and is back is bid again`() throws {
+        var queue = Bench.queue("ann", "ben")
+        queue.enqueue("c1")
+        for agent in ["ann", "ben"] {
+            queue.give(.available(queue.snapshot(agent), awards: 0))
+        }
+        for agent in ["ben", "ann"] {
+            queue.give(.award(Ticket("c1"), reservation: 1, media: .chat, queue.snapshot(agent), beaten: []))
+        }
+        #expect(queue.give(.release(Ticket("c1"), attempt: 1, AgentID("ben"))).bids(to: "ann") == [Ticket("c1")])
+    }
+
+    @Test func `what can be pushed is not bid to who has just got free`() {
+        var queue = Bench.queue("ann", "ben")
+        queue.available("ben", idle: 5)
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        let said = queue.enqueue("c1")
+        #expect(said.offered(to: "ben")?.ticket == Ticket("c1"))
+        #expect(said.softToAgents.isEmpty)
+    }
+
     // MARK: rank
 
     @Test func `who waits longer comes first`() { #expect(rank(1_000_000) < rank(2_000_000)) }

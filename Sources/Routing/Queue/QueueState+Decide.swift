@@ -9,6 +9,7 @@ extension QueueState {
         var turn = QueueTurn(self, view: consume soft, context: context)
         turn.askMembersOnce()
         let reply = turn.take(command)
+        if !turn.awaited.isEmpty { turn.bidToAwaited() }
         if context.wordsAreInstant { turn.tellProspects() }
         soft = turn.view
         context = turn.context
@@ -25,6 +26,8 @@ struct QueueTurn {
     var events: [QueueEvent] = []
     var outgoing: [Outgoing] = []
     var notices: [Notice] = []
+    /// Agents who have just got free, and were all that a ticket found.
+    var awaited: Set<AgentID> = []
 
     init(_ state: QueueState, view: QueueView, context: DecisionContext) {
         self.state = state
@@ -234,10 +237,9 @@ struct QueueTurn {
             let work = hold(best, for: snapshot.agent, receipt(for: best, takenBy: snapshot, over: beaten))
             return tell(snapshot.agent, .granted(work, reservation: reservation))
         }
-        let next = bestWaiting(for: snapshot, media: nil)
-        tell(
-            snapshot.agent,
-            .gone(reservation: reservation, queue: state.id, next: next.map { bid($0, for: snapshot.agent) }))
+        let next = bestWaiting(for: snapshot, media: nil).map { bid($0, for: snapshot.agent) }
+        view.note(next.map { [$0] } ?? [], for: snapshot.agent)
+        tell(snapshot.agent, .gone(reservation: reservation, queue: state.id, next: next))
     }
 
     /// Whether the agent now stands in the view.
@@ -260,8 +262,8 @@ struct QueueTurn {
         defer { if !view.newcomers.isEmpty { reconsiderNewcomers() } }
         if view.isAway(snapshot.agent) { return giveUp(on: snapshot.agent) }
         guard isFree else { return }
-        let bids = bids(for: snapshot, awards: awards)
-        if !bids.isEmpty { outgoing.append(.soft(AgentCommand.bids(bids), to: snapshot.agent.key)) }
+        view.note(awards: awards, of: snapshot.agent)
+        send(bids(for: snapshot, awards: awards), to: snapshot.agent)
     }
 
     private mutating func status(_ ticket: Ticket, _ attempt: UInt32, _ agent: AgentID) {

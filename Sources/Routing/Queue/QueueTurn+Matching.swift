@@ -1,6 +1,10 @@
 internal import Primitives
 
 extension QueueTurn {
+    /// Fresh agents without a bid whom one ticket draws in. Each awards it, and all but one are fresh again afterwards: after
+    /// a failover, when all are fresh, hundreds would keep each other so. More than one, since the clock of one may stand.
+    private static let firstBidLimit = 4
+
     /// Push: as long as an agent of the view may take this ticket, the best one is held the best ticket that it may take, which
     /// may stand above this one. Ends when it is held or nobody is left for it; agents who have just got free are only bid to, and
     /// pushed to once their bid window is over.
@@ -16,20 +20,43 @@ extension QueueTurn {
         }
     }
 
-    /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted when they can be pushed to.
+    /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
+    /// be pushed to.
     private mutating func bestAgent(for queued: QueuedTicket) -> AgentSnapshot? {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
         let (roster, now) = (state.roster, context.now)
-        var retryAt = view.retryAt
+        var (retryAt, fresh, unbid) = (view.retryAt, [AgentID](), 0)
         let best = choose(for: queued) { snapshot in
             if queued.excludes(snapshot.agent) || !queued.admits(snapshot.agent, roster) { return false }
-            guard let until = view.freshUntil(snapshot.agent, at: now) else { return true }
-            retryAt = min(until, retryAt ?? until)
+            guard let window = view.bidWindow(of: snapshot.agent, at: now) else { return true }
+            retryAt = min(window.ends, retryAt ?? window.ends)
+            if window.bids.isEmpty { unbid += 1 }
+            if !window.bids.isEmpty || unbid <= Self.firstBidLimit { fresh.append(snapshot.agent) }
             return false
         }
-        if best == nil { view.retryAt = retryAt }
+        if best == nil {
+            view.retryAt = retryAt
+            awaited.formUnion(fresh)
+        }
         return best
+    }
+
+    /// What finds only fresh agents is bid to them, as if it had waited when they got free. The push at the end of their
+    /// windows needs a clock that runs: without this an agent could choose among bids of any age (promise 4).
+    mutating func bidToAwaited() {
+        for agent in awaited.sorted() {
+            guard let snapshot = view.free[agent], let window = view.bidWindow(of: agent, at: context.now) else {
+                continue
+            }
+            let bids = bids(for: snapshot, awards: window.awards)
+            if !bids.allSatisfy(window.bids.contains) { send(bids, to: agent) }
+        }
+    }
+
+    mutating func send(_ bids: [Bid], to agent: AgentID) {
+        view.note(bids, for: agent)
+        if !bids.isEmpty { outgoing.append(.soft(AgentCommand.bids(bids), to: agent.key)) }
     }
 
     private func choose(for queued: QueuedTicket, where isAsked: (AgentSnapshot) -> Bool) -> AgentSnapshot? {

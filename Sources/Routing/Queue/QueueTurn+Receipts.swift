@@ -20,7 +20,7 @@ extension QueueTurn {
         let (now, roster) = (context.now, state.roster)
         let others = others(than: chosen, for: queued) { snapshot in
             !queued.excludes(snapshot.agent) && queued.admits(snapshot.agent, roster)
-                && view.freshUntil(snapshot.agent, at: now) == nil
+                && view.bidWindow(of: snapshot.agent, at: now) == nil
         }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
         receipt.crew = crew(for: queued, asking: receipt.skills)

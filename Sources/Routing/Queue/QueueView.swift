@@ -5,9 +5,9 @@ public struct QueueView: Sendable, Equatable {
     /// Those with free capacity, by their last word.
     private(set) var pool = CandidatePool()
     private var heard: [AgentID: Instant] = [:]
-    /// Until when an agent who has just got free is bid to by all its queues, and pushed to by none: a push that
-    /// comes before another queue's higher bid would pass it (promise 4).
-    private var fresh: [AgentID: Instant] = [:]
+    /// An agent who has just got free is bid to by all its queues, and pushed to by none: a push that comes before another
+    /// queue's higher bid would pass it (promise 4).
+    private var fresh: [AgentID: BidWindow] = [:]
     /// Those who said that they are not there: off queue, or not responding.
     private var away: Set<AgentID> = []
     /// Those who are there, for what can be said of waits; and the members among them.
@@ -38,6 +38,15 @@ public struct QueueView: Sendable, Equatable {
     /// When this leader asked all members how they are.
     var askedAt: Instant?
 
+    /// The time in which an agent is only bid to.
+    struct BidWindow: Sendable, Equatable {
+        var ends: Instant
+        /// The agent's awards that were open when it last spoke.
+        var awards = 0
+        /// What it was last bid.
+        var bids: [Bid] = []
+    }
+
     /// The last word of each agent that has free capacity.
     public var free: [AgentID: AgentSnapshot] { pool.agents }
 
@@ -65,8 +74,8 @@ public struct QueueView: Sendable, Equatable {
         // The idle clock tells of a busy time whose words were lost.
         let last = pool[snapshot.agent]
         if snapshot.room.isMore(than: last?.room ?? .none) || snapshot.idleSince != last?.idleSince {
-            if fresh.count > Self.freshLimit { fresh = fresh.filter { $0.value > now } }
-            fresh[snapshot.agent] = now + window
+            if fresh.count > Self.freshLimit { fresh = fresh.filter { $0.value.ends > now } }
+            fresh[snapshot.agent] = BidWindow(ends: now + window)
         }
         if snapshot.room.isZero {
             pool.leave(snapshot.agent)
@@ -89,10 +98,14 @@ public struct QueueView: Sendable, Equatable {
     /// Candidates for this medium stand in the order that the queue's rules prefer.
     mutating func follow(_ rules: RoutingRules, for media: MediaType) { pool.follow(rules, for: media) }
 
-    /// Until when this agent is only bid to; nil when it may be pushed to.
-    func freshUntil(_ agent: AgentID, at now: Instant) -> Instant? {
-        fresh[agent].flatMap { $0 > now ? $0 : nil }
+    /// Nil when this agent may be pushed to.
+    func bidWindow(of agent: AgentID, at now: Instant) -> BidWindow? {
+        fresh[agent].flatMap { $0.ends > now ? $0 : nil }
     }
+
+    /// See ``BidWindow``; of others nothing is remembered.
+    mutating func note(_ bids: [Bid], for agent: AgentID) { fresh[agent]?.bids = bids }
+    mutating func note(awards: Int, of agent: AgentID) { fresh[agent]?.awards = awards }
 
     /// Until the agent says something newer it can take fewer of the same medium, and nothing else. For replays, where it says so
     /// at once; see ``QueueTurn/hold(_:for:_:_:)``.
