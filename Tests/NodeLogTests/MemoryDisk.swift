@@ -24,6 +24,8 @@ final class MemoryDisk: Disk {
     /// Zeroing of recycled segments is claimed, and not done.
     var ignoresZeros = false
     var syncs = 0
+    /// Told how many bytes are about to be written.
+    var willWrite: @Sendable (Int) -> Void = { _ in }
 
     var used: UInt64 { files.values.reduce(0) { $0 + UInt64($1.bytes.count) } }
 
@@ -150,6 +152,7 @@ final class MemoryFile: DiskFile {
     }
 
     func write(_ bytes: [UInt8], at offset: UInt64) throws(DiskError) {
+        disk.willWrite(bytes.count)
         var bytes = bytes
         // Also those that fill a page; a record ends at a multiple of eight.
         while disk.ignoresZeros, !bytes.isEmpty, bytes.suffix(8).allSatisfy({ $0 == 0 }) {

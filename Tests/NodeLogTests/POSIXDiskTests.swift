@@ -106,6 +106,31 @@ import Testing
         #expect(results.all == (fault == .none ? [] : [.durable]))
     }
 
+    @Test func `zeroing that has held up a batch pauses`() async throws {
+        func log(onPiece: @escaping @Sendable () -> Void) throws -> sending WriteAheadLog {
+            let disk = MemoryDisk()
+            disk.willWrite = { if $0 == LogLimits.prepareBytes { onPiece() } }
+            let settings = LogSettings(segmentBytes: 4 * LogLimits.prepareBytes, reserveFreeBytes: 0)
+            return try WriteAheadLog.open(disk, identity: Sample.identity, settings: settings).log
+        }
+        let pieces = Atomic(0)
+        let owner = Mutex<LogThread?>(nil)
+        let (outcomes, tell) = AsyncStream.makeStream(of: LogThread.Outcome.self)
+        let busy = try log {
+            let index = UInt64(pieces.add(1, ordering: .relaxed).newValue)
+            _ = owner.withLock { $0 }?.submit([.entries(group: 1, [Sample.entry(index, term: 1)])]) { tell.yield($0) }
+        }
+        let thread = LogThread(log: busy, settings: .init(idle: .seconds(3_600))) { _ in tell.finish() }
+        owner.withLock { $0 = thread }
+        thread.start()
+        #expect(await outcomes.first { _ in true } == .durable)
+        // Time for more pieces, were there no pause.
+        try await Task.sleep(for: .milliseconds(50))
+        thread.stop()
+        owner.withLock { $0 = nil }
+        #expect(pieces.load(ordering: .relaxed) == 1)
+    }
+
     @Test func `the queue is bounded, and one bad submission harms no other`() throws {
         let folder = Folder()
         let results = Results()

@@ -14,7 +14,8 @@ public final class LogThread: Sendable {
         public var batchBytes: Int
         /// What waits may have so many bytes; more is turned away.
         public var queueBytes: Int
-        /// After so long without work the durable mark is synced too, so that recovery need not guess.
+        /// After so long without work the durable mark is synced too, so that recovery need not guess. For as long no
+        /// segment is zeroed after that has held up a batch, unless the current one is half full.
         public var idle: Duration
 
         public init(
@@ -170,12 +171,19 @@ public final class LogThread: Sendable {
     private func serve(_ log: WriteAheadLog) throws(LogError) {
         var isMarkOpen = false
         var refusedRound: UInt64 = 0
+        var pauseEnd = ContinuousClock.now
         while true {
             let batch = take()
             if batch.isEmpty {
                 if queue.withLock({ $0.isStopping }) { break }
-                if try prepare(log) { continue }
-                if !wait(isMarkOpen ? settings.idle : nil), isMarkOpen {
+                let isPaused = ContinuousClock.now < pauseEnd
+                if !isPaused, try prepare(log) {
+                    // Else every batch would wait for a piece until the segment is ready, and on all nodes at once: their logs
+                    // fill alike.
+                    if queue.withLock({ !$0.work.isEmpty }) { pauseEnd = .now + settings.idle }
+                    continue
+                }
+                if !wait(isMarkOpen || isPaused ? settings.idle : nil), isMarkOpen {
                     try log.syncMark()
                     isMarkOpen = false
                 }
