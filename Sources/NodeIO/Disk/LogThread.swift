@@ -55,6 +55,8 @@ public final class LogThread: Sendable {
         var bytes = 0
         var isStopping = false
         var isWaiting = false
+        /// Somebody waits for the next segment.
+        var isHurried = false
         var counters = LogCounters()
         var space = LogSpace.ample
     }
@@ -130,6 +132,9 @@ public final class LogThread: Sendable {
         return admission
     }
 
+    /// The next segment is made ready without pauses, though batches wait for that.
+    public func hurry() { queue.withLock { $0.isHurried = true } }
+
     public var counters: LogCounters { queue.withLock { $0.counters } }
 
     /// Whether the node should go on proposing.
@@ -180,7 +185,7 @@ public final class LogThread: Sendable {
                 if !isPaused, try prepare(log) {
                     // Else every batch would wait for a piece until the segment is ready, and on all nodes at once: their logs
                     // fill alike.
-                    if queue.withLock({ !$0.work.isEmpty }) { pauseEnd = .now + settings.idle }
+                    if queue.withLock({ !$0.work.isEmpty && !$0.isHurried }) { pauseEnd = .now + settings.idle }
                     continue
                 }
                 if !wait(isMarkOpen || isPaused ? settings.idle : nil), isMarkOpen {
@@ -235,7 +240,7 @@ public final class LogThread: Sendable {
     private func prepare(_ log: WriteAheadLog) throws(LogError) -> Bool {
         let isUnfinished = try log.prepare()
         let space = log.space
-        queue.withLock { $0.space = space }
+        queue.withLock { ($0.space, $0.isHurried) = (space, $0.isHurried && isUnfinished) }
         return isUnfinished
     }
 
