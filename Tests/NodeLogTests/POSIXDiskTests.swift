@@ -106,7 +106,8 @@ import Testing
         #expect(results.all == (fault == .none ? [] : [.durable]))
     }
 
-    @Test func `zeroing that has held up a batch pauses`() async throws {
+    @Test(.timeLimit(.minutes(5)), arguments: [false, true])
+    func `zeroing that has held up a batch pauses, unless it is hurried`(isHurried: Bool) async throws {
         func log(onPiece: @escaping @Sendable () -> Void) throws -> sending WriteAheadLog {
             let disk = MemoryDisk()
             disk.willWrite = { if $0 == LogLimits.prepareBytes { onPiece() } }
@@ -122,13 +123,15 @@ import Testing
         }
         let thread = LogThread(log: busy, settings: .init(idle: .seconds(3_600))) { _ in tell.finish() }
         owner.withLock { $0 = thread }
+        if isHurried { thread.hurry() }
         thread.start()
-        #expect(await outcomes.first { _ in true } == .durable)
+        let expected = isHurried ? 4 : 1
+        for await outcome in outcomes.prefix(expected) { #expect(outcome == .durable) }
         // Time for more pieces, were there no pause.
         try await Task.sleep(for: .milliseconds(50))
         thread.stop()
         owner.withLock { $0 = nil }
-        #expect(pieces.load(ordering: .relaxed) == 1)
+        #expect(pieces.load(ordering: .relaxed) == expected)
     }
 
     @Test func `the queue is bounded, and one bad submission harms no other`() throws {

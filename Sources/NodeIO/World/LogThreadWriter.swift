@@ -28,7 +28,11 @@ public final class LogThreadWriter: LogWriter {
     }
 
     public func turnOver(done: @escaping @Sendable (UInt32?) -> Void) {
-        _ = thread.visit { log throws(LogError) in done(try log.turnOver()) }
+        _ = thread.visit { [thread] log throws(LogError) in
+            // No purge is done before the next segment is all zeros, and each vain try reads every snapshot.
+            thread.hurry()
+            done(try log.turnOver())
+        }
     }
 
     public func purge(through segment: UInt32, done: @escaping @Sendable (Bool) -> Void) {
