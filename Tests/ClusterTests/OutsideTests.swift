@@ -38,6 +38,22 @@ import Testing
         #expect(log.leader(of: group) == ids[0])
     }
 
+    @Test func `one who keeps nothing of a group and says nothing is not taken for its leader for long`() throws {
+        let map = ShardMap(shardCount: 4, nodes: Array(ids.prefix(3)), replicationFactor: 1)
+        let group = try #require(map.groups.first { map.hosts(ids[2], $0) })
+        let world = TestWorld()
+        let log = try ReplicatedLog(
+            ReplicatedLog.Settings(node: ids[0], map: map, seed: 1), recovered: .of([]), writer: TestWriter(),
+            shelf: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
+        for _ in 1...2 {
+            log.denied(group, by: ids[2], leader: nil)
+            world.advance(.milliseconds(900))
+            #expect(log.leader(of: group) == ids[1])
+            world.advance(.milliseconds(100))
+            #expect(log.leader(of: group) == ids[2])
+        }
+    }
+
     @Test func `two who keep nothing of a group do not send each other back and forth`() throws {
         let nodes = (1...5).map { NodeID("n\($0)") }
         let map = ShardMap(shardCount: 8, nodes: nodes, replicationFactor: 3)

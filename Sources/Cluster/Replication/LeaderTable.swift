@@ -3,9 +3,15 @@ internal import Primitives
 /// Whom a node takes for the leaders of groups: what its own replicas say, and where they cannot know, a guess that goes from
 /// one node to the next until somebody answers.
 struct LeaderTable: Sendable {
+    /// So long a node is guessed that keeps no replica. One that stands still denies nothing, and would keep this node from
+    /// replicas that are long back.
+    static let strayTime = Span.seconds(1)
+
     private let node: NodeID
     private var heard: [NodeID?]
     private var guessed: [NodeID?]
+    /// Groups that somebody will review.
+    private var straying: Set<ShardID> = []
 
     init(node: NodeID, groups: Int) {
         self.node = node
@@ -24,6 +30,7 @@ struct LeaderTable: Sendable {
     mutating func review(_ group: ShardID, in map: ShardMap, counts: Bool) -> Bool {
         let place = Int(group.number)
         let known = guessed[place]
+        straying.remove(group)
         if !map.hosts(node, group) { heard[place] = nil }
         if counts {
             guessed[place] = nil
@@ -34,6 +41,12 @@ struct LeaderTable: Sendable {
             }
         }
         return !counts && guessed[place] != known
+    }
+
+    /// Whether the guess has left the replicas, and nobody is to ``review(_:in:counts:)`` it yet; the caller is, then.
+    mutating func beginsToStray(_ group: ShardID, from map: ShardMap) -> Bool {
+        guard let guess = guessed[Int(group.number)], !map.hosts(guess, group) else { return false }
+        return straying.insert(group).inserted
     }
 
     /// A node that is guessed to lead does not, and may say who does.

@@ -232,7 +232,13 @@ public final class ReplicatedLog: ShardLog {
 
     public func denied(_ shard: ShardID, by peer: NodeID, leader hint: NodeID?) {
         let map = map
-        if leaders.withLock({ $0.deny(shard, by: peer, hint: hint, in: map) }) { noteCorrected(shard) }
+        guard leaders.withLock({ $0.deny(shard, by: peer, hint: hint, in: map) }) else { return }
+        noteCorrected(shard)
+        guard leaders.withLock({ $0.beginsToStray(shard, from: map) }) else { return }
+        loop.schedule(after: LeaderTable.strayTime) { [weak self] in
+            guard let self else { return }
+            guessLeaders(of: [shard], by: self.map)
+        }
     }
 
     /// What was sent to whom was taken for the leader before may be lost: the node hears of it, and says again what matters.
