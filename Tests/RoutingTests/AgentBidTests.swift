@@ -34,6 +34,34 @@ import Testing
         #expect(said.refusals == [Ticket("c1")] && said.awards.map(\.ticket) == [Ticket("c0")])
     }
 
+    @Test func `about a tentative bid the agent asks its queue once, and awards nothing`() {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.tentativeBids(QueueID("help"), [agent.bid("c0", queue: "help", place: 1)]))
+        agent.wait(AgentState.bidWindow)
+        let said = agent.give(.due)
+        #expect(said.announced == ["help"] && said.awards.isEmpty)
+        agent.wait(AgentState.bidWindow)
+        #expect(agent.give(.due).announced.isEmpty)
+    }
+
+    @Test(arguments: [false, true])
+    func `a tentative bid keeps a lower push away while its queue is asked, unless it is taken back`(isGone: Bool) {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.tentativeBids(QueueID("help"), [agent.bid("c0", queue: "help", place: 1)]))
+        agent.wait(AgentState.bidClaim * 2)
+        agent.give(.due)
+        if isGone { agent.give(.tentativeBids(QueueID("help"), [])) }
+        let said = agent.give(.reserve(agent.work("c1", place: 2)))
+        #expect(said.refusals == (isGone ? [] : [Ticket("c1")]))
+    }
+
+    @Test func `a tentative bid is awarded before a lower firm one`() {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.tentativeBids(QueueID("help"), [agent.bid("c0", queue: "help", place: 1)]))
+        agent.give(.bids([agent.bid("c1", place: 2)]))
+        #expect(agent.passTime().awards.map(\.ticket) == [Ticket("c0")])
+    }
+
     @Test func `a bid of the queue that pushes keeps its push not away`() throws {
         var agent = Bench.agent()
         agent.give(.bids([agent.bid("c0", place: 1)]))

@@ -157,11 +157,18 @@ struct Said<E: Entity> {
     var softToQueues: [To<QueueCommand>] { words(logged: false) }
     var saysNothing: Bool { events.isEmpty && !outgoing.contains { $0.delivery == .logged } }
 
-    /// What an agent is bid, in order.
+    /// What an agent is bid firmly, in order.
     func bids(to agent: String) -> [Ticket] {
         softToAgents.flatMap { word -> [Ticket] in
             guard case .bids(let bids) = word.command, word.key == agent else { return [] }
             return bids.map(\.ticket)
+        }
+    }
+
+    /// What each agent is bid tentatively.
+    var tentativeBids: [String: [Ticket]] {
+        softToAgents.reduce(into: [:]) { all, word in
+            if case .tentativeBids(_, let bids) = word.command { all[word.key] = bids.map(\.ticket) }
         }
     }
 
@@ -172,6 +179,14 @@ struct Said<E: Entity> {
 }
 
 extension AgentCommand {
+    /// What this bids, firmly or tentatively.
+    var bids: [Bid] {
+        switch self {
+        case .bids(let bids), .tentativeBids(_, let bids): bids
+        default: []
+        }
+    }
+
     /// What this offers.
     var offered: OfferedWork? {
         switch self {

@@ -76,7 +76,7 @@ private struct CommitTrace {
                 conversations[key] = give(command, to: bench, key, isLogged, after: commits)
             case .queue(let command): queue = give(command, to: queue, "sales", isLogged, after: commits)
             case .agent(let command):
-                if case .bids = command { window = window ?? commits }
+                if !command.bids.isEmpty { window = window ?? commits }
                 offered = command.offered ?? offered
                 agent = give(command, to: agent, "ann", isLogged, after: commits)
             }

@@ -18,18 +18,59 @@ import Testing
         var queue = Bench.queue("ann", "ben")
         for agent in ["ann", "ben"] { queue.give(.available(queue.snapshot(agent), awards: 0)) }
         let first = queue.enqueue("c1")
-        #expect(first.bids(to: "ann") == [Ticket("c1")] && first.bids(to: "ben") == [Ticket("c1")])
+        #expect(first.tentativeBids == ["ann": [Ticket("c1")], "ben": [Ticket("c1")]])
         #expect(queue.enqueue("c2").softToAgents.isEmpty)
         let higher = queue.enqueue("c3", priority: 1)
-        #expect(higher.bids(to: "ann") == [Ticket("c3")] && higher.bids(to: "ben") == [Ticket("c3")])
+        #expect(higher.tentativeBids == ["ann": [Ticket("c3")], "ben": [Ticket("c3")]])
         #expect(higher.toAgents.isEmpty)
     }
 
-    @Test func `of many who have just got free a ticket is bid to four, and a higher one also to those`() {
+    @Test func `of many who have just got free each is bid a ticket, and none firmly`() {
         var queue = Bench.queue("a", "b", "c", "d", "e", "f", "g", "h", "i")
         for agent in "abcdefghi" { queue.give(.available(queue.snapshot(String(agent)), awards: 0)) }
-        #expect(queue.enqueue("c1").softToAgents.count == 4)
-        #expect(queue.enqueue("c2", priority: 1).softToAgents.count == 8)
+        let said = queue.enqueue("c1")
+        #expect(said.tentativeBids.count == 9 && said.softToAgents.count == 9)
+    }
+
+    @Test func `who has a firm bid is bid a higher ticket firmly`() {
+        var queue = Bench.queue("ann")
+        queue.enqueue("c1")
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        #expect(queue.enqueue("c2", priority: 1).bids(to: "ann") == [Ticket("c2")])
+    }
+
+    @Test func `who asks about a tentative bid gets a firm one while the ticket waits`() {
+        var queue = Bench.queue("ann")
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        queue.enqueue("c1")
+        #expect(queue.give(.available(queue.snapshot("ann"), awards: 0)).bids(to: "ann") == [Ticket("c1")])
+    }
+
+    @Test func `what a late timer would push is pushed before anybody who asks is bid it firmly`() {
+        var queue = Bench.queue("ann", "ben")
+        queue.give(.available(queue.snapshot("ann", idle: 1), awards: 0))
+        queue.give(.available(queue.snapshot("ben", idle: 2), awards: 0))
+        queue.enqueue("c1")
+        queue.wait(AgentState.bidWindow)
+        let said = queue.give(.available(queue.snapshot("ben", idle: 2), awards: 0))
+        #expect(said.offered(to: "ann")?.ticket == Ticket("c1") && said.tentativeBids == ["ben": []])
+    }
+
+    @Test func `a tentative bid stands for the lower ones that follow it`() {
+        var queue = Bench.queue("ann")
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        queue.enqueue("c1")
+        queue.give(.withdraw(Ticket("c1"), .abandon))
+        #expect(queue.enqueue("c2").softToAgents.isEmpty)
+    }
+
+    @Test func `a tentative bid is taken back, once, from who asks after the ticket has gone`() {
+        var queue = Bench.queue("ann")
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        queue.enqueue("c1")
+        queue.give(.withdraw(Ticket("c1"), .abandon))
+        #expect(queue.give(.available(queue.snapshot("ann"), awards: 0)).tentativeBids == ["ann": []])
+        #expect(queue.give(.available(queue.snapshot("ann"), awards: 0)).softToAgents.isEmpty)
     }
 
     @Test func `what was gone and is back is bid again`() throws {
@@ -41,7 +82,7 @@ import Testing
         for agent in ["ben", "ann"] {
             queue.give(.award(Ticket("c1"), reservation: 1, media: .chat, queue.snapshot(agent), beaten: []))
         }
-        #expect(queue.give(.release(Ticket("c1"), attempt: 1, AgentID("ben"))).bids(to: "ann") == [Ticket("c1")])
+        #expect(queue.give(.release(Ticket("c1"), attempt: 1, AgentID("ben"))).tentativeBids["ann"] == [Ticket("c1")])
     }
 
     @Test func `what can be pushed is not bid to who has just got free`() {

@@ -222,7 +222,7 @@ enum Samples {
         .statusAnswer(ticket, attempt: 3, .free(.declined)), .setPresence(.meal, onQueue: false), .view, .figures,
         .configure(agentSettings), .due, .recovered(ShardID(5)), .prospect(sales, nil), .directCall(true),
         .wrapUpRequested(ticket, attempt: 3),
-        .prospect(sales, Prospect(bid, waitingSince: time)),
+        .prospect(sales, Prospect(bid, waitingSince: time)), .tentativeBids(sales, [bid]),
     ]
     static var agentEvents: [AgentEvent] {
         var events: [AgentEvent] = [

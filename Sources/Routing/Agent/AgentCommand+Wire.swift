@@ -65,6 +65,10 @@ extension AgentCommand {
         case .directCall(let isActive):
             writer.write(UInt8(23))
             writer.write(isActive)
+        case .tentativeBids(let queue, let bids):
+            writer.write(UInt8(24))
+            writer.write(queue)
+            writer.write(bids)
         }
     }
 
@@ -103,6 +107,7 @@ extension AgentCommand {
         case 21: self = .prospect(try reader.read(), try reader.readOptional())
         case 22: self = .wrapUpRequested(try reader.read(), attempt: try reader.read(UInt32.self))
         case 23: self = .directCall(try reader.readFlag())
+        case 24: self = .tentativeBids(try reader.read(), try reader.readList(limit: Bid.limit))
         case let tag: throw .unknownTag("agent command", Int(tag))
         }
     }

@@ -17,6 +17,9 @@ public enum AgentCommand: EntityCommand, Equatable {
     // From the queue, soft.
     /// Of one queue and one medium, the highest first; at least one.
     case bids([Bid])
+    /// Bids for what the queue means to push in a moment: they keep lower work away, but the agent asks before it awards
+    /// one of its own accord. None: those of before are taken back.
+    case tentativeBids(QueueID, [Bid])
     case announce(QueueID)
     /// What the queue would give the agent were it free of other media; nil: nothing.
     case prospect(QueueID, Prospect?)

@@ -18,7 +18,8 @@ public struct AgentSoft: Sendable, Equatable {
     /// What a queue last said there, and when.
     private struct Word: Sendable, Equatable {
         var bids: [Bid]
-        let heard: Instant
+        let areTentative: Bool
+        var heard: Instant
     }
 
     private var words: [BidPlace: Word] = [:]
@@ -104,8 +105,19 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     /// A queue's new word takes the place of its last one.
-    mutating func keep(_ bids: [Bid], at now: Instant) {
-        if let first = bids.first { words[BidPlace(first)] = Word(bids: bids, heard: now) }
+    mutating func keep(_ bids: [Bid], areTentative: Bool, at now: Instant) {
+        if let first = bids.first { words[BidPlace(first)] = Word(bids: bids, areTentative: areTentative, heard: now) }
+    }
+
+    func isTentative(_ bid: Bid) -> Bool { words[BidPlace(bid)]?.areTentative ?? false }
+
+    /// They go on keeping lower work away while their queues are asked.
+    mutating func renewTentativeBids(at now: Instant) {
+        for (place, word) in words where word.areTentative { words[place]?.heard = now }
+    }
+
+    mutating func forgetTentativeBids(of queue: QueueID) {
+        words = words.filter { $0.key.queue != queue || !$0.value.areTentative }
     }
 
     /// What a queue bid for other media, and ranks above its best of now, is not there any more, or never was the agent's turn.
@@ -119,7 +131,7 @@ public struct AgentSoft: Sendable, Equatable {
     /// The best that a queue has now: what it bid before and ranks lower stands behind it.
     mutating func keep(next bid: Bid, at now: Instant) {
         let behind = (words[BidPlace(bid)]?.bids ?? []).filter { ($0.rank, $0.ticket) > (bid.rank, bid.ticket) }
-        keep([bid] + behind, at: now)
+        keep([bid] + behind, areTentative: false, at: now)
     }
 
     /// Nothing that this queue has bid is there any more.

@@ -44,7 +44,10 @@ struct AgentTurn {
         case .wrappedUp(let ticket, let attempt, let code): wrappedUp(ticket, attempt, code)
         case .handled(let ticket, let attempt, let handling): handled(ticket, attempt, handling)
         case .wrapUpRequested(let ticket, let attempt): wrapUpRequested(ticket, attempt)
-        case .bids(let bids): take(bids)
+        case .bids(let bids): take(bids, areTentative: false)
+        case .tentativeBids(let queue, let bids):
+            soft.forgetTentativeBids(of: queue)
+            take(bids, areTentative: true)
         case .announce(let queue):
             if !state.settings.queues.contains(queue) { soft.listen(queue, in: context) }
             announce(to: [queue])
@@ -222,7 +225,7 @@ struct AgentTurn {
         guard state.award(reservation) != nil else { return }
         log(.awardDropped(reservation: reservation))
         if let next, next.queue == queue { soft.keep(next: next, at: context.now) } else { soft.forget(queue) }
-        awardBids()
+        awardBids(mayAsk: false)
     }
 
     private mutating func ring(_ work: OfferedWork, replacing reservation: UInt64?) {

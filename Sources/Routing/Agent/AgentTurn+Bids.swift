@@ -2,12 +2,12 @@ internal import Primitives
 
 /// What queues bid, what the agent says of itself, and its timers.
 extension AgentTurn {
-    mutating func take(_ bids: [Bid]) {
+    mutating func take(_ bids: [Bid], areTentative: Bool) {
         guard let first = bids.first else { return }
         let word = bids.filter { $0.queue == first.queue && $0.media == first.media }
         let capacity = capacity
         guard state.takesOffers, word.contains(where: { capacity.free($0.media, $0.label) > 0 }) else { return }
-        soft.keep(word, at: context.now)
+        soft.keep(word, areTentative: areTentative, at: context.now)
         soft.forget(above: first) { capacity.free($0.media, $0.label) > 0 }
         guard word.contains(where: { !isInHand($0.ticket) }) else { return }
         if soft.windowEnds == nil { soft.windowEnds = context.now + context.bidWindow }
@@ -23,12 +23,18 @@ extension AgentTurn {
     /// The window is over: the best bid that fits is awarded. The others stay in hand until nothing is free: when the
     /// award comes to nothing, the next of its queue competes with them, and what is pushed meanwhile competes with them
     /// for the slots that are left. These go by the bids of a window of their own, which their announcement opens.
-    mutating func awardBids() {
+    /// - Parameter mayAsk: about tentative bids; who has just awarded in vain is fresh again whatever it does.
+    mutating func awardBids(mayAsk: Bool) {
         soft.windowEnds = nil
         let capacity = capacity
         let fitting = ranked(soft.bids).filter { capacity.free($0.media, $0.label) > 0 }
         guard state.takesOffers, let best = context.planted == .lowestBid ? fitting.last : fitting.first else {
             return soft.forgetBids()
+        }
+        // They were bid to many, and are most likely pushed by now: a queue that still has one answers with a firm bid.
+        if mayAsk, fitting.allSatisfy(soft.isTentative) {
+            soft.renewTentativeBids(at: context.now)
+            return announce(to: Set(fitting.map(\.queue)).sorted())
         }
         soft.drop(best)
         let room = state.room(keptFor: soft.reservation.kept)
@@ -65,7 +71,7 @@ extension AgentTurn {
 
     mutating func due() {
         let now = context.now
-        if let ends = soft.windowEnds, ends <= now { awardBids() }
+        if let ends = soft.windowEnds, ends <= now { awardBids(mayAsk: true) }
         for (reservation, end) in soft.patience.sorted(by: { $0.key < $1.key }) where end <= now {
             soft.patience[reservation] = nil
             if state.award(reservation) != nil { log(.awardDropped(reservation: reservation)) }

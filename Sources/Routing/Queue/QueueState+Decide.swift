@@ -239,6 +239,7 @@ struct QueueTurn {
         }
         let next = bestWaiting(for: snapshot, media: nil).map { bid($0, for: snapshot.agent) }
         view.note(next.map { [$0] } ?? [], for: snapshot.agent)
+        view.tentativeBids[snapshot.agent] = nil
         tell(snapshot.agent, .gone(reservation: reservation, queue: state.id, next: next))
     }
 
@@ -257,6 +258,8 @@ struct QueueTurn {
         guard isAsked(snapshot.agent) else {
             return view.listen(to: view.outsiders.subtracting([snapshot.agent]), besides: state.roster.agents)
         }
+        // Where the timer is late, all who ask would be bid firmly what is about to be pushed.
+        if let retryAt = view.retryAt, retryAt <= context.now, view.tentativeBids[snapshot.agent] != nil { due() }
         let isFree = hear(snapshot)
         tellProspect(to: snapshot.agent, again: true)
         defer { if !view.newcomers.isEmpty { reconsiderNewcomers() } }

@@ -1,10 +1,6 @@
 internal import Primitives
 
 extension QueueTurn {
-    /// Fresh agents without a bid whom one ticket draws in. Each awards it, and all but one are fresh again afterwards: after
-    /// a failover, when all are fresh, hundreds would keep each other so. More than one, since the clock of one may stand.
-    private static let firstBidLimit = 4
-
     /// Push: as long as an agent of the view may take this ticket, the best one is held the best ticket that it may take, which
     /// may stand above this one. Ends when it is held or nobody is left for it; agents who have just got free are only bid to, and
     /// pushed to once their bid window is over.
@@ -26,13 +22,12 @@ extension QueueTurn {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
         let (roster, now) = (state.roster, context.now)
-        var (retryAt, fresh, unbid) = (view.retryAt, [AgentID](), 0)
+        var (retryAt, fresh) = (view.retryAt, [AgentID]())
         let best = choose(for: queued) { snapshot in
             if queued.excludes(snapshot.agent) || !queued.admits(snapshot.agent, roster) { return false }
             guard let window = view.bidWindow(of: snapshot.agent, at: now) else { return true }
             retryAt = min(window.ends, retryAt ?? window.ends)
-            if window.bids.isEmpty { unbid += 1 }
-            if !window.bids.isEmpty || unbid <= Self.firstBidLimit { fresh.append(snapshot.agent) }
+            fresh.append(snapshot.agent)
             return false
         }
         if best == nil {
@@ -44,19 +39,40 @@ extension QueueTurn {
 
     /// What finds only fresh agents is bid to them, as if it had waited when they got free. The push at the end of their
     /// windows needs a clock that runs: without this an agent could choose among bids of any age (promise 4).
+    ///
+    /// Who has no bid of this queue yet gets a tentative one. Else each would award it, and all but one be fresh again
+    /// afterwards: after a failover, when all are fresh, hundreds would keep each other so.
     mutating func bidToAwaited() {
         for agent in awaited.sorted() {
             guard let snapshot = view.free[agent], let window = view.bidWindow(of: agent, at: context.now) else {
                 continue
             }
             let bids = bids(for: snapshot, awards: window.awards)
-            if !bids.allSatisfy(window.bids.contains) { send(bids, to: agent) }
+            guard !bids.allSatisfy(window.bids.contains) else { continue }
+            if !window.bids.isEmpty {
+                send(bids, to: agent)
+            } else if !covers(view.tentativeBids[agent] ?? [], bids) {
+                view.tentativeBids[agent] = bids
+                outgoing.append(.soft(AgentCommand.tentativeBids(state.id, bids), to: agent.key))
+            }
         }
     }
 
+    /// Whether the former keep away all that the latter would: then a line that moves up costs no word.
+    private func covers(_ former: [Bid], _ latter: [Bid]) -> Bool {
+        former.count >= latter.count
+            && zip(former, latter).allSatisfy { $0.media == $1.media && $0.label == $1.label && $0.rank <= $1.rank }
+    }
+
+    /// Firm bids take the place of tentative ones; where there are none, these are taken back.
     mutating func send(_ bids: [Bid], to agent: AgentID) {
         view.note(bids, for: agent)
-        if !bids.isEmpty { outgoing.append(.soft(AgentCommand.bids(bids), to: agent.key)) }
+        let hadTentative = !view.tentativeBids.isEmpty && view.tentativeBids.removeValue(forKey: agent) != nil
+        if !bids.isEmpty {
+            outgoing.append(.soft(AgentCommand.bids(bids), to: agent.key))
+        } else if hadTentative {
+            outgoing.append(.soft(AgentCommand.tentativeBids(state.id, []), to: agent.key))
+        }
     }
 
     private func choose(for queued: QueuedTicket, where isAsked: (AgentSnapshot) -> Bool) -> AgentSnapshot? {

@@ -31,6 +31,8 @@ public struct QueueView: Sendable, Equatable {
     private(set) var reserving: [AgentID: AgentSnapshot] = [:]
     /// What agents were last told to be waiting for them.
     var prospects: [AgentID: Prospect] = [:]
+    /// What agents were bid tentatively, and have not asked about since.
+    var tentativeBids: [AgentID: [Bid]] = [:]
     /// When tickets that found only fresh agents are pushed again.
     var retryAt: Instant?
     /// How many tickets one decision ranks anew; simulation and tests, whose lines are short, take fewer.
@@ -43,7 +45,7 @@ public struct QueueView: Sendable, Equatable {
         var ends: Instant
         /// The agent's awards that were open when it last spoke.
         var awards = 0
-        /// What it was last bid.
+        /// What it was last bid firmly.
         var bids: [Bid] = []
     }
 
@@ -166,7 +168,7 @@ public struct QueueView: Sendable, Equatable {
         for agent in agents {
             pool.forget(agent)
             goes(agent)
-            (heard[agent], fresh[agent], reserving[agent]) = (nil, nil, nil)
+            (heard[agent], fresh[agent], reserving[agent], tentativeBids[agent]) = (nil, nil, nil, nil)
             away.remove(agent)
         }
     }
