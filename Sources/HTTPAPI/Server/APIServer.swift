@@ -90,7 +90,11 @@ public struct APIServer: Service {
     /// Serves until a graceful shutdown or cancellation.
     /// - Throws: what binding the address throws.
     public func run() async throws {
-        let configuration = HTTP1Channel.Configuration(idleTimeout: Self.idleTimeout)
+        let configuration = HTTP1Channel.Configuration(
+            additionalChannelHandlers: [UnreadableRequest()], idleTimeout: Self.idleTimeout,
+            httpDecoderConfiguration: .init(
+                maxHeaderFieldSize: UnreadableRequest.headLimit, maxHeaderListSize: UnreadableRequest.headLimit,
+                maxHeaderFieldCount: UnreadableRequest.fieldLimit))
         let (tls, limit) = (settings.tls, settings.requestLimit)
         let drain = ConnectionDrain()
         let application = Application(
