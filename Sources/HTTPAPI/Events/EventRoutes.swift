@@ -7,6 +7,10 @@ import Routing
 
 /// The stream of events.
 enum EventRoutes {
+    /// The id of an event.
+    static let idSchema = Schema.text(1...65_536, idPattern)
+    private static let idPattern = "^[A-Za-z0-9_-]+$"
+
     static let routes = [
         Route(
             method: "GET", template: "\(Route.base)/events", summary: "Follow what happens (server-sent events)",
@@ -18,7 +22,7 @@ enum EventRoutes {
                         "queue:ID, agent:ID, conversation:ID (* for all), statistics:ID (figures of a queue), with commas.",
                     isRequired: true),
                 .init(
-                    name: "after", schema: .text(1...65_536),
+                    name: "after", schema: idSchema,
                     note: "The id of the last event seen. The header Last-Event-ID goes before it."),
             ],
             answers: [
@@ -34,6 +38,9 @@ enum EventRoutes {
         var after: EventPosition?
         if let text = request.lastEventID ?? request.query["after"] {
             guard let position = EventPosition(text: text) else {
+                if text.fits(pattern: idPattern) {
+                    throw Problem.notFound("event with the id that was given as the last")
+                }
                 throw Problem.malformed("The id of the last event is none that a stream gave")
             }
             after = position

@@ -104,7 +104,7 @@ enum OpenAPIDocument {
             all.append(header("If-None-Match", "* to create only.", condition))
         }
         if route.answers.contains(where: { $0.contentType == Route.eventStream }) {
-            all.append(header("Last-Event-ID", "The id of the last event seen.", Schema.text(1...65_536).openAPI))
+            all.append(header("Last-Event-ID", "The id of the last event seen.", EventRoutes.idSchema.openAPI))
         }
         if route.takesPosition {
             let note = "As a write returned it: the answer includes that write, or is 503."
