@@ -33,9 +33,16 @@ import Testing
         #expect(trace.rings == [["c1 create", "sales enqueue", "sales due", "ann reserve"]])
     }
 
-    @Test func `where the queue's timer never comes it rings all the same, after two commits more`() {
+    @Test func `where the queue's timer is late the agent's question stands for it`() {
         var trace = CommitTrace()
         trace.timers = [.agent(.due)]
+        trace.follow(.conversation("c1", Self.create))
+        #expect(trace.rings == [["c1 create", "sales enqueue", "sales available", "ann reserve"]])
+    }
+
+    @Test func `where the queue's clock stands it rings all the same, after two commits more`() {
+        var trace = CommitTrace()
+        trace.queueClockStands = true
         trace.follow(.conversation("c1", Self.create))
         #expect(trace.rings == [["c1 create", "sales enqueue", "ann due", "sales award", "ann granted"]])
     }
@@ -54,6 +61,7 @@ private struct CommitTrace {
     private(set) var offered: OfferedWork?
     /// What the end of a bid window brings: the queue's began first.
     var timers: [Word] = [.queue(.due), .agent(.due)]
+    var queueClockStands = false
     private var conversations: [String: Bench<ConversationState>] = [:]
     private var queue = Bench.queue("ann")
     private var agent = Bench.agent(onQueue: false)
@@ -92,9 +100,9 @@ private struct CommitTrace {
         _ command: E.Command, to bench: Bench<E>, _ name: String, _ isLogged: Bool, after before: [String]
     ) -> Bench<E> {
         var bench = bench
-        bench.now = max(bench.now, now)
+        if !(queueClockStands && E.kind == .queue) { bench.now = max(bench.now, now) }
         let said = bench.give(command)
-        now = bench.now
+        now = max(now, bench.now)
         // As in `ShardCore.finish`: a logged word leaves its mark even where nothing follows from it.
         let isEntry = isLogged || !said.saysNothing || !said.notices.isEmpty || !said.archived.isEmpty
         let step = String(describing: command).prefix { $0 != "(" }
