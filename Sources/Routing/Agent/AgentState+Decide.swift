@@ -155,12 +155,6 @@ struct AgentTurn {
         return true
     }
 
-    /// Awards a bid in hand before its window is over.
-    private mutating func awardNow(_ bid: Bid) {
-        soft.drop(bid)
-        award(bid)
-    }
-
     /// The bids in hand that rank higher than `work` and fit, the best first, and whether `work` can ring beside them. It
     /// cannot where they claim every slot that it could take, or where it would keep away one of them that may come before it.
     private func higherBids(than work: OfferedWork) -> (bids: [Bid], leaveRoom: Bool) {

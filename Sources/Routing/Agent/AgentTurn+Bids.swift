@@ -45,6 +45,12 @@ extension AgentTurn {
         }
     }
 
+    /// Awards a bid in hand before its window is over.
+    mutating func awardNow(_ bid: Bid) {
+        soft.drop(bid)
+        award(bid)
+    }
+
     mutating func award(_ bid: Bid) {
         // As it was before this award: the queue may offer something else on the same slot.
         let (word, beaten) = (word(to: bid.queue), beaten(by: bid))
