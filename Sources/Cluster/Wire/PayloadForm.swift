@@ -1,16 +1,19 @@
 internal import Consensus
+internal import NodeLog
 package import Primitives
 
 /// What stands in frames and log entries of shards, for tools that look at bytes without a node: whoever reads them and
 /// writes them again shows that both sides agree about the form.
 package enum PayloadForm: CaseIterable, Sendable {
-    case call, reply, stream, mark, raft, beat, snapshotPiece, snapshotAnswer, question, record
+    case call, reply, stream, mark, raft, beat, snapshotPiece, snapshotAnswer, question, events, record
+    /// Answers to questions of nodes.
+    case archivedEntry, archivePiece, streamProgress
 
     /// The form that a frame of this type carries; nil where it has one of its own target.
     package init?(_ type: FrameType) {
         switch type {
         case .call, .soft: self = .call
-        case .reply, .nodeReply: self = .reply
+        case .reply: self = .reply
         case .stream: self = .stream
         case .streamMark: self = .mark
         case .raft: self = .raft
@@ -18,6 +21,7 @@ package enum PayloadForm: CaseIterable, Sendable {
         case .snapshot: self = .snapshotPiece
         case .snapshotAnswer: self = .snapshotAnswer
         case .nodeCall: self = .question
+        case .nodeReply: self = .events
         default: return nil
         }
     }
@@ -40,7 +44,14 @@ package enum PayloadForm: CaseIterable, Sendable {
         case .snapshotPiece: return try SnapshotPiece(decoding: bytes).encoded
         case .snapshotAnswer: return try SnapshotAnswer(decoding: bytes).encoded
         case .question: return try NodeQuestion(decoding: bytes).encoded
+        case .events: return try EventBatch(decoding: bytes).encoded
         case .record: return try ShardRecord(decoding: bytes).encoded
+        case .archivedEntry:
+            var (reader, writer) = (ByteReader(bytes), ByteWriter())
+            try ArchivedEntry(from: &reader).encode(into: &writer)
+            return writer.bytes
+        case .archivePiece: return try ArchivePiece(decoding: bytes).encoded
+        case .streamProgress: return try StreamProgress(decoding: bytes).encoded
         }
     }
 }
