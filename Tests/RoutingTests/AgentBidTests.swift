@@ -62,6 +62,15 @@ import Testing
         #expect(agent.passTime().awards.map(\.ticket) == [Ticket("c0")])
     }
 
+    @Test func `who has awarded in vain awards a tentative bid without asking`() throws {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.give(.bids([agent.bid("c0", place: 1)]))
+        agent.give(.tentativeBids(QueueID("help"), [agent.bid("c1", queue: "help", place: 2)]))
+        let reservation = try #require(agent.passTime().awards.first?.reservation)
+        let said = agent.give(.gone(reservation: reservation, queue: sales, next: nil))
+        #expect(said.awards.map(\.ticket) == [Ticket("c1")])
+    }
+
     @Test func `a bid of the queue that pushes keeps its push not away`() throws {
         var agent = Bench.agent()
         agent.give(.bids([agent.bid("c0", place: 1)]))

@@ -73,6 +73,15 @@ import Testing
         #expect(queue.give(.available(queue.snapshot("ann"), awards: 0)).softToAgents.isEmpty)
     }
 
+    @Test func `a tentative bid that was awarded in vain stands for none that follows`() {
+        var queue = Bench.queue("ann")
+        queue.give(.available(queue.snapshot("ann"), awards: 0))
+        queue.enqueue("c1")
+        queue.give(.withdraw(Ticket("c1"), .abandon))
+        queue.give(.award(Ticket("c1"), reservation: 1, media: .chat, queue.snapshot("ann"), beaten: []))
+        #expect(queue.enqueue("c2").tentativeBids == ["ann": [Ticket("c2")]])
+    }
+
     @Test func `what was gone and is back is bid again`() throws {
         var queue = Bench.queue("ann", "ben")
         queue.enqueue("c1")
