@@ -1,6 +1,6 @@
 import NodeLog
 
-/// A data directory whose files hold anything. Checksums are put right first: what they keep away needs no reader.
+/// Single files of a data directory that hold anything. Checksums are put right first: what they keep away needs no reader.
 ///
 /// The first byte says which file the bytes are.
 enum LogFiles {
@@ -11,9 +11,8 @@ enum LogFiles {
         case 0: segment(&content)
         case 1: snapshot(&content)
         case 2:
-            _ = VoteSlot(content, at: 0, block: 0, isFirst: true)
-            let disk = ReadOnlyDisk([LogPath.identity: content])
-            _ = try? LogInspector(disk)
+            content.mend(behind: 0..<max(0, content.count - 4))
+            _ = try? NodeIdentity.kept(on: ReadOnlyDisk([LogPath.identity: content]))
         case 3: archive(&content)
         default:
             _ = LZ4Block.decompress(content, in: content.indices, rawLength: content.count * 4)
@@ -22,16 +21,9 @@ enum LogFiles {
 
     /// The records of a segment, from its second page on.
     private static func segment(_ content: inout [UInt8]) {
-        var bytes = SegmentHeader(number: 1, owner: 7).bytes
-        bytes += [UInt8](repeating: 0, count: LogLimits.page - bytes.count) + content
-        for place in stride(from: LogLimits.page, to: bytes.count - RecordHeader.size, by: 8)
-        where bytes.little32(at: place) == RecordHeader.magic {
-            let payload = place + RecordHeader.size..<place + RecordHeader.size + Int(bytes.little32(at: place + 8))
-            if payload.upperBound <= bytes.count { bytes.put(CRC32C.checksum(bytes, in: payload), at: place + 68) }
-            bytes.put(1, at: place + 48)
-            bytes.put(UInt32(place), at: place + 52)
-            bytes.put(CRC32C.checksum(bytes, in: place..<place + 76), at: place + 76)
-        }
+        var bytes = SegmentHeader(number: 1, owner: 7).bytes.asPage + content
+        var chain: UInt32 = 0
+        bytes.mendRecords(segment: 1, chain: &chain)
         guard let scan = try? SegmentScan(bytes, number: 1, owner: 7, fault: .none) else { return }
         for case .record(let header, true) in scan.pieces {
             if let payload = scan.payload(of: header) { _ = EntriesPayload.decode(payload, header: header) }
@@ -59,7 +51,15 @@ enum LogFiles {
     }
 
     private static func snapshot(_ content: inout [UInt8]) {
-        if content.count >= 44 { content.put(CRC32C.checksum(content, in: 0..<40), at: 40) }
+        var place = 44 + Int(content.little32(at: 12)) + Int(content.little32(at: 16))
+        if place <= content.count { content.mend(20, to: CRC32C.checksum(content, in: 44..<place)) }
+        content.mend(behind: 0..<40)
+        // The footer is only compared with what the blocks make.
+        while case let end = place + 16 + Int(content.little32(at: place + 4)), end <= content.count {
+            let head = CRC32C.checksum(content, in: place..<place + 12)
+            content.mend(place + 12, to: CRC32C.checksum(content, in: place + 16..<end, continuing: head))
+            place = end
+        }
         let mark = StoredMark(index: 1, term: 1)
         let disk = ReadOnlyDisk([SnapshotStore.path(1, mark): content])
         let reader = try? SnapshotStore(disk).read(group: 1, mark: mark)
@@ -68,44 +68,35 @@ enum LogFiles {
 }
 
 extension [UInt8] {
-    fileprivate mutating func put(_ number: UInt32, at place: Int) {
+    mutating func put(_ number: UInt32, at place: Int) {
         for byte in 0..<4 { self[place + byte] = UInt8(truncatingIfNeeded: number >> UInt32(8 * byte)) }
     }
-}
 
-/// Files that are there, and nothing else.
-private final class ReadOnlyDisk: Disk {
-    private let files: [String: [UInt8]]
-
-    init(_ files: [String: [UInt8]]) { self.files = files }
-
-    func open(_ path: String, creating: Bool) throws(DiskError) -> any DiskFile {
-        guard let bytes = files[path] else { throw .notFound(path) }
-        return File(bytes)
+    /// Puts right what confirms other bytes, unless it is all ones: so an input can ask for damage, too.
+    mutating func mend(_ place: Int, to number: UInt32) {
+        if place + 4 <= count, little32(at: place) != .max { put(number, at: place) }
     }
 
-    func list(_ path: String) throws(DiskError) -> [String] {
-        files.keys.filter { $0.hasPrefix("\(path)/") }.map { String($0.dropFirst(path.count + 1)) }
+    /// The checksum that stands directly behind these bytes.
+    mutating func mend(behind range: Range<Int>) {
+        if range.upperBound <= count { mend(range.upperBound, to: CRC32C.checksum(self, in: range)) }
     }
-    func freeBytes() throws(DiskError) -> UInt64 { 0 }
-    func createDirectory(_ path: String) throws(DiskError) { throw .full(path) }
-    func rename(_ path: String, to newPath: String) throws(DiskError) { throw .notFound(path) }
-    func remove(_ path: String) throws(DiskError) { throw .notFound(path) }
-    func syncDirectory(_ path: String) throws(DiskError) {}
-    func lock(_ path: String) throws(DiskError) { throw .locked(path) }
 
-    private final class File: DiskFile {
-        private let bytes: [UInt8]
-
-        init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-        func size() throws(DiskError) -> UInt64 { UInt64(bytes.count) }
-        func read(at offset: UInt64, count: Int) throws(DiskError) -> [UInt8] {
-            Array(bytes.dropFirst(Int(offset)).prefix(count))
+    /// Places and checksums of whatever begins like a record in a segment.
+    /// - Parameter chain: the checksum of the record before the first one; afterwards that of the last one.
+    mutating func mendRecords(segment: UInt32, chain: inout UInt32) {
+        for place in stride(from: LogLimits.page, to: count - RecordHeader.size, by: 8)
+        where little32(at: place) == RecordHeader.magic {
+            let payload = place + RecordHeader.size..<place + RecordHeader.size + Int(little32(at: place + 8))
+            if payload.upperBound <= count { mend(place + 68, to: CRC32C.checksum(self, in: payload)) }
+            mend(place + 48, to: segment)
+            mend(place + 52, to: UInt32(place))
+            mend(place + 64, to: chain)
+            mend(behind: place..<place + 76)
+            chain = little32(at: place + 76)
         }
-        func preallocate(_ bytes: UInt64) throws(DiskError) { throw .full("") }
-        func write(_ bytes: [UInt8], at offset: UInt64) throws(DiskError) { throw .full("") }
-        func sync() throws(DiskError) {}
-        func close() {}
     }
+
+    /// With zeros up to the end of a page.
+    var asPage: [UInt8] { self + [UInt8](repeating: 0, count: LogLimits.page - count) }
 }
