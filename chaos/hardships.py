@@ -25,9 +25,9 @@ def loss(stage, dice):
     """Some of the packets to and from one node are lost."""
     victim, percent = dice.choice(stage.cluster.names), dice.choice((5, 10, 20, 40))
     stage.tally.note(f"{percent} % of {victim}")
-    stage.net.lose(victim, percent)
-    stage.wait(dice.uniform(5.0, 20.0))
-    stage.cluster.heal()
+    with stage.losing("loss"):
+        stage.net.lose(victim, percent)
+        stage.wait(dice.uniform(5.0, 20.0))
 
 
 def starve(stage, dice):

@@ -15,6 +15,8 @@ SETTLED = 6.0
 ALIVE_LIMIT = 10.0
 # Past the limit it is broken; how long it took is of interest all the same.
 ALIVE_PATIENCE = 60.0
+# Within so many seconds more a fault must show.
+STRIKE_LIMIT = 20.0
 STORM_SPAN = 1.0
 PROBED = 12
 # A rebalance is long enough to be hit in its middle from so many moves on.
@@ -52,11 +54,22 @@ class Stage:
                 return
             time.sleep(min(0.05, left))
 
+    def wait_until(self, is_so):
+        """Whether it came to be within `STRIKE_LIMIT`."""
+        deadline = time.monotonic() + STRIKE_LIMIT
+        while not is_so():
+            if time.monotonic() > deadline:
+                return False
+            self.wait(0.25)
+        return True
+
     @contextlib.contextmanager
     def losing(self, name):
         """Around a fault of the network, which must lose packets; then the cluster is healed."""
         before = self.net.lost()
         yield
+        # Nodes that share no shard say little to each other.
+        self.wait_until(lambda: self.net.lost() > before)
         self.cluster.heal()
         self.tally.struck(f"packets lost: {name}", self.net.lost() - before)
 
@@ -144,18 +157,18 @@ def isolate(stage, dice):
     """One node hears of no other, and no other of it."""
     victim = dice.choice(stage.cluster.names)
     stage.tally.note(victim)
-    stage.net.part([victim])
-    stage.wait(dice.uniform(1.0, 20.0))
-    stage.cluster.heal()
+    with stage.losing("isolate"):
+        stage.net.part([victim])
+        stage.wait(dice.uniform(1.0, 20.0))
 
 
 def one_way(stage, dice):
     """What one node sends to another is lost; the way back works."""
     pair = dice.sample(stage.cluster.names, 2)
     stage.tally.note(" to ".join(pair))
-    stage.net.cut([pair])
-    stage.wait(dice.uniform(1.0, 20.0))
-    stage.cluster.heal()
+    with stage.losing("one-way"):
+        stage.net.cut([pair])
+        stage.wait(dice.uniform(1.0, 20.0))
 
 
 def halves(stage, dice, small=None):
@@ -188,9 +201,9 @@ def ring(stage, dice):
     """Each node hears of its two neighbours only."""
     order = dice.sample(stage.cluster.names, len(stage.cluster.names))
     stage.tally.note(" ".join(order))
-    stage.net.ring(order)
-    stage.wait(dice.uniform(3.0, 15.0))
-    stage.cluster.heal()
+    with stage.losing("ring"):
+        stage.net.ring(order)
+        stage.wait(dice.uniform(3.0, 15.0))
 
 
 def bridge(stage, dice):

@@ -1,10 +1,11 @@
 """What a node runs out of: room on its disk, memory, the validity of its certificate."""
+import errno
 import os
 import shutil
 import time
 
 # A node takes no entries with less than 256 MiB free (docs/runbook.md); what is needed for votes stays.
-DISK_SIZE = 1 << 30
+DISK_SIZE, BLOCK = 1 << 30, 4096
 LEFT_FREE = (16 << 20, 200 << 20)
 # MiB of data; a node has some 130 in these runs.
 MEMORY = (30, 130)
@@ -28,11 +29,13 @@ def disk(stage, dice):
         run("cp", "-a", "--sparse=always", f"{aside}/.", data)
         stage.cluster.start([victim])
         stage.cluster.wait_ready([victim])
-        free = dice.randrange(*LEFT_FREE)
+        # Every other time the system itself refuses what the node writes, too.
+        free = dice.randrange(*LEFT_FREE) if stage.tally.strikes["disk"] % 2 == 0 else 0
         filler = os.path.join(data, "filler")
-        with open(filler, "wb") as file:
-            os.posix_fallocate(file.fileno(), 0, max(1, shutil.disk_usage(data).free - free))
-        stage.tally.note(f"{victim}, {free >> 20} MiB left")
+        fill(filler, free)
+        stage.tally.note(f"{victim}, {shutil.disk_usage(data).free >> 10} KiB left")
+        is_told = stage.wait_until(lambda: (stage.cluster.metrics(victim) or {}).get("tandem_disk_full") == 1)
+        stage.tally.struck("nodes that told of a full disk", int(is_told))
         stage.wait(dice.uniform(5.0, 20.0))
         os.remove(filler)
         # Without a restart.
@@ -53,13 +56,37 @@ def disk(stage, dice):
     stage.cluster.heal()
 
 
+def fill(path, free):
+    """Takes all of a disk but so many bytes, in ever smaller pieces: the system needs some of it to keep a file."""
+    with open(path, "wb") as file:
+        piece = DISK_SIZE
+        while piece >= BLOCK:
+            try:
+                while shutil.disk_usage(path).free - piece >= free:
+                    os.posix_fallocate(file.fileno(), os.path.getsize(path), piece)
+            except OSError as error:
+                if error.errno != errno.ENOSPC:
+                    raise
+            piece //= 2
+
+
 def memory(stage, dice):
     """One node may not have the memory that it needs: it ends, is started, ends again, or stands still."""
     victim, mebibytes = dice.choice(stage.cluster.names), dice.randrange(*MEMORY)
     stage.cluster.kill([victim])
     stage.cluster.mortal.add(victim)
+    # A node that gets by with it has not been struck.
+    while not (is_struck := lacks(stage, victim, mebibytes, dice.uniform(8.0, 20.0))) and mebibytes >= MEMORY[0]:
+        mebibytes //= 2
+    stage.tally.struck("nodes that lacked memory", int(is_struck))
+    stage.cluster.mortal.discard(victim)
+    stage.cluster.heal()
+
+
+def lacks(stage, victim, mebibytes, seconds):
+    """Whether a node ends or is not ready with so little memory; afterwards it does not run."""
     stage.cluster.before[victim] = ["prlimit", f"--data={mebibytes << 20}"]
-    starts, end = 0, time.monotonic() + dice.uniform(8.0, 20.0)
+    starts, end = 0, time.monotonic() + seconds
     while time.monotonic() < end:
         if victim not in stage.cluster.processes:
             starts += 1
@@ -67,11 +94,12 @@ def memory(stage, dice):
         stage.wait(0.5)
     del stage.cluster.before[victim]
     stage.tally.note(f"{victim} with {mebibytes} MiB: started {starts} times")
-    stage.tally.add("ended for want of memory", starts - (victim in stage.cluster.processes))
+    ends = starts - (victim in stage.cluster.processes)
+    stage.tally.add("ended for want of memory", ends)
+    is_struck = ends > 0 or not stage.cluster.is_ready(victim)
     if victim in stage.cluster.processes:
         stage.cluster.kill([victim])
-    stage.cluster.mortal.discard(victim)
-    stage.cluster.heal()
+    return is_struck
 
 
 def certificate(stage, dice):
