@@ -67,6 +67,32 @@ import Testing
     }
 }
 
+/// `tandem-lab` shrinks only what has failed, so that no build that passes would try it.
+@Suite struct ShrinkingTests {
+    #if !DEBUG
+        @Test func `a failing seed is cut to a few faults, which repeat it`() async throws {
+            let settings = SimulationRun.Settings(planted: .skipFsync)
+            let found = try #require(
+                await onThread {
+                    (1...UInt64(20)).lazy.map { SimulationRun(seed: $0, settings: settings).run() }
+                        .first { $0.violation != nil && $0.strikes.count >= 4 }
+                })
+            let (smaller, strikes) = await onThread {
+                let shrunk = Shrinking(found, settings: settings)
+                return (shrunk.report, shrunk.strikes)
+            }
+            // A sync that was left out shows only after a crash.
+            #expect((1..<found.strikes.count).contains(strikes.count))
+            let again = await onThread { [settings] in
+                var settings = settings
+                settings.strikes = strikes
+                return SimulationRun(seed: found.seed, settings: settings).run()
+            }
+            #expect(again.violation != nil && again.traceHash == smaller.traceHash)
+        }
+    #endif
+}
+
 /// Runs one long computation on a thread of its own: on the shared pool it would hold up every test beside it.
 private func onThread<Result: Sendable>(_ work: @escaping @Sendable () -> Result) async -> Result {
     await withCheckedContinuation { continuation in
