@@ -24,7 +24,7 @@ struct Disk: ParsableCommand {
         case all
     }
 
-    @Option(help: "Events in all.") var events = 10_000_000
+    @Option(help: "Events in all.") var events = 10_500_000
     @Option(help: "Customers who have them.") var customers = 1_000_000
     @Option(help: "Customers who are looked up.") var lookups = 2_000
     @Option(help: "Of which events the attributes are sealed. With none or all, only the size is measured.")

@@ -19,26 +19,29 @@ struct Journeys: Sendable {
     private static let media = ["voice", "chat", "email", "message"]
     private static let begin = Instant(microseconds: 1_760_000_000_000_000)
     private static let length = Span.milliseconds(300)
+    /// One of so many contacts is that of a regular, and one of so many customers is a regular.
+    private static let (round, customersOfRegular) = (21, 50)
 
     let customers: Int
 
     static func customer(_ number: Int) -> CustomerID { CustomerID(name("p", number)) }
 
-    private func draw(_ random: inout SeededRandom) -> Int { Int(random.pick(0...Int64(customers - 1))) }
+    /// Whose contact it is. Customers take turns, so that each has a journey; between them come the regulars.
+    private func customer(of contact: Int) -> Int {
+        let (rounds, place) = contact.quotientAndRemainder(dividingBy: Self.round)
+        guard place == 0 else { return (contact - rounds - 1) % customers }
+        return Int(StableHash.combine(UInt64(contact), 0) % UInt64(max(1, customers / Self.customersOfRegular)))
+    }
 
-    /// Who has the most events after so many contacts: the worst case of a lookup. Most others have ten or none.
+    /// Who has the most events after so many contacts: the worst case of a lookup. Most others have ten.
     func longest(_ count: Int, after contacts: Int) -> [(customer: Int, events: Int)] {
         var events = [Int](repeating: 0, count: customers)
-        for number in 0..<contacts {
-            var random = SeededRandom(seed: UInt64(number))
-            events[draw(&random)] += Self.eventsOfContact
-        }
+        for number in 0..<contacts { events[customer(of: number)] += Self.eventsOfContact }
         return events.indices.sorted { events[$0] > events[$1] }.prefix(count).map { ($0, events[$0]) }
     }
 
     func contact(_ number: Int) -> Contact {
         var random = SeededRandom(seed: UInt64(number))
-        let customer = draw(&random)
         let conversation = ConversationID(Self.name("c", number))
         let agent = Attribute("agent", "agent-\(random.pick(1...2_000))")
         let queue = Attribute("queue", "queue-\(random.pick(1...200))")
@@ -57,7 +60,7 @@ struct Journeys: Sendable {
                 }
             return JourneyEvent(type, at: now, of: conversation, attributes)
         }
-        return Contact(customer: customer, events: events)
+        return Contact(customer: customer(of: number), events: events)
     }
 
     /// Bytes of `{"customer":"…","type":"…","time":"…","conversation":"…","attributes":{"…":"…"}}` and the end of the line.
