@@ -34,6 +34,7 @@ extension CE05Tests {
         try await centre.agents("ann-e")
         try await centre.queue("mail-e", ["alertSeconds": ["email": 60]], of: ["ann-e"])
         let id = try await customer("Kim", "kim@example.test", segment: "gold")
+        try await treatment("kind-e", for: "mail-e", ["agentMessage": "Be kind"])
         try await centre.goOnQueue("ann-e")
         func ring(about item: String) async throws -> String {
             try await centre.get(
@@ -52,6 +53,7 @@ extension CE05Tests {
                 let known = try #require(offer?["customer"], "\(event)")
                 #expect(known["id"]?.text == id && known["name"] == "Kim" && known["segment"] == "gold", "\(known)")
                 #expect(known["facts"]?["pendingInteractions"] == 0)
+                #expect(offer?["agentMessage"] == "Be kind")
                 let order = known["journey"]?.list.first { $0["type"] == "order.placed" }
                 #expect(order?["attributes"]?["item"]?.text == item, "\(known)")
                 return
