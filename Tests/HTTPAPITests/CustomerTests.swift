@@ -112,6 +112,17 @@ import Testing
         }
     }
 
+    @Test func `who may forget a customer can find that one by an address, and change nothing`() async throws {
+        try await TestServer.run { server in
+            let (source, officer) = (try server.client("integration"), try server.client("compliance"))
+            let made = try await source.send("POST", "/api/v1/customers", json: ["emails": ["zoe@example.org"]])
+            let id = try made.text("id")
+            let found = try await officer.send("GET", "/api/v1/customers?email=zoe@example.org").body
+            #expect(found["items"]?.list?.map { $0["id"]?.text } == [id])
+            #expect(try await officer.send("PATCH", "/api/v1/customers/\(id)", json: ["name": "Z"]).status == 403)
+        }
+    }
+
     @Test(.timeLimit(.minutes(1)))
     func `the last word of a customer about a purpose counts, whoever tells it and however late`() async throws {
         try await TestServer.run { server in

@@ -18,7 +18,7 @@ enum CustomerRoutes {
             answers: [.init(status: 201, note: "Created; committed before the answer.", schema: .customerView)],
             handler: create),
         Route(
-            method: "GET", template: all, summary: "Find customers by an identifier", roles: roles,
+            method: "GET", template: all, summary: "Find customers by an identifier", roles: roles + [.compliance],
             query: CustomerIdentifier.Kind.allCases.map {
                 .init(
                     name: $0.rawValue, schema: .text(1...CustomerIdentifier.longest, pattern(of: $0)),
