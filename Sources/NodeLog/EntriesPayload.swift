@@ -17,7 +17,9 @@ package enum EntriesPayload {
 
     /// The commit and the entries, or `nil` where the bytes are not exactly the `header.count` entries it promises.
     package static func decode(_ raw: [UInt8], header: RecordHeader) -> (commit: UInt64, entries: [StoredEntry])? {
-        guard raw.count >= prefix, Int(header.count) <= (raw.count - prefix) / framing else { return nil }
+        guard raw.count >= prefix, Int(header.count) <= (raw.count - prefix) / framing,
+            raw.little64(at: 0) <= LogLimits.index
+        else { return nil }
         var entries: [StoredEntry] = []
         entries.reserveCapacity(Int(header.count))
         var place = prefix
@@ -82,5 +84,6 @@ struct GroupState: Sendable, Equatable {
         snapshot = StoredMark(index: raw.little64(at: 24), term: raw.little64(at: 32))
         floor = raw.little64(at: 40)
         isForgotten = raw[56] & 2 != 0
+        guard max(hardState.commit, snapshot.index, floor, index ?? 0) <= LogLimits.index else { return nil }
     }
 }

@@ -8,6 +8,8 @@ public enum LogLimits {
     public static let rawBytes = entryBytes + 1_024
     /// Entries in one record.
     public static let entriesPerRecord = 4_096
+    /// No file names a higher index: what follows it can still be counted.
+    static let index = UInt64.max - UInt64(entriesPerRecord)
     /// Groups of one node; the votes file has a block for each.
     public static let groups = 4_096
     /// Shorter payloads are stored as they are.

@@ -128,7 +128,7 @@ package struct RecordHeader: Sendable, Equatable {
         guard position.offset == UInt32(offset), position.segment == segment || anyEpoch,
             rawLength <= LogLimits.rawBytes, storedLength <= rawLength, index > 0, count <= LogLimits.entriesPerRecord,
             (type == .entries) == (count > 0), offset + recordLength <= bytes.count,
-            index <= UInt64.max - UInt64(LogLimits.entriesPerRecord)
+            index <= LogLimits.index
         else { return nil }
     }
 }

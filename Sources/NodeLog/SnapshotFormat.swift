@@ -33,7 +33,7 @@ extension SnapshotHeader {
         guard bytes.count >= Self.size, bytes.little32(at: 0) == Self.magic, bytes.little32(at: 4) == Self.version,
             bytes.little32(at: 40) == CRC32C.checksum(bytes, in: 0..<40),
             bytes.little32(at: 12) <= LogLimits.snapshotHeaderBytes,
-            bytes.little32(at: 16) <= LogLimits.snapshotHeaderBytes
+            bytes.little32(at: 16) <= LogLimits.snapshotHeaderBytes, bytes.little64(at: 24) <= LogLimits.index
         else { return nil }
         self.init(
             group: bytes.little32(at: 8),
