@@ -134,6 +134,28 @@ import Testing
         #expect(pieces.load(ordering: .relaxed) == expected)
     }
 
+    @Test func `on a disk that is low entries are refused though a segment has room, and votes are kept`() throws {
+        func low(_ folder: Folder) throws -> sending WriteAheadLog {
+            var settings = Self.settings
+            settings.reserveFreeBytes = .max
+            let disk = try POSIXDisk(root: folder.path)
+            let log = try WriteAheadLog.open(disk, identity: Sample.identity, settings: settings).log
+            _ = try log.prepare()
+            return log
+        }
+        let (folder, results) = (Folder(), Results())
+        let thread = LogThread(log: try low(folder)) { error in results.deaths.withLock { $0.append(error) } }
+        let vote = LogItem.hardState(group: 1, StoredHardState(term: 1, vote: 1, commit: 0))
+        for item in [.entries(group: 1, [Sample.entry(1, term: 1)]), vote] {
+            #expect(thread.submit([item]) { results.add($0) } == .accepted)
+        }
+        thread.start()
+        thread.stop()
+        #expect(results.all == [.refused(.reserve), .durable] && results.died.isEmpty)
+        let group = try LogInspector(try POSIXDisk(root: folder.path)).verify().groups.first
+        #expect(group?.hardState.vote == 1 && group?.entries == [])
+    }
+
     @Test func `the queue is bounded, and one bad submission harms no other`() throws {
         let folder = Folder()
         let results = Results()

@@ -58,7 +58,6 @@ public final class LogThread: Sendable {
         /// Somebody waits for the next segment.
         var isHurried = false
         var counters = LogCounters()
-        var space = LogSpace.ample
     }
 
     private let queue = Mutex(Queue())
@@ -136,9 +135,6 @@ public final class LogThread: Sendable {
     public func hurry() { queue.withLock { $0.isHurried = true } }
 
     public var counters: LogCounters { queue.withLock { $0.counters } }
-
-    /// Whether the node should go on proposing.
-    public var space: LogSpace { queue.withLock { $0.space } }
 
     /// Writes what waits, ends the thread and waits for its end; once, after ``start()``.
     public func stop() {
@@ -239,9 +235,17 @@ public final class LogThread: Sendable {
 
     private func prepare(_ log: WriteAheadLog) throws(LogError) -> Bool {
         let isUnfinished = try log.prepare()
-        let space = log.space
-        queue.withLock { ($0.space, $0.isHurried) = (space, $0.isHurried && isUnfinished) }
+        queue.withLock { $0.isHurried = $0.isHurried && isUnfinished }
         return isUnfinished
+    }
+
+    /// Entries wait while the disk is low, not only once the segments are used up: without room for snapshots the log
+    /// could never be cut again.
+    private func append(_ items: [LogItem], to log: WriteAheadLog) throws(LogError) {
+        if log.space == .reserve {
+            for case .entries(_, let entries) in items where !entries.isEmpty { throw .reserve }
+        }
+        try log.append(items)
     }
 
     private func write(_ batch: [Work], _ log: WriteAheadLog, _ refusedRound: inout UInt64) throws(LogError) {
@@ -260,7 +264,7 @@ public final class LogThread: Sendable {
             }
         }
         if !completions.isEmpty {
-            do throws(LogError) { try log.append(items) } catch {
+            do throws(LogError) { try append(items, to: log) } catch {
                 guard !error.isFatal else { throw error }
                 completions = try writeOneByOne(batch, log, &refusedRound)
             }
@@ -290,7 +294,7 @@ public final class LogThread: Sendable {
                 continue
             }
             do throws(LogError) {
-                try log.append(items)
+                try append(items, to: log)
                 written.append(completion)
             } catch {
                 guard !error.isFatal else { throw error }
@@ -319,7 +323,6 @@ public final class LogThread: Sendable {
             queue.counters.bytes += UInt64(bytes)
             queue.counters.syncs += 1
             queue.counters.syncTime.add(duration)
-            queue.space = log.space
         }
         if fault != .acknowledgeBeforeDurable { for completion in completions { completion(.durable) } }
     }
