@@ -10,7 +10,7 @@ import signal
 import ssl
 import time
 
-from cluster import Cluster, Failed
+from cluster import Cluster, Failed, say
 
 PEER_PORT = 7101
 HTTP_PORT = 8081
@@ -18,6 +18,8 @@ ANSWER_LIMIT = 10.0
 # What a node tells of itself it knows at once.
 METRICS_LIMIT = 2.0
 ASK_LIMIT = 60.0
+# A node shows its own view, which follows the registry: at once, and every two seconds all the same.
+VIEW_LIMIT = 5.0
 ASK_PAUSE = 0.2
 ALIVE_LIMIT = 30.0
 # From the end of the faults; a move waits for replicas that catch up.
@@ -108,8 +110,13 @@ class FiveNodes(Cluster):
     def remove(self, name):
         """A node that keeps nothing and does not run is a member no more, and its data are gone."""
         self.control("node", "remove", name, "--yes")
-        if any(item["id"] == name for item in self.read("/cluster")["nodes"]):
-            raise Failed(f"{name} is a member after its removal", is_violation=True)
+        began = time.monotonic()
+        for other in sorted(set(self.processes) - self.stopped - {name}):
+            while any(item["id"] == name for item in self.read("/cluster", names=[other])["nodes"]):
+                if time.monotonic() - began > VIEW_LIMIT:
+                    raise Failed(f"to {other}, {name} is a member {VIEW_LIMIT:.0f} s after its removal", is_violation=True)
+                time.sleep(0.02)
+        say(f"{name} is removed, in every view after {time.monotonic() - began:.2f} s")
         shutil.rmtree(self.path("data", name))
 
     def invite(self, name, seeds):
