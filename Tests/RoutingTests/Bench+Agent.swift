@@ -81,7 +81,7 @@ extension Said<AgentState> {
     /// The queues to which the agent says that it is available.
     var announced: [String] {
         softToQueues.compactMap { word in
-            if case .available(let snapshot, _) = word.command, !snapshot.room.isZero { word.key } else { nil }
+            if case .available(let snapshot, _, _) = word.command, !snapshot.room.isZero { word.key } else { nil }
         }
     }
 }

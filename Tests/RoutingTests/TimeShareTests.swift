@@ -7,7 +7,7 @@ import Testing
     private var agent = Bench.agent(queues: [sales, QueueID("support")])
 
     private func shares(_ said: Said<AgentState>) -> [Int] {
-        said.softToQueues.compactMap { if case .available(let word, _) = $0.command { word.timeShare } else { nil } }
+        said.softToQueues.compactMap { if case .available(let word, _, _) = $0.command { word.timeShare } else { nil } }
     }
 
     private mutating func handle(_ key: String, for queue: String, seconds: Int64) -> [Int] {

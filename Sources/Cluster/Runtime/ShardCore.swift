@@ -338,6 +338,7 @@ final class ShardCore {
                     StreamMessage(target: message.target, method: message.method, payload: message.payload))
             case .soft: releases.append(.soft(message))
             case .confirmed: confirmed.append(.soft(message))
+            case .hint: effects.append(.soft(message))
             }
         }
         record.notices.join(decision.notices)

@@ -153,9 +153,12 @@ extension AgentTurn {
         var snapshot = word()
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
+        // Where words are instant, no two queues push at once.
+        let isShared = state.settings.queues.count > 1 && !snapshot.room.isZero && !context.wordsAreInstant
+        let sharing = isShared ? Array(state.settings.queues.prefix(SharedAgents.queueLimit)) : []
         for queue in queues {
             snapshot.timeShare = shares[queue]
-            outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards), to: queue.key))
+            outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards, queues: sharing), to: queue.key))
         }
     }
 }

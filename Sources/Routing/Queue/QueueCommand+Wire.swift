@@ -27,10 +27,15 @@ extension QueueCommand {
         case .decline(let ticket, let attempt, let agent, let why):
             write(7, ticket, attempt, agent, into: &writer)
             writer.write(why)
-        case .available(let snapshot, let awards):
-            writer.write(UInt8(8))
+        case .available(let snapshot, let awards, let queues):
+            writer.write(UInt8(queues.isEmpty ? 8 : 30))
             writer.write(snapshot)
             writer.write(UInt8(clamping: awards))
+            if !queues.isEmpty { writer.write(queues) }
+        case .spokenFor(let agent, let sequence):
+            writer.write(UInt8(31))
+            writer.write(agent)
+            writer.write(sequence)
         case .status(let ticket, let attempt, let agent): write(9, ticket, attempt, agent, into: &writer)
         case .acceptOffer(let offer, let agent):
             writer.write(UInt8(10))
@@ -151,6 +156,11 @@ extension QueueCommand {
         case 27: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
         case 28: self = .assign(try reader.read(), to: try reader.read(), try reader.read())
         case 29: self = .interactions(after: try reader.readOptional(), limit: try reader.read(UInt32.self))
+        case 30:
+            self = .available(
+                try reader.read(), awards: Int(try reader.read(UInt8.self)),
+                queues: try reader.readList(limit: SharedAgents.queueLimit))
+        case 31: self = .spokenFor(try reader.read(), sequence: try reader.readInstant())
         case let tag: throw .unknownTag("queue command", Int(tag))
         }
     }

@@ -22,13 +22,16 @@ public enum QueueCommand: EntityCommand, Equatable {
     /// The agent is done with an interaction.
     case worked(HandledWork, Ticket, AgentID)
     // From the agent, soft.
-    /// `awards` are under way and may be for what waits here: so many more of the best are bid.
-    case available(AgentSnapshot, awards: Int)
+    /// `awards` are under way and may be for what waits here: so many more of the best are bid. `queues`: all of the
+    /// agent's, where it has several and room for more.
+    case available(AgentSnapshot, awards: Int, queues: [QueueID] = [])
     case status(Ticket, attempt: UInt32, AgentID)
     // From other queues, soft.
     /// Asks how this queue stands.
     case measure(for: QueueID)
     case measured(QueueID, QueueMetrics)
+    /// A hint: on the agent's word of this sequence, the sender is about to give it the last that it has room for.
+    case spokenFor(AgentID, sequence: Instant)
     // From the desktop, requests.
     /// What waits is this agent's at once: ``Approach/taken`` or ``Approach/forced``.
     case assign(Ticket, to: AgentID, Approach)

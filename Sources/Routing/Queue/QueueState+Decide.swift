@@ -66,7 +66,8 @@ struct QueueTurn {
             if isOffered(ticket, attempt, agent) { putBack(ticket, .withdrawn) }
         case .decline(let ticket, let attempt, let agent, let why):
             if isOffered(ticket, attempt, agent) { decline(ticket, attempt, agent, why) }
-        case .available(let snapshot, let awards): available(snapshot, awards: awards)
+        case .available(let snapshot, let awards, let queues): available(snapshot, awards: awards, queues: queues)
+        case .spokenFor(let agent, let sequence): view.speakFor(agent, on: sequence)
         case .status(let ticket, let attempt, let agent): status(ticket, attempt, agent)
         case .assign(let ticket, let agent, let approach): return assign(ticket, to: agent, approach)
         case .acceptOffer(let offer, let agent): return accept(offer, agent)
@@ -254,7 +255,7 @@ struct QueueTurn {
         return context.planted == .late && queued.offered != nil
     }
 
-    private mutating func available(_ snapshot: AgentSnapshot, awards: Int) {
+    private mutating func available(_ snapshot: AgentSnapshot, awards: Int, queues: [QueueID]) {
         guard isAsked(snapshot.agent) else {
             return view.listen(to: view.outsiders.subtracting([snapshot.agent]), besides: state.roster.agents)
         }
@@ -266,6 +267,7 @@ struct QueueTurn {
         if view.isAway(snapshot.agent) { return giveUp(on: snapshot.agent) }
         guard isFree else { return }
         view.note(awards: awards, of: snapshot.agent)
+        view.shared.note(queues, of: snapshot.agent)
         send(bids(for: snapshot, awards: awards), to: snapshot.agent)
     }
 

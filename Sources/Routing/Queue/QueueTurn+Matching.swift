@@ -12,24 +12,39 @@ extension QueueTurn {
                 best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(for: best, takenBy: agent)
             // It may rather have to be kept for another medium, now that this is what its queue has for it.
             if context.wordsAreInstant { tellProspect(to: agent.agent, again: false) }
+            warnOtherQueues(of: agent, taking: best)
             tell(agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
         }
     }
 
+    /// Where the agent will have room for nothing else, it would refuse whatever they push (``SharedAgents``).
+    private mutating func warnOtherQueues(of agent: AgentSnapshot, taking queued: QueuedTicket) {
+        let queues = view.shared.queues(of: agent.agent)
+        guard !queues.isEmpty, agent.room.left(beside: queued.media, queued.label) == nil else { return }
+        for queue in queues where queue != state.id {
+            outgoing.append(.hint(QueueCommand.spokenFor(agent.agent, sequence: agent.sequence), to: queue.key))
+        }
+    }
+
     /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
-    /// be pushed to.
+    /// be pushed to. Whom another queue has spoken for comes last: no ticket waits because of a hint.
     private mutating func bestAgent(for queued: QueuedTicket) -> AgentSnapshot? {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
         let (roster, now) = (state.roster, context.now)
-        var (retryAt, fresh) = (view.retryAt, [AgentID]())
-        let best = choose(for: queued) { snapshot in
+        var (retryAt, fresh, spokenFor) = (view.retryAt, [AgentID](), Set<AgentID>())
+        var best = choose(for: queued) { snapshot in
             if queued.excludes(snapshot.agent) || !queued.admits(snapshot.agent, roster) { return false }
-            guard let window = view.bidWindow(of: snapshot.agent, at: now) else { return true }
-            retryAt = min(window.ends, retryAt ?? window.ends)
-            fresh.append(snapshot.agent)
+            if let window = view.bidWindow(of: snapshot.agent, at: now) {
+                retryAt = min(window.ends, retryAt ?? window.ends)
+                fresh.append(snapshot.agent)
+                return false
+            }
+            guard view.shared.isSpokenFor(snapshot.agent) else { return true }
+            spokenFor.insert(snapshot.agent)
             return false
         }
+        if best == nil, !spokenFor.isEmpty { best = choose(for: queued) { spokenFor.contains($0.agent) } }
         if best == nil {
             view.retryAt = retryAt
             awaited.formUnion(fresh)

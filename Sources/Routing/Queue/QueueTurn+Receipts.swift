@@ -17,10 +17,11 @@ extension QueueTurn {
 
     /// Where an agent was sought for this ticket, and this one was chosen.
     func receipt(for queued: QueuedTicket, to chosen: AgentSnapshot) -> Receipt {
-        let (now, roster) = (context.now, state.roster)
+        let (now, roster, isLastResort) = (context.now, state.roster, view.shared.isSpokenFor(chosen.agent))
         let others = others(than: chosen, for: queued) { snapshot in
             !queued.excludes(snapshot.agent) && queued.admits(snapshot.agent, roster)
                 && view.bidWindow(of: snapshot.agent, at: now) == nil
+                && view.shared.isSpokenFor(snapshot.agent) == isLastResort
         }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
         receipt.crew = crew(for: queued, asking: receipt.skills)

@@ -33,6 +33,8 @@ public struct QueueView: Sendable, Equatable {
     var prospects: [AgentID: Prospect] = [:]
     /// What agents were bid tentatively, and have not asked about since.
     var tentativeBids: [AgentID: [Bid]] = [:]
+    /// Whom other queues may push to, and have.
+    var shared = SharedAgents()
     /// When tickets that found only fresh agents are pushed again.
     var retryAt: Instant?
     /// How many tickets one decision ranks anew; simulation and tests, whose lines are short, take fewer.
@@ -62,6 +64,7 @@ public struct QueueView: Sendable, Equatable {
         if let last = heard[snapshot.agent], last >= snapshot.sequence { return false }
         heard[snapshot.agent] = snapshot.sequence
         hearReservation(snapshot)
+        shared.hear(snapshot)
         if snapshot.isAvailable {
             if !away.isEmpty { away.remove(snapshot.agent) }
             crew[snapshot.agent] = snapshot.skills
@@ -95,6 +98,11 @@ public struct QueueView: Sendable, Equatable {
         var free = snapshot
         free.room = alone
         reserving[snapshot.agent] = free
+    }
+
+    /// Another queue pushes to this agent; too late to matter where the agent has said something newer since.
+    mutating func speakFor(_ agent: AgentID, on sequence: Instant) {
+        if let last = heard[agent], last <= sequence { shared.speakFor(agent, on: sequence) }
     }
 
     /// Candidates for this medium stand in the order that the queue's rules prefer.
@@ -167,6 +175,7 @@ public struct QueueView: Sendable, Equatable {
     private mutating func forget(_ agents: Set<AgentID>) {
         for agent in agents {
             pool.forget(agent)
+            shared.forget(agent)
             goes(agent)
             (heard[agent], fresh[agent], reserving[agent], tentativeBids[agent]) = (nil, nil, nil, nil)
             away.remove(agent)

@@ -81,7 +81,9 @@ public struct Coverage: Sendable {
             defer { counts = [:] }
             var coverage = Coverage()
             for (tag, counted) in counts {
-                coverage.counts["\(tag.kind) \(tag.isEvent ? "event" : "command") \(counted.name)"] = counted.count
+                // A case may have a short and a long form.
+                let name = "\(tag.kind) \(tag.isEvent ? "event" : "command") \(counted.name)"
+                coverage.counts[name, default: 0] += counted.count
             }
             return coverage
         }

@@ -1,0 +1,76 @@
+import Primitives
+import Routing
+import Testing
+
+/// Queues that share agents keep out of each other's way (docs/decisions/0034-spoken-for.md).
+@Suite struct SharedAgentsTests {
+    private let help = QueueID("help")
+    private var queue = Bench.queue("ann", "ben")
+
+    /// - Returns: the sequence of its word.
+    @discardableResult
+    private mutating func free(_ agent: String, idle: Int64, chats: Int = 1) -> Instant {
+        let word = queue.snapshot(agent, free: [.chat: chats], idle: idle)
+        queue.give(.available(word, awards: 0, queues: [sales, help]))
+        queue.wait(AgentState.bidWindow)
+        return word.sequence
+    }
+
+    @Test func `an agent with room tells each of several queues of all, and one queue of none`() {
+        func told(_ queues: [QueueID], onQueue: Bool = true) -> [[QueueID]] {
+            var agent = Bench.agent(onQueue: onQueue, queues: queues)
+            return agent.give(.announce(sales)).softToQueues.compactMap {
+                if case .available(_, _, let all) = $0.command { all } else { nil }
+            }
+        }
+        #expect(told([help, sales]) == [[help, sales]])
+        #expect(told([sales]) == [[]])
+        #expect(told([help, sales], onQueue: false) == [[]])
+    }
+
+    @Test mutating func `a push that fills an agent is told to its other queues`() {
+        let sequence = free("ann", idle: 1)
+        #expect(queue.enqueue("c1").softToQueues == [To("help", .spokenFor(ann, sequence: sequence))])
+    }
+
+    @Test mutating func `a push that leaves room is told to nobody`() {
+        free("ann", idle: 1, chats: 2)
+        let said = queue.enqueue("c1")
+        #expect(said.offered(to: "ann") != nil && said.softToQueues.isEmpty)
+    }
+
+    @Test mutating func `who is spoken for comes last, and is in no receipt as passed`() throws {
+        let sequence = free("ann", idle: 1)
+        free("ben", idle: 2)
+        #expect(queue.give(.spokenFor(ann, sequence: sequence)).saysNothing)
+        #expect(queue.enqueue("c1").offered(to: "ben") != nil)
+        #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ben])
+        #expect(queue.enqueue("c2").offered(to: "ann") != nil, "nothing waits because of a hint")
+        #expect(try queue.audited().flaws.isEmpty)
+    }
+
+    @Test mutating func `of several who are spoken for the best is taken`() {
+        let sequences = [ben: free("ben", idle: 2), ann: free("ann", idle: 1)]
+        for (agent, sequence) in sequences { queue.give(.spokenFor(agent, sequence: sequence)) }
+        #expect(queue.enqueue("c1").offered(to: "ann") != nil)
+        #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ann, ben])
+    }
+
+    @Test(arguments: [true, false]) mutating func `a later word of the agent counts more`(hintComesFirst: Bool) {
+        let sequence = free("ann", idle: 1)
+        free("ben", idle: 2)
+        if hintComesFirst { queue.give(.spokenFor(ann, sequence: sequence)) }
+        free("ann", idle: 1)
+        if !hintComesFirst { queue.give(.spokenFor(ann, sequence: sequence)) }
+        #expect(queue.enqueue("c1").offered(to: "ann") != nil)
+    }
+
+    @Test mutating func `a hint holds against the word that it has overtaken`() {
+        free("ann", idle: 1)
+        free("ben", idle: 2)
+        let word = queue.snapshot("ann", idle: 1)
+        queue.give(.spokenFor(ann, sequence: word.sequence))
+        queue.give(.available(word, awards: 0))
+        #expect(queue.enqueue("c1").offered(to: "ben") != nil)
+    }
+}
