@@ -30,13 +30,21 @@ public struct KeyStore: Sendable {
         }
     }
 
-    /// The customer with its last events opened. What this node's replica has will do: a key never changes.
+    /// The customer with its last events opened.
     public func open(_ customer: CustomerView) async throws -> CustomerView {
         let sealed = customer.history.events.filter(\.isSealed)
         guard !sealed.isEmpty else { return customer }
-        let near = await system.node.replica(of: DataKeysState.id(of: customer.id), as: DataKeysState.self)?.keys
-        if let near, sealed.allSatisfy(near.has(keyOf:)) { return customer.opened(with: near, by: sealer) }
-        return customer.opened(with: try await keys(of: customer.id), by: sealer)
+        return customer.opened(with: try await keys(opening: sealed, of: customer.id).keys, by: sealer)
+    }
+
+    /// What this node's replica has will do where it opens these events: a key never changes.
+    /// - Returns: with them, whether they are the leader's, so that there are no others.
+    public func keys(
+        opening events: [JourneyEvent], of customer: CustomerID
+    ) async throws -> (keys: CustomerKeys, areAll: Bool) {
+        let near = await system.node.replica(of: DataKeysState.id(of: customer), as: DataKeysState.self)?.keys
+        if let near, events.allSatisfy(near.has(keyOf:)) { return (near, false) }
+        return (try await keys(of: customer), true)
     }
 
     /// With the lasting key, made if need be; nil where there is no such customer.

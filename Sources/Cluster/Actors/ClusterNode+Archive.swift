@@ -302,6 +302,13 @@ extension ClusterNode {
     }
 }
 
+extension [ArchivedEntry] {
+    /// Whether nothing stands before this page of an archive: it is short, and not for its bytes.
+    public func isLastPage(askedFor limit: Int) -> Bool {
+        count < Swift.min(limit, ArchivePage.limit) && reduce(0) { $0 + $1.size } < ArchivePage.bytes
+    }
+}
+
 extension ArchivePage {
     /// The newest of these, each once: a part may have ended between two looks.
     fileprivate func cut(_ entries: [ArchivedEntry]) -> [ArchivedEntry] {

@@ -15,6 +15,8 @@ struct ShardArchive: WireValue, Equatable {
     /// Entries that there ever were.
     private var count: UInt64 = 0
     private var entries: [ArchivedEntry] = []
+    /// A hash of each one's owner: these lie side by side in memory, and the owners anywhere.
+    private var owners: [UInt64] = []
     private var bytes = 0
     /// When the first of them came.
     private var begun: Instant?
@@ -30,6 +32,7 @@ struct ShardArchive: WireValue, Equatable {
             owner: Self.owner(entity), place: ArchivePlace(time: item.time.microseconds, number: count),
             content: item.content)
         entries.append(entry)
+        owners.append(StableHash.of(entry.owner))
         bytes += entry.size
     }
 
@@ -52,7 +55,7 @@ struct ShardArchive: WireValue, Equatable {
     mutating func endPart(of limit: Int, at now: Instant) -> ArchivePart? {
         guard bytes >= limit || isOld(at: now) else { return nil }
         let part = ArchivePart(number: parts.upperBound, entries: entries)
-        (entries, bytes, begun) = ([], 0, nil)
+        (entries, owners, bytes, begun) = ([], [], 0, nil)
         endings.append(now)
         parts = parts.lowerBound..<part.number + 1
         return part
@@ -60,7 +63,8 @@ struct ShardArchive: WireValue, Equatable {
 
     /// What an entity has here before a place, in no order.
     func entries(of entity: EntityID, before place: ArchivePlace) -> [ArchivedEntry] {
-        entries.of(entity, before: place)
+        let hash = StableHash.of(Self.owner(entity))
+        return owners.indices.filter { owners[$0] == hash }.map { entries[$0] }.of(entity, before: place)
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -79,6 +83,7 @@ struct ShardArchive: WireValue, Equatable {
         count = try reader.readVariable()
         begun = try reader.readOptional()
         for _ in 0..<(try reader.readCount(each: 4)) { entries.append(try ArchivedEntry(from: &reader)) }
+        owners = entries.map { StableHash.of($0.owner) }
         bytes = entries.reduce(0) { $0 + $1.size }
     }
 }

@@ -67,7 +67,7 @@ struct ArchiveList {
                     try await node.archived(count, of: source.entity, before: source.before)
                 }
             sources[index].entries = page.reversed()
-            sources[index].isOver = page.isEmpty
+            sources[index].isOver = page.isLastPage(askedFor: count)
             sources[index].before = page.last?.place ?? source.before
         }
         let newest = sources.indices.compactMap { index in

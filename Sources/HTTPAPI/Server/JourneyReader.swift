@@ -7,7 +7,7 @@ import Routing
 struct JourneyReader {
     private let system: TandemSystem
     /// Asked for at the first sealed event of each.
-    private var keys: [EntityID: CustomerKeys] = [:]
+    private var keys: [CustomerID: (keys: CustomerKeys, areAll: Bool)] = [:]
     private var list: ArchiveList
 
     /// - Parameter count: entries to be read at once of each customer.
@@ -19,9 +19,15 @@ struct JourneyReader {
     mutating func next() async throws -> (event: JourneyEvent, cursor: ArchiveList.Cursor)? {
         guard let item = try await list.next() else { return nil }
         let event = try JourneyEvent(archived: item.content)
-        if event.isSealed, keys[item.entity] == nil {
-            keys[item.entity] = try await KeyStore(system).keys(of: CustomerID(item.entity.key))
-        }
-        return (event.opened(with: keys[item.entity] ?? CustomerKeys(), by: system.node.world.sealer), item.cursor)
+        guard event.isSealed else { return (event, item.cursor) }
+        let keys = try await keys(for: event, of: CustomerID(item.entity.key))
+        return (event.opened(with: keys, by: system.node.world.sealer), item.cursor)
+    }
+
+    private mutating func keys(for event: JourneyEvent, of customer: CustomerID) async throws -> CustomerKeys {
+        if let known = keys[customer], known.areAll || known.keys.has(keyOf: event) { return known.keys }
+        let found = try await KeyStore(system).keys(opening: [event], of: customer)
+        keys[customer] = found
+        return found.keys
     }
 }

@@ -29,7 +29,8 @@ enum ArchiveBlock {
     }
 
     /// The entries of a block; nil where it is damaged.
-    static func decode(_ bytes: [UInt8]) -> [ArchivedEntry]? {
+    /// - Parameter wanted: only those of this owner, behind the first one, by which a block is known.
+    static func decode(_ bytes: [UInt8], of wanted: String? = nil) -> [ArchivedEntry]? {
         let (rawLength, length) = (Int(bytes.little32(at: 0)), Int(bytes.little32(at: 4)))
         guard bytes.count > headerSize, length == bytes.count - headerSize, rawLength <= rawLimit else { return nil }
         let stored = headerSize..<bytes.count
@@ -37,20 +38,22 @@ enum ArchiveBlock {
         guard checksum == bytes.little32(at: 8) else { return nil }
         let raw =
             rawLength == length ? Array(bytes[stored]) : LZ4Block.decompress(bytes, in: stored, rawLength: rawLength)
-        return raw.flatMap(entries)
+        return raw.flatMap { entries($0, of: wanted) }
     }
 
-    private static func entries(_ raw: [UInt8]) -> [ArchivedEntry]? {
+    private static func entries(_ raw: [UInt8], of wanted: String?) -> [ArchivedEntry]? {
         var reader = VariableReader(raw)
         var entries: [ArchivedEntry] = []
         var (owner, place) = ("", ArchivePlace(time: 0, number: 0))
+        var isWanted = wanted == nil
         while !reader.isAtEnd {
             guard let name = reader.text(), let time = reader.number(from: UInt64(bitPattern: place.time)),
-                let number = reader.number(from: place.number), let content = reader.run()
+                let number = reader.number(from: place.number), let content = reader.slice()
             else { return nil }
-            if !name.isEmpty { owner = name }
+            if !name.isEmpty { (owner, isWanted) = (name, wanted == nil || name == wanted) }
             place = ArchivePlace(time: Int64(bitPattern: time), number: number)
-            entries.append(ArchivedEntry(owner: owner, place: place, content: content))
+            guard isWanted || entries.isEmpty else { continue }
+            entries.append(ArchivedEntry(owner: owner, place: place, content: Array(content)))
         }
         return entries
     }

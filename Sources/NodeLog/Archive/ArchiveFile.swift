@@ -46,10 +46,12 @@ struct ArchiveFile {
         return try block(number, of: file)
     }
 
-    func block(_ number: Int, of file: any DiskFile) throws(ArchiveError) -> [ArchivedEntry] {
+    /// - Parameter owner: only its entries, behind the first one of the block.
+    func block(_ number: Int, of file: any DiskFile, owner: String? = nil) throws(ArchiveError) -> [ArchivedEntry] {
         let block = directory.blocks[number]
         guard block.offset <= footer.directory, UInt64(block.length) <= footer.directory - block.offset,
-            let entries = ArchiveBlock.decode(try Self.read(file, at: block.offset, count: Int(block.length), name)),
+            let entries = ArchiveBlock.decode(
+                try Self.read(file, at: block.offset, count: Int(block.length), name), of: owner),
             entries.first?.owner == block.owner, entries.first?.place == block.place
         else { throw .damaged(name) }
         return entries
@@ -66,7 +68,8 @@ struct ArchiveFile {
         var found: [ArchivedEntry] = []
         while true {
             blocksRead += 1
-            found += try block(next, of: file).filter { $0.owner == owner && $0.place < place }.reversed()
+            let entries = try block(next, of: file, owner: owner)
+            found += entries.filter { $0.owner == owner && $0.place < place }.reversed()
             // What stands before the first one of a block is in the block before it.
             guard found.count < limit, next > 0, directory.blocks[next].owner >= owner else { break }
             next -= 1

@@ -56,11 +56,14 @@ struct VariableReader {
         return Int(number)
     }
 
-    mutating func run() -> [UInt8]? {
+    mutating func run() -> [UInt8]? { slice().map(Array.init) }
+
+    /// A run that is not copied.
+    mutating func slice() -> ArraySlice<UInt8>? {
         guard let count = count() else { return nil }
         defer { place += count }
-        return Array(bytes[place..<place + count])
+        return bytes[place..<place + count]
     }
 
-    mutating func text() -> String? { run().flatMap { String(validating: $0, as: UTF8.self) } }
+    mutating func text() -> String? { slice().flatMap { $0.isEmpty ? "" : String(validating: $0, as: UTF8.self) } }
 }
