@@ -10,16 +10,17 @@ let strict: [SwiftSetting] = [
 ]
 
 // Tests of the optimized build hold optimized code against what it must do; to optimize them, too, takes minutes.
-let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone", "-gnone"], .when(configuration: .release))]
 
 // Programs carry the Swift runtime within them: one file to copy, and no calls through the dynamic linker's tables
 // (docs/decisions/0024-static-runtime.md).
 let standalone: [LinkerSetting] = [
+    .unsafeFlags(["-use-ld=lld"]),
     .unsafeFlags(
         [
-            "-static-stdlib", "-use-ld=lld", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims",
+            "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims",
             "-l_FoundationCollections", "-lswiftSynchronization",
-        ], .when(configuration: .release))
+        ], .when(configuration: .release)),
 ]
 
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
@@ -27,8 +28,8 @@ let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
-let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
 let hummingbirdCore = Target.Dependency.product(name: "HummingbirdCore", package: "hummingbird")
+let httpTypes = Target.Dependency.product(name: "HTTPTypes", package: "swift-http-types")
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
@@ -41,6 +42,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
         .package(
             url: "https://github.com/hummingbird-project/hummingbird", exact: "2.28.1", traits: ["FullFoundation"]),
+        .package(url: "https://github.com/apple/swift-http-types", exact: "1.8.0", traits: []),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", exact: "2.13.0"),
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
     ],
@@ -85,7 +87,7 @@ let package = Package(
             dependencies: [
                 "Primitives", "JSONDocuments", "RuleDocuments", "Membership", "NodeLog", "Routing", "Cluster",
                 "ContactCentre", "SecureTransport",
-                hummingbird, hummingbirdCore, lifecycle, nio, nioPosix, nioHTTP1, logging,
+                hummingbirdCore, httpTypes, lifecycle, nio, nioPosix, nioHTTP1, logging,
             ], exclude: ["README.md"], swiftSettings: strict),
         .target(
             name: "Simulation",
@@ -195,8 +197,7 @@ let package = Package(
             dependencies: [
                 "HTTPAPI", "JSONDocuments", "Primitives", "Membership", "Routing", "Cluster", "ContactCentre",
                 "SecureTransport",
-                "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbird,
-                hummingbirdCore,
+                "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes,
             ], swiftSettings: tests),
         .testTarget(
             name: "TandemctlTests", dependencies: ["OperatorCommands", "APIClient", "NodeLog", "NodeIO"],

@@ -1,7 +1,7 @@
 import Cluster
 import HTTPAPI
 import NodeIO
-import Hummingbird
+import HTTPTypes
 import HummingbirdCore
 import Logging
 import NIOCore

@@ -34,7 +34,7 @@ enum ImportTable {
         "NodeIO": Row(4, "Primitives NodeLog Cluster NIOCore Yams Dispatch Foundation Glibc Synchronization"),
         "HTTPAPI": Row(
             4,
-            "Primitives JSONDocuments RuleDocuments Membership NodeLog Routing Cluster ContactCentre SecureTransport Hummingbird "
+            "Primitives JSONDocuments RuleDocuments Membership NodeLog Routing Cluster ContactCentre SecureTransport HTTPTypes "
                 + "HummingbirdCore ServiceLifecycle NIOCore NIOPosix NIOHTTP1 Logging Synchronization"),
         "Simulation": Row(
             4,

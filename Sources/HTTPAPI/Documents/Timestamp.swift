@@ -4,6 +4,9 @@ import Primitives
 /// Moments as the API writes them: RFC 3339 in UTC with milliseconds.
 enum Timestamp {
     private static let dayLength: Int64 = 86_400_000
+    /// 1970 began on a Thursday.
+    private static let weekdays = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"]
+    private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
     static func text(_ instant: Instant) -> String {
         let milliseconds = instant.milliseconds
@@ -26,6 +29,15 @@ enum Timestamp {
         bytes.append(digit(rest % 10))
         bytes.append(UInt8(ascii: "Z"))
         return String(decoding: bytes, as: UTF8.self)
+    }
+
+    /// `Sun, 06 Nov 1994 08:49:37 GMT`, for the `Date` of a response (RFC 9110 section 5.6.7); from 1970 on.
+    static func httpDate(_ instant: Instant) -> String {
+        let seconds = max(0, instant.milliseconds / 1_000)
+        let (day, second) = seconds.quotientAndRemainder(dividingBy: 86_400)
+        let date = CivilTime(day: day).date
+        return "\(weekdays[Int(day % 7)]), \(padded(date.day, 2)) \(months[Int(date.month) - 1]) \(date.year) "
+            + "\(padded(second / 3_600, 2)):\(padded(second / 60 % 60, 2)):\(padded(second % 60, 2)) GMT"
     }
 
     private static func digit(_ number: Int64) -> UInt8 { UInt8(ascii: "0") + UInt8(number) }

@@ -1,23 +1,23 @@
 import Cluster
-import Hummingbird
+import HTTPTypes
 import HummingbirdCore
 internal import JSONDocuments
 import Logging
 import NIOCore
+import NIOHTTP1
 import Primitives
 import SecureTransport
 
 /// Takes a request through its checks to its route, and makes a response of whatever comes back.
 ///
 /// Order of the checks: path, method, token, role, `Accept`, query, headers, size, type and form of the body, fields.
-struct APIResponder: HTTPResponder {
-    typealias Context = APIContext
+struct APIResponder {
     /// Bytes of a request body.
     static let bodyLimit = 1 << 20
-    private static let traceField = HTTPFields.Key(RequestTrace.header)
-    private static let keyField = HTTPFields.Key("Idempotency-Key")
-    private static let lastEventField = HTTPFields.Key("Last-Event-ID")
-    private static let positionField = HTTPFields.Key(WritePositions.header)
+    private static let traceField = HTTPField.Name(RequestTrace.header)
+    private static let keyField = HTTPField.Name("Idempotency-Key")
+    private static let lastEventField = HTTPField.Name("Last-Event-ID")
+    private static let positionField = HTTPField.Name(WritePositions.header)
 
     private let table: RouteTable
     private let services: APIServices
@@ -27,7 +27,16 @@ struct APIResponder: HTTPResponder {
         self.services = services
     }
 
-    func respond(to request: Request, context: APIContext) async throws -> Response {
+    /// - Throws: where the response cannot be written whole; the connection is closed then.
+    func respond(to request: Request, through writer: consuming ResponseWriter, on channel: any Channel) async throws {
+        let response = await response(to: request, on: channel)
+        do { try await writer.write(response: response.head, body: response.body) } catch is HTTPParserError {
+            // The server would answer this one with a second response.
+            throw ChannelError.inputClosed
+        }
+    }
+
+    private func response(to request: Request, on channel: any Channel) async -> Response {
         let isHead = request.head.method == .head
         let trace = RequestTrace(continuing: request.head.headerFields.value(Self.traceField))
         let began = services.now
@@ -36,7 +45,7 @@ struct APIResponder: HTTPResponder {
         do {
             let admitted = try admit(request)
             isAdmitted = !admitted.route.isPublic
-            let answer = try await answer(request, admitted, context, trace)
+            let answer = try await answer(request, admitted, channel, trace)
             services.logger.debug(
                 "request answered",
                 metadata: [
@@ -112,7 +121,7 @@ struct APIResponder: HTTPResponder {
     }
 
     private func answer(
-        _ request: Request, _ admitted: Admitted, _ context: APIContext, _ trace: RequestTrace
+        _ request: Request, _ admitted: Admitted, _ channel: any Channel, _ trace: RequestTrace
     ) async throws -> APIAnswer {
         let route = admitted.route
         let headers = request.head.headerFields
@@ -122,7 +131,6 @@ struct APIResponder: HTTPResponder {
         let query = try route.values(of: admitted.target.query)
         let key = try RequestHeaders.idempotencyKey(route.isKeyed ? headers.value(Self.keyField) : nil)
         let (body, hash) = try await body(request, route)
-        let channel = context.channel
         let asked = APIRequest(
             method: route.method, path: String(path(request)), parameters: admitted.parameters, query: query,
             principal: admitted.principal, body: body, bodyHash: hash, idempotencyKey: key, ifMatch: headers[.ifMatch],
@@ -230,13 +238,14 @@ struct APIResponder: HTTPResponder {
 
     private func headers(_ list: [(name: String, value: String)], _ trace: RequestTrace) -> HTTPFields {
         var fields = HTTPFields()
+        fields[.date] = Timestamp.httpDate(services.now)
         fields.reserveCapacity(list.count + 6)
         fields[.cacheControl] = "no-store"
         if let name = Self.traceField { fields[name] = trace.text }
         // The next request goes to another node.
         if services.node.drains { fields[.connection] = "close" }
         for (name, value) in list {
-            if let name = HTTPFields.Key(name) { fields[name] = value }
+            if let name = HTTPField.Name(name) { fields[name] = value }
         }
         return fields
     }
@@ -244,5 +253,5 @@ struct APIResponder: HTTPResponder {
 
 extension HTTPFields {
     /// A field by its name, in any case of letters.
-    fileprivate func value(_ name: Key?) -> String? { name.flatMap { self[$0] } }
+    fileprivate func value(_ name: HTTPField.Name?) -> String? { name.flatMap { self[$0] } }
 }

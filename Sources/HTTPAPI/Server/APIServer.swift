@@ -1,6 +1,5 @@
 public import Cluster
 public import ContactCentre
-import Hummingbird
 import HummingbirdCore
 public import Logging
 public import NIOCore
@@ -97,23 +96,24 @@ public struct APIServer: Service {
                 maxHeaderFieldCount: UnreadableRequest.fieldLimit))
         let (tls, limit) = (settings.tls, settings.requestLimit)
         let drain = ConnectionDrain()
-        let application = Application(
-            responder: APIResponder(table: RouteTable(APIRoutes.all), services: services),
-            server: HTTPServerBuilder { [executor] responder in
-                let http = HTTP1Channel(responder: responder, configuration: configuration)
-                let plain = FrontedChannel(base: http) { RequestDeadline(limit: limit) }
-                guard let tls else { return DrainedChannel(base: plain, drain: drain, executor: executor) }
-                let secure = FrontedChannel(base: plain) { try tls.makeServerHandler() }
-                return DrainedChannel(base: secure, drain: drain, executor: executor)
-            },
-            configuration: ApplicationConfiguration(
+        let responder = APIResponder(table: RouteTable(APIRoutes.all), services: services)
+        let server = try HTTPServerBuilder { [executor] responder in
+            let http = HTTP1Channel(responder: responder, configuration: configuration)
+            let plain = FrontedChannel(base: http) { RequestDeadline(limit: limit) }
+            guard let tls else { return DrainedChannel(base: plain, drain: drain, executor: executor) }
+            let secure = FrontedChannel(base: plain) { try tls.makeServerHandler() }
+            return DrainedChannel(base: secure, drain: drain, executor: executor)
+        }.buildServer(
+            configuration: ServerConfiguration(
                 address: .hostname(settings.host, port: settings.port),
                 availableConnectionsDelegate: MaximumAvailableConnections(Self.connectionLimit)),
-            onServerRunning: { [listening, logger] channel in
-                logger.info("http server listens", metadata: ["address": "\(channel.localAddress?.description ?? "")"])
-                await listening(channel.localAddress)
-            },
-            eventLoopGroupProvider: .shared(group), logger: logger)
+            eventLoopGroup: group, logger: logger
+        ) { (request, writer: consuming ResponseWriter, channel) in
+            try await responder.respond(to: request, through: writer, on: channel)
+        } onServerRunning: { [listening, logger] channel in
+            logger.info("http server listens", metadata: ["address": "\(channel.localAddress?.description ?? "")"])
+            await listening(channel.localAddress)
+        }
         let feeds = services.feeds
         let beats = group.next().scheduleRepeatedTask(initialDelay: Self.heartbeat, delay: Self.heartbeat) { _ in
             feeds.beat()
@@ -121,7 +121,7 @@ public struct APIServer: Service {
         defer { beats.cancel() }
         let ending = Mutex<Task<Void, Never>?>(nil)
         try await withGracefulShutdownHandler {
-            try await application.run()
+            try await ServiceGroup(services: [server], logger: logger).run()
         } onGracefulShutdown: { [beforeClosing] in
             let task = Task {
                 await beforeClosing()
