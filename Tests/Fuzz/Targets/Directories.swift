@@ -23,7 +23,7 @@ enum Directories {
         else { return }
         for group in log.recovered.groups {
             let indices = [group.snapshot?.index ?? 0] + group.entries.map(\.index)
-            guard zip(indices, indices.dropFirst()).dropFirst().allSatisfy({ $0 + 1 == $1 }) else {
+            guard zip(indices, indices.dropFirst()).allSatisfy({ $0 + 1 == $1 }) else {
                 throw FuzzTarget.Finding(description: "a group is recovered with a gap in its log")
             }
             guard indices.contains(where: { $0 >= group.hardState.commit }) else {
