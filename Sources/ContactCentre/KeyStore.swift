@@ -32,19 +32,15 @@ public struct KeyStore: Sendable {
 
     /// The customer with its last events opened.
     public func open(_ customer: CustomerView) async throws -> CustomerView {
-        let sealed = customer.history.events.filter(\.isSealed)
-        guard !sealed.isEmpty else { return customer }
-        return customer.opened(with: try await keys(opening: sealed, of: customer.id).keys, by: sealer)
+        guard customer.history.events.contains(where: \.isSealed) else { return customer }
+        let near = customer.opened(with: await nearKeys(of: customer.id), by: sealer)
+        guard near.history.events.contains(where: \.isSealed) else { return near }
+        return customer.opened(with: try await keys(of: customer.id), by: sealer)
     }
 
-    /// What this node's replica has will do where it opens these events: a key never changes.
-    /// - Returns: with them, whether they are the leader's, so that there are no others.
-    public func keys(
-        opening events: [JourneyEvent], of customer: CustomerID
-    ) async throws -> (keys: CustomerKeys, areAll: Bool) {
-        let near = await system.node.replica(of: DataKeysState.id(of: customer), as: DataKeysState.self)?.keys
-        if let near, events.allSatisfy(near.has(keyOf:)) { return (near, false) }
-        return (try await keys(of: customer), true)
+    /// Those of this node's replica, without a word to anybody. What they do not open is for ``keys(of:)``.
+    public func nearKeys(of customer: CustomerID) async -> CustomerKeys {
+        await system.node.replica(of: DataKeysState.id(of: customer), as: DataKeysState.self)?.keys ?? CustomerKeys()
     }
 
     /// With the lasting key, made if need be; nil where there is no such customer.

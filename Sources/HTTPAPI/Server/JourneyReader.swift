@@ -6,8 +6,10 @@ import Routing
 /// What happened with one or several customers as one list, the newest first.
 struct JourneyReader {
     private let system: TandemSystem
-    /// Asked for at the first sealed event of each.
-    private var keys: [CustomerID: (keys: CustomerKeys, areAll: Bool)] = [:]
+    /// Looked up at the first sealed event of each.
+    private var keys: [CustomerID: CustomerKeys] = [:]
+    /// Those whose keys came from the store's leader, since this node's did not do.
+    private var askedFor: Set<CustomerID> = []
     private var list: ArchiveList
 
     /// - Parameter count: entries to be read at once of each customer.
@@ -19,15 +21,16 @@ struct JourneyReader {
     mutating func next() async throws -> (event: JourneyEvent, cursor: ArchiveList.Cursor)? {
         guard let item = try await list.next() else { return nil }
         let event = try JourneyEvent(archived: item.content)
-        guard event.isSealed else { return (event, item.cursor) }
-        let keys = try await keys(for: event, of: CustomerID(item.entity.key))
-        return (event.opened(with: keys, by: system.node.world.sealer), item.cursor)
+        return (event.isSealed ? try await open(event, of: CustomerID(item.entity.key)) : event, item.cursor)
     }
 
-    private mutating func keys(for event: JourneyEvent, of customer: CustomerID) async throws -> CustomerKeys {
-        if let known = keys[customer], known.areAll || known.keys.has(keyOf: event) { return known.keys }
-        let found = try await KeyStore(system).keys(opening: [event], of: customer)
-        keys[customer] = found
-        return found.keys
+    private mutating func open(_ event: JourneyEvent, of customer: CustomerID) async throws -> JourneyEvent {
+        let (store, sealer) = (KeyStore(system), system.node.world.sealer)
+        if keys[customer] == nil { keys[customer] = await store.nearKeys(of: customer) }
+        let opened = event.opened(with: keys[customer] ?? CustomerKeys(), by: sealer)
+        guard opened.isSealed, askedFor.insert(customer).inserted else { return opened }
+        let all = try await store.keys(of: customer)
+        keys[customer] = all
+        return event.opened(with: all, by: sealer)
     }
 }

@@ -41,8 +41,6 @@ public struct CustomerKeys: EntityMessage, Equatable {
         return terms.first { $0.end == end }?.key
     }
 
-    public func has(keyOf event: JourneyEvent) -> Bool { key(of: event) != nil }
-
     /// The end of the term whose key is missing for such an event; nil where it needs none, or has it, or there is no room.
     public func lackingEnd(from time: Instant, until: Instant?) -> Instant? {
         guard let end = end(from: time, until: until), terms.count < Self.termLimit else { return nil }
