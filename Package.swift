@@ -220,6 +220,17 @@ let package = Package(
     ]
 )
 
+// The debug build of `.ci/run` (docs/testing.md): what only computes is tested in the optimized build alone.
+if Context.environment["TANDEM_BRIEF"] != nil {
+    let computing = [
+        "Primitives", "Consensus", "Membership", "NodeLog", "Routing", "Scenario", "Simulation", "Lab", "Fuzz",
+    ]
+    package.targets.removeAll { target in
+        let isBenchmarkOrFixture = target.path != nil
+        return isBenchmarkOrFixture || computing.contains { target.name == $0 + "Tests" }
+    }
+}
+
 // libFuzzer brings the main function of this program: it is built by `make fuzz` alone, with --sanitize=fuzzer.
 if Context.environment["TANDEM_FUZZ"] != nil {
     package.targets.append(
