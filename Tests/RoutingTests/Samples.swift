@@ -175,7 +175,7 @@ enum Samples {
         .release(ticket, attempt: 3, ann),
         .decline(ticket, attempt: 3, ann, why: .disconnected), .available(snapshot, awards: 2),
         .available(weighed, awards: 0), .available(snapshot, awards: 0, queues: [sales, QueueID("help")]),
-        .spokenFor(ann, sequence: time),
+        .spokenFor(ann, .voice, sequence: time),
         .status(ticket, attempt: 3, ann),
         .acceptOffer(offer, ann), .declineOffer(offer, ann), .waiting(limit: 50), .openTickets, .ticket(ticket),
         .whyWaiting(ticket), .coded(handled, insteadOf: nil),

@@ -30,7 +30,7 @@ import Testing
 
     @Test mutating func `a push that fills an agent is told to its other queues`() {
         let sequence = free("ann", idle: 1)
-        #expect(queue.enqueue("c1").softToQueues == [To("help", .spokenFor(ann, sequence: sequence))])
+        #expect(queue.enqueue("c1").softToQueues == [To("help", .spokenFor(ann, .chat, sequence: sequence))])
     }
 
     @Test mutating func `a push that leaves room is told to nobody`() {
@@ -42,16 +42,25 @@ import Testing
     @Test mutating func `who is spoken for comes last, and is in no receipt as passed`() throws {
         let sequence = free("ann", idle: 1)
         free("ben", idle: 2)
-        #expect(queue.give(.spokenFor(ann, sequence: sequence)).saysNothing)
+        #expect(queue.give(.spokenFor(ann, .chat, sequence: sequence)).saysNothing)
         #expect(queue.enqueue("c1").offered(to: "ben") != nil)
         #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ben])
+        #expect(queue.ticket("c1")?.receipt?.value.crew?.free == 1)
         #expect(queue.enqueue("c2").offered(to: "ann") != nil, "nothing waits because of a hint")
         #expect(try queue.audited().flaws.isEmpty)
     }
 
+    @Test(arguments: [(MediaType.email, "ann"), (.voice, "ben")])
+    mutating func `another medium keeps work away only where it rings alone`(media: MediaType, chosen: String) {
+        let sequence = free("ann", idle: 1)
+        free("ben", idle: 2)
+        queue.give(.spokenFor(ann, media, sequence: sequence))
+        #expect(queue.enqueue("c1").offered(to: chosen) != nil)
+    }
+
     @Test mutating func `of several who are spoken for the best is taken`() {
         let sequences = [ben: free("ben", idle: 2), ann: free("ann", idle: 1)]
-        for (agent, sequence) in sequences { queue.give(.spokenFor(agent, sequence: sequence)) }
+        for (agent, sequence) in sequences { queue.give(.spokenFor(agent, .chat, sequence: sequence)) }
         #expect(queue.enqueue("c1").offered(to: "ann") != nil)
         #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ann, ben])
     }
@@ -59,9 +68,9 @@ import Testing
     @Test(arguments: [true, false]) mutating func `a later word of the agent counts more`(hintComesFirst: Bool) {
         let sequence = free("ann", idle: 1)
         free("ben", idle: 2)
-        if hintComesFirst { queue.give(.spokenFor(ann, sequence: sequence)) }
+        if hintComesFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
         free("ann", idle: 1)
-        if !hintComesFirst { queue.give(.spokenFor(ann, sequence: sequence)) }
+        if !hintComesFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
         #expect(queue.enqueue("c1").offered(to: "ann") != nil)
     }
 
@@ -69,7 +78,7 @@ import Testing
         free("ann", idle: 1)
         free("ben", idle: 2)
         let word = queue.snapshot("ann", idle: 1)
-        queue.give(.spokenFor(ann, sequence: word.sequence))
+        queue.give(.spokenFor(ann, .chat, sequence: word.sequence))
         queue.give(.available(word, awards: 0))
         #expect(queue.enqueue("c1").offered(to: "ben") != nil)
     }

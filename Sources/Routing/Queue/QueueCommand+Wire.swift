@@ -32,9 +32,10 @@ extension QueueCommand {
             writer.write(snapshot)
             writer.write(UInt8(clamping: awards))
             if !queues.isEmpty { writer.write(queues) }
-        case .spokenFor(let agent, let sequence):
+        case .spokenFor(let agent, let media, let sequence):
             writer.write(UInt8(31))
             writer.write(agent)
+            writer.write(media)
             writer.write(sequence)
         case .status(let ticket, let attempt, let agent): write(9, ticket, attempt, agent, into: &writer)
         case .acceptOffer(let offer, let agent):
@@ -160,7 +161,7 @@ extension QueueCommand {
             self = .available(
                 try reader.read(), awards: Int(try reader.read(UInt8.self)),
                 queues: try reader.readList(limit: SharedAgents.queueLimit))
-        case 31: self = .spokenFor(try reader.read(), sequence: try reader.readInstant())
+        case 31: self = .spokenFor(try reader.read(), try reader.read(), sequence: try reader.readInstant())
         case let tag: throw .unknownTag("queue command", Int(tag))
         }
     }

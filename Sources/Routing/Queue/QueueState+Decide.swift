@@ -67,7 +67,7 @@ struct QueueTurn {
         case .decline(let ticket, let attempt, let agent, let why):
             if isOffered(ticket, attempt, agent) { decline(ticket, attempt, agent, why) }
         case .available(let snapshot, let awards, let queues): available(snapshot, awards: awards, queues: queues)
-        case .spokenFor(let agent, let sequence): view.speakFor(agent, on: sequence)
+        case .spokenFor(let agent, let media, let sequence): view.speakFor(agent, media, on: sequence)
         case .status(let ticket, let attempt, let agent): status(ticket, attempt, agent)
         case .assign(let ticket, let agent, let approach): return assign(ticket, to: agent, approach)
         case .acceptOffer(let offer, let agent): return accept(offer, agent)

@@ -17,13 +17,12 @@ extension QueueTurn {
         }
     }
 
-    /// Where the agent will have room for nothing else, it would refuse whatever they push (``SharedAgents``).
+    /// Where the agent will have room for no more of this medium, it would refuse what they push of it (``SharedAgents``).
     private mutating func warnOtherQueues(of agent: AgentSnapshot, taking queued: QueuedTicket) {
         let queues = view.shared.queues(of: agent.agent)
         guard !queues.isEmpty, agent.room.left(beside: queued.media, queued.label) == nil else { return }
-        for queue in queues where queue != state.id {
-            outgoing.append(.hint(QueueCommand.spokenFor(agent.agent, sequence: agent.sequence), to: queue.key))
-        }
+        let hint = QueueCommand.spokenFor(agent.agent, queued.media, sequence: agent.sequence)
+        for queue in queues where queue != state.id { outgoing.append(.hint(hint, to: queue.key)) }
     }
 
     /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
@@ -40,7 +39,7 @@ extension QueueTurn {
                 fresh.append(snapshot.agent)
                 return false
             }
-            guard view.shared.isSpokenFor(snapshot.agent) else { return true }
+            guard view.shared.isSpokenFor(snapshot.agent, queued.media) else { return true }
             spokenFor.insert(snapshot.agent)
             return false
         }

@@ -17,14 +17,17 @@ extension QueueTurn {
 
     /// Where an agent was sought for this ticket, and this one was chosen.
     func receipt(for queued: QueuedTicket, to chosen: AgentSnapshot) -> Receipt {
-        let (now, roster, isLastResort) = (context.now, state.roster, view.shared.isSpokenFor(chosen.agent))
+        let (now, roster) = (context.now, state.roster)
+        let isLastResort = view.shared.isSpokenFor(chosen.agent, queued.media)
         let others = others(than: chosen, for: queued) { snapshot in
             !queued.excludes(snapshot.agent) && queued.admits(snapshot.agent, roster)
                 && view.bidWindow(of: snapshot.agent, at: now) == nil
-                && view.shared.isSpokenFor(snapshot.agent) == isLastResort
+                && view.shared.isSpokenFor(snapshot.agent, queued.media) == isLastResort
         }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
         receipt.crew = crew(for: queued, asking: receipt.skills)
+        // Who was left to another queue counts as busy, as it will in a moment.
+        if !isLastResort { receipt.crew?.free -= UInt32(view.shared.countSpokenFor(queued.media, among: view.free)) }
         return receipt
     }
 

@@ -101,8 +101,8 @@ public struct QueueView: Sendable, Equatable {
     }
 
     /// Another queue pushes to this agent; too late to matter where the agent has said something newer since.
-    mutating func speakFor(_ agent: AgentID, on sequence: Instant) {
-        if let last = heard[agent], last <= sequence { shared.speakFor(agent, on: sequence) }
+    mutating func speakFor(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
+        if let last = heard[agent], last <= sequence { shared.speakFor(agent, media, on: sequence) }
     }
 
     /// Candidates for this medium stand in the order that the queue's rules prefer.

@@ -10,24 +10,39 @@ struct SharedAgents: Sendable, Equatable {
 
     /// All queues of those who have several.
     private var queues: [AgentID: [QueueID]] = [:]
-    /// By the agent's word on which another queue has pushed to it.
-    private var spokenFor: [AgentID: Instant] = [:]
+    private var pushes: [AgentID: Push] = [:]
+
+    /// Of another queue: on which word of the agent, and of what.
+    private struct Push: Sendable, Equatable {
+        let sequence: Instant
+        let media: MediaType
+
+        /// Other media may interrupt it, or go beside it.
+        func keepsAway(_ other: MediaType) -> Bool { other == media || media.ringsAlone }
+    }
 
     func queues(of agent: AgentID) -> [QueueID] { queues[agent] ?? [] }
 
     mutating func note(_ known: [QueueID], of agent: AgentID) { queues[agent] = known.isEmpty ? nil : known }
 
-    func isSpokenFor(_ agent: AgentID) -> Bool { !spokenFor.isEmpty && spokenFor[agent] != nil }
+    func isSpokenFor(_ agent: AgentID, _ media: MediaType) -> Bool {
+        !pushes.isEmpty && pushes[agent]?.keepsAway(media) ?? false
+    }
 
-    mutating func speakFor(_ agent: AgentID, on sequence: Instant) {
-        spokenFor[agent] = max(sequence, spokenFor[agent] ?? sequence)
+    /// How many of those who seem free are spoken for.
+    func countSpokenFor(_ media: MediaType, among free: [AgentID: AgentSnapshot]) -> Int {
+        pushes.count { $0.value.keepsAway(media) && free[$0.key] != nil }
+    }
+
+    mutating func speakFor(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
+        if sequence >= pushes[agent]?.sequence ?? sequence { pushes[agent] = Push(sequence: sequence, media: media) }
     }
 
     /// Whatever has become of a push, a later word of the agent counts more; there is one every two seconds.
     mutating func hear(_ snapshot: AgentSnapshot) {
-        guard !spokenFor.isEmpty, let sequence = spokenFor[snapshot.agent], sequence < snapshot.sequence else { return }
-        spokenFor[snapshot.agent] = nil
+        guard !pushes.isEmpty, let push = pushes[snapshot.agent], push.sequence < snapshot.sequence else { return }
+        pushes[snapshot.agent] = nil
     }
 
-    mutating func forget(_ agent: AgentID) { (queues[agent], spokenFor[agent]) = (nil, nil) }
+    mutating func forget(_ agent: AgentID) { (queues[agent], pushes[agent]) = (nil, nil) }
 }
