@@ -82,32 +82,44 @@ import Testing
         #expect(server.mostOpenConnections > 1)
     }
 
-    @Test func `the newest of those that wait goes first, and one that waited in vain was not sent`() async throws {
+    @Test func `the newest of those that wait for a connection goes first`() async throws {
+        let (one, others) = (group.next().makePromise(of: Void.self), group.next().makePromise(of: Void.self))
         let server = try await ScriptedServer.start(on: group) { request in
-            request.path == "/slow" ? [.pause(milliseconds: 4_000), .send(answer("200 OK", ""))] : []
+            let gate = request.connection == 1 ? one : others
+            return [.wait(for: gate.futureResult), .send(answer("200 OK", ""))]
         }
-        let client = client(server, timeout: .seconds(8))
-        await withTaskGroup(of: Void.self) { tasks in
-            for _ in 0..<ClientLimits.connectionsPerServer {
-                tasks.addTask { _ = try? await client.send("GET", "/slow") }
+        let client = client(server)
+        try await withThrowingTaskGroup(of: Void.self) { tasks in
+            defer { others.succeed() }
+            try await occupyConnections(of: client, to: server, in: &tasks)
+            // Each has taken its place when the call returns.
+            for path in ["/old", "/middle", "/new"] {
+                tasks.addImmediateTask { _ = try await client.send("GET", path) }
             }
-            _ = try? await eventually { server.requests.count == ClientLimits.connectionsPerServer }
-            // One more than there are connections, since what the server never answers keeps its own.
-            for number in 0...ClientLimits.connectionsPerServer {
-                tasks.addTask {
-                    do {
-                        _ = try await client.send("GET", "/\(number)")
-                        Issue.record("there was an answer")
-                    } catch APIClientError.notReachable(let text) {
-                        #expect(number == 0 && text.contains("Nothing was sent"), "\(text)")
-                    } catch {
-                        #expect(number > 0 && error as? APIClientError == .timedOut)
-                    }
-                }
-                try? await Task.sleep(for: .milliseconds(number == 0 ? 1_000 : 1))
-            }
+            one.succeed()
+            #expect(try await eventually { server.requests.count == ClientLimits.connectionsPerServer + 3 })
         }
-        #expect(!server.requests.contains { $0.path == "/0" })
+        #expect(server.requests.suffix(3).map(\.path) == ["/new", "/middle", "/old"])
+    }
+
+    @Test func `a request that waited in vain for a connection was not sent`() async throws {
+        let server = try await ScriptedServer.start(on: group) { _ in [] }
+        let client = client(server, timeout: .seconds(10))
+        try await withThrowingTaskGroup(of: Void.self) { tasks in
+            defer { tasks.cancelAll() }
+            try await occupyConnections(of: client, to: server, in: &tasks)
+            let error = await #expect(throws: APIClientError.self) { try await client.send("GET", "/late") }
+            #expect(error?.description.contains("became free in time. Nothing was sent") == true)
+        }
+        #expect(!server.requests.contains { $0.path == "/late" })
+    }
+
+    /// Returns when every connection carries a request that the server has not answered.
+    private func occupyConnections(
+        of client: APIClient, to server: ScriptedServer, in tasks: inout ThrowingTaskGroup<Void, any Error>
+    ) async throws {
+        for _ in 0..<ClientLimits.connectionsPerServer { tasks.addTask { _ = try await client.send("GET", "/held") } }
+        #expect(try await eventually { server.requests.count == ClientLimits.connectionsPerServer })
     }
 
     @Test func `a slot is handed on when the server closes after every answer`() async throws {

@@ -21,6 +21,7 @@ final class ScriptedServer: Sendable {
         case trickle(String)
         case repeating(UInt8, count: Int)
         case pause(milliseconds: Int64)
+        case wait(for: EventLoopFuture<Void>)
         case close
     }
 
@@ -115,6 +116,10 @@ final class ScriptedServer: Sendable {
                     let after = rest
                     channel.eventLoop.scheduleTask(in: .milliseconds(milliseconds)) { perform(after, on: channel) }
                     return
+                case .wait(let future):
+                    let after = rest
+                    future.hop(to: channel.eventLoop).whenSuccess { perform(after, on: channel) }
+                    return
                 case .close:
                     channel.close(promise: nil)
                 }
@@ -151,7 +156,7 @@ func answer(_ status: String, _ body: String, _ headers: String...) -> String {
 /// Addresses where nobody listens. A port that somebody just left would not do: the system may give it to another test.
 let deadURLs = ["http://127.0.0.1:1", "http://127.0.0.1:2"]
 
-/// Waits until a state is reached, at most ten seconds; returns whether it was.
+/// Waits until a state is reached, at most 100 seconds; returns whether it was.
 func eventually(_ condition: @Sendable () -> Bool) async throws -> Bool {
     let limit = ContinuousClock.now.advanced(by: .seconds(100))
     while !condition() {
