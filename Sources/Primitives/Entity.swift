@@ -64,8 +64,6 @@ public struct Outgoing: Sendable, Equatable {
         case soft
         /// Soft, and taken for the truth by its receiver: sent only once this replica is confirmed as the leader.
         case confirmed
-        /// Leaves at once, and may tell of what is never committed: its receiver only chooses by it where any choice is right.
-        case hint
     }
 
     public let target: EntityID
@@ -88,10 +86,6 @@ public struct Outgoing: Sendable, Equatable {
     @inlinable public static func confirmed<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(
             target: EntityID(Command.kind, key), delivery: .confirmed, method: Command.method, payload: command.encoded)
-    }
-
-    @inlinable public static func hint<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
-        Outgoing(target: EntityID(Command.kind, key), delivery: .hint, method: Command.method, payload: command.encoded)
     }
 
     @inlinable public static func soft<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {

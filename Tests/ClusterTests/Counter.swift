@@ -36,10 +36,6 @@ struct Counter: Entity, Equatable {
             return Decision(.done, outgoing: numbers.map { .logged(CounterCommand.add($0), to: target) })
         case .passRefusal(let target):
             return Decision(.done, outgoing: [.logged(CounterCommand.refuse, to: target)])
-        case .tell(let target):
-            return Decision(
-                .done, events: [.took(0)],
-                outgoing: [.soft(CounterCommand.add(1), to: target), .hint(CounterCommand.add(2), to: target)])
         case .ring(let number):
             let secret = Notice(
                 "ring", of: entity, audience: .agentSession, at: context.now,
@@ -105,8 +101,6 @@ enum CounterCommand: EntityCommand, Equatable {
     case view
     case passOn(to: String, [UInt64])
     case passRefusal(to: String)
-    /// Logs something, and gives the other one 1 softly and 2 as a hint.
-    case tell(String)
     case ring(UInt64)
     case forget
     case due
@@ -135,9 +129,6 @@ enum CounterCommand: EntityCommand, Equatable {
         case .ring(let number):
             writer.write(UInt8(6))
             writer.write(number)
-        case .tell(let target):
-            writer.write(UInt8(10))
-            writer.write(target)
         case .due: writer.write(UInt8(7))
         case .forget: writer.write(UInt8(9))
         case .recovered(let shard):
@@ -160,7 +151,6 @@ enum CounterCommand: EntityCommand, Equatable {
         case 6: self = .ring(try reader.read())
         case 7: self = .due
         case 9: self = .forget
-        case 10: self = .tell(try reader.readString())
         case 8: self = .recovered(ShardID(try reader.read(UInt32.self)))
         case let tag: throw .unknownTag("counter command", Int(tag))
         }

@@ -23,17 +23,6 @@ import Testing
         #expect(cluster.committed(target)?.taken == Array(0..<1_000))
     }
 
-    @Test func `a hint leaves at once, and a soft message with the commit`() {
-        let (cluster, source, target) = pair()
-        cluster.log(n1).isImmediate = false
-        cluster.call(.tell(target.key), source)
-        cluster.settle()
-        #expect(cluster.committed(target)?.taken == [2])
-        cluster.log(n1).commit(on: cluster.map.shard(of: source))
-        cluster.settle()
-        #expect(cluster.committed(target)?.taken == [2, 1])
-    }
-
     @Test func `messages between shards of one node arrive as well, also to the sender's own shard`() {
         let cluster = TestCluster(nodes: 1)
         let source = cluster.counter(on: n1)

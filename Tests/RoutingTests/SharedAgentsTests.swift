@@ -46,7 +46,7 @@ import Testing
         #expect(queue.enqueue("c1").offered(to: "ben") != nil)
         #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ben])
         #expect(queue.ticket("c1")?.receipt?.value.crew?.free == 1)
-        #expect(queue.enqueue("c2").offered(to: "ann") != nil, "nothing waits because of a hint")
+        #expect(queue.enqueue("c2").offered(to: "ann") != nil, "nothing waits because of that")
         #expect(try queue.audited().flaws.isEmpty)
     }
 
@@ -65,16 +65,16 @@ import Testing
         #expect(queue.ticket("c1")?.receipt?.value.candidates.map(\.agent) == [ann, ben])
     }
 
-    @Test(arguments: [true, false]) mutating func `a later word of the agent counts more`(hintComesFirst: Bool) {
+    @Test(arguments: [true, false]) mutating func `a later word of the agent counts more`(isToldFirst: Bool) {
         let sequence = free("ann", idle: 1)
         free("ben", idle: 2)
-        if hintComesFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
+        if isToldFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
         free("ann", idle: 1)
-        if !hintComesFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
+        if !isToldFirst { queue.give(.spokenFor(ann, .chat, sequence: sequence)) }
         #expect(queue.enqueue("c1").offered(to: "ann") != nil)
     }
 
-    @Test mutating func `a hint holds against the word that it has overtaken`() {
+    @Test mutating func `a queue's word holds against the agent's that it has overtaken`() {
         free("ann", idle: 1)
         free("ben", idle: 2)
         let word = queue.snapshot("ann", idle: 1)

@@ -76,7 +76,7 @@ extension ClusterNode: TransportDelegate {
     }
 
     /// A node speaks only for the shards that it keeps. What it says of them is committed, and so true for ever, whether
-    /// it still leads them or not; but for hints, on which nothing rests.
+    /// it still leads them or not.
     private func keeps(_ peer: NodeID, _ shard: ShardID) -> Bool {
         shard.number < settings.map.groupCount && currentMap.withLock { $0.hosts(peer, shard) }
     }

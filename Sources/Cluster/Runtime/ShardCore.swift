@@ -23,7 +23,7 @@ enum ShardEffect {
 /// shard's loop.
 ///
 /// On the leader decode → decide → append runs synchronously in arrival order, against an overlay of what is appended
-/// and not committed. Whatever leaves the shard (replies, refusals and reads too, notices, acknowledgements, messages but hints)
+/// and not committed. Whatever leaves the shard (replies, refusals and reads too, messages, notices, acknowledgements)
 /// waits until the last record that existed when it was decided is committed; what no record carries waits also until
 /// the leadership is confirmed. A follower applies what is committed, so that it can lead at once.
 final class ShardCore {
@@ -338,7 +338,6 @@ final class ShardCore {
                     StreamMessage(target: message.target, method: message.method, payload: message.payload))
             case .soft: releases.append(.soft(message))
             case .confirmed: confirmed.append(.soft(message))
-            case .hint: effects.append(.soft(message))
             }
         }
         record.notices.join(decision.notices)

@@ -30,7 +30,7 @@ public enum QueueCommand: EntityCommand, Equatable {
     /// Asks how this queue stands.
     case measure(for: QueueID)
     case measured(QueueID, QueueMetrics)
-    /// A hint: on the agent's word of this sequence, the sender is about to give it the last of a medium that it has room for.
+    /// On the agent's word of this sequence, the sender has pushed to it the last of a medium that it has room for.
     case spokenFor(AgentID, MediaType, sequence: Instant)
     // From the desktop, requests.
     /// What waits is this agent's at once: ``Approach/taken`` or ``Approach/forced``.

@@ -21,12 +21,12 @@ extension QueueTurn {
     private mutating func warnOtherQueues(of agent: AgentSnapshot, taking queued: QueuedTicket) {
         let queues = view.shared.queues(of: agent.agent)
         guard !queues.isEmpty, agent.room.left(beside: queued.media, queued.label) == nil else { return }
-        let hint = QueueCommand.spokenFor(agent.agent, queued.media, sequence: agent.sequence)
-        for queue in queues where queue != state.id { outgoing.append(.hint(hint, to: queue.key)) }
+        let word = QueueCommand.spokenFor(agent.agent, queued.media, sequence: agent.sequence)
+        for queue in queues where queue != state.id { outgoing.append(.soft(word, to: queue.key)) }
     }
 
     /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
-    /// be pushed to. Whom another queue has spoken for comes last: no ticket waits because of a hint.
+    /// be pushed to. Whom another queue has spoken for comes last: no ticket waits because of that.
     private mutating func bestAgent(for queued: QueuedTicket) -> AgentSnapshot? {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)

@@ -3,7 +3,7 @@ internal import Primitives
 /// What queues that share agents know of each other's pushes (docs/decisions/0034-spoken-for.md).
 ///
 /// The agent who has been idle longest is the first choice of all its queues, and they hear that it is busy only two commits
-/// after one of them has chosen it. So that one tells the others at once, and they take the next best where there is one.
+/// after one of them has chosen it. So that one tells the others with the first, and they take the next best where there is one.
 struct SharedAgents: Sendable, Equatable {
     /// Of an agent with more queues, the others hear only from the agent itself.
     static let queueLimit = 64
