@@ -59,8 +59,9 @@ import Testing
         let (cluster, one, two) = acquainted()
         cluster.crash(n2, wipe: true)
         cluster.start(n2)
+        for post in cluster.takePosts() where post.to == n2 { cluster.deliver(post) }
         cluster.call(.passOn(to: one.key, [100]), two)
-        // Nothing but the new messages gets through.
+        // Nothing but the new messages gets through to `n1`.
         for post in cluster.takePosts() where post.frame.type == .stream { cluster.deliver(post) }
         let state = cluster.committed(one)
         #expect(state?.recovered.contains(UInt64(cluster.map.shard(of: two).number)) == true)
@@ -196,6 +197,53 @@ import Testing
         #expect(cluster.committed(two)?.taken ?? [] == [])
         bring(77, 2, 2)
         #expect(cluster.committed(two)?.taken == [77])
+    }
+
+    /// `n1` has begun anew, and has heard nothing from `n2`.
+    private func strangers() -> (TestCluster, EntityID, EntityID) {
+        let cluster = TestCluster(nodes: 2)
+        cluster.recover(n1, incarnation: 2)
+        cluster.world.drain()
+        _ = cluster.takePosts()
+        return (cluster, cluster.counter(on: n1), cluster.counter(on: n2))
+    }
+
+    @Test func `the first message to a shard of unknown epoch arrives without waiting for a timer`() {
+        let (cluster, one, two) = strangers()
+        cluster.call(.passOn(to: two.key, [1]), one)
+        cluster.settle()
+        #expect(cluster.committed(two)?.taken == [1])
+    }
+
+    /// Seed 42501849 of the simulator.
+    @Test func `a shard that commits nothing through two lives of its peer loses no message to the second`() {
+        let (cluster, one, two) = strangers()
+        cluster.log(n1).isImmediate = false
+        cluster.call(.passOn(to: two.key, [1]), one)
+        cluster.cutOff(n2)
+        cluster.heal(n2)
+        cluster.settle()
+        cluster.recover(n2, incarnation: 2)
+        cluster.settle()
+        cluster.call(.passOn(to: two.key, [2]), one)
+        cluster.log(n1).isImmediate = true
+        cluster.log(n1).commitAll()
+        cluster.settleAfterLosses()
+        #expect(cluster.committed(two)?.taken == [2])
+    }
+
+    @Test func `a late frame that names no epoch takes no place in the stream to a later life`() {
+        let (cluster, one, two) = strangers()
+        cluster.call(.passOn(to: two.key, [1]), one)
+        let late = cluster.takePosts { $0.frame.type == .stream }
+        #expect(!late.isEmpty)
+        cluster.settleAfterLosses()
+        cluster.recover(n2, incarnation: 2)
+        cluster.settle()
+        for post in late { cluster.deliver(post) }
+        cluster.call(.passOn(to: two.key, [2]), one)
+        cluster.settleAfterLosses()
+        #expect(cluster.committed(two)?.taken == [2])
     }
 
     @Test func `idempotency keys are lost with the shard`() {

@@ -87,11 +87,7 @@ import Testing
         cluster.call(.passOn(to: target.key, [1]), source)
         #expect(!cluster.takePosts { $0.frame.type == .stream }.isEmpty)
         cluster.call(.passOn(to: target.key, [2]), source)
-        for _ in 0..<10 {
-            cluster.settle()
-            cluster.world.advance(.seconds(1))
-        }
-        cluster.settle()
+        cluster.settleAfterLosses()
         #expect(cluster.committed(target)?.taken == [1, 2])
     }
 
@@ -126,11 +122,7 @@ import Testing
         #expect(posts.count == 2)
         for post in posts.reversed() { cluster.deliver(post) }
         #expect(cluster.committed(target)?.taken == [1])
-        for _ in 0..<10 {
-            cluster.settle()
-            cluster.world.advance(.seconds(1))
-        }
-        cluster.settle()
+        cluster.settleAfterLosses()
         #expect(cluster.committed(target)?.taken == [1, 2])
     }
 
@@ -161,11 +153,7 @@ import Testing
                 cluster.start(node)
             }
         }
-        for _ in 0..<10 {
-            cluster.settle()
-            cluster.world.advance(.seconds(1))
-        }
-        cluster.settle()
+        cluster.settleAfterLosses()
         #expect(sent > 10)
         #expect(cluster.committed(target)?.taken == Array(1...max(1, sent)))
     }

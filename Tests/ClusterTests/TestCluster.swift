@@ -100,6 +100,13 @@ final class TestCluster: @unchecked Sendable {
         for peer in map.nodes where peer != id { tellDown(peer, id) }
     }
 
+    /// A node loses its disk and starts again, at whatever time its clock shows then.
+    func recover(_ id: NodeID, incarnation: UInt64) {
+        crash(id, wipe: true)
+        machine(id).incarnation = incarnation
+        start(id)
+    }
+
     // MARK: links
 
     private func isUp(_ one: NodeID, _ other: NodeID) -> Bool {
@@ -164,6 +171,15 @@ final class TestCluster: @unchecked Sendable {
             deliver(posts.removeFirst())
         }
         Issue.record("the nodes go on talking for ever")
+    }
+
+    /// The same, with time for all that was lost to be sent again.
+    func settleAfterLosses() {
+        for _ in 0..<10 {
+            settle()
+            world.advance(.seconds(1))
+        }
+        settle()
     }
 
     // MARK: calls

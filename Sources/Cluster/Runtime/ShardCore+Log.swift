@@ -182,8 +182,10 @@ extension ShardCore {
         }
     }
 
-    func targets(of record: ShardRecord) -> [ShardID] {
+    /// The shards to which there may be something to send once a record is committed, in order.
+    private func targets(of record: ShardRecord) -> [ShardID] {
         var targets: [ShardID] = []
+        if case .peer(let shard, _) = record.cause { targets = [shard] }
         for message in record.outgoing {
             let target = settings.map.shard(of: message.target)
             let place = targets.insertionIndex(of: target)

@@ -8,7 +8,8 @@ extension ShardCore {
         guard payload.sourceEpoch >= overlay.epochs[payload.source] ?? 0 else { return }
         learn(payload.source, epoch: payload.sourceEpoch, at: clock)
         growEpoch(beyond: payload.targetEpoch, at: clock)
-        guard payload.targetEpoch == 0 || payload.targetEpoch == epoch else { return release(.mark(payload.source)) }
+        // Also a sender that knows no epoch yet is told it first: its frame may be older than a recovery of this shard.
+        guard payload.targetEpoch == epoch else { return release(.mark(payload.source)) }
         for (offset, message) in payload.messages.enumerated() {
             let sequence = payload.first + UInt64(offset)
             let mark = overlay.marks[payload.source] ?? 0

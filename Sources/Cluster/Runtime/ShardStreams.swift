@@ -74,6 +74,8 @@ struct ShardStreams {
                 marks[shard] = nil
             }
             epochs[shard] = epoch
+            // What left without this epoch was refused.
+            rewind(shard)
         case .genesis, .work: break
         }
         if planted != .markNotInEntry { for mark in record.marks { marks[mark.shard] = mark.sequence } }
@@ -112,8 +114,9 @@ struct ShardStreams {
         to target: ShardID, from source: ShardID, epoch: UInt64, at now: Instant
     ) -> StreamPayload? {
         guard let (from, messages) = outboxes[target]?.send(at: now) else { return nil }
+        let targetEpoch = target == source ? epoch : epochs[target] ?? 0
         return StreamPayload(
-            source: source, sourceEpoch: epoch, targetEpoch: epochs[target] ?? 0, first: from, messages: messages)
+            source: source, sourceEpoch: epoch, targetEpoch: targetEpoch, first: from, messages: messages)
     }
 
     /// Targets whose sent messages were not acknowledged in time.

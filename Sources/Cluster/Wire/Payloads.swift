@@ -108,7 +108,7 @@ struct StreamMessage: WireValue, Equatable {
 struct StreamPayload: WireValue, Equatable {
     var source: ShardID
     var sourceEpoch: UInt64
-    /// As the sender knows it; 0 before it was told.
+    /// As the sender's committed state knows it; 0 before it was told, and then the frame only asks for it.
     var targetEpoch: UInt64
     /// Sequence number of the first message, from 1.
     var first: UInt64
