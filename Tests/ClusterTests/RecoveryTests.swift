@@ -246,6 +246,39 @@ import Testing
         #expect(cluster.committed(two)?.taken == [2])
     }
 
+    @Test func `a log that begins at an earlier time than the lost one is heard, though nobody writes to it`() {
+        let (cluster, one, two) = acquainted()
+        cluster.recover(n2, incarnation: 10)
+        cluster.settleAfterLosses()
+        cluster.recover(n2, incarnation: 5)
+        cluster.world.drain()
+        _ = cluster.takePosts()
+        cluster.call(.passOn(to: one.key, [2]), two)
+        cluster.settleAfterLosses()
+        #expect(cluster.committed(one)?.taken == [1, 2])
+    }
+
+    @Test func `an epoch that is raised is no recovery to those who know its log`() {
+        let (cluster, _, two) = acquainted()
+        cluster.recover(n2, incarnation: 10)
+        cluster.settle()
+        cluster.cutOff(n1)
+        cluster.recover(n2, incarnation: 5)
+        let neighbours = (1...8).map { cluster.counter(on: n2, skip: $0) }
+        func greet(_ number: UInt64) {
+            for neighbour in neighbours { cluster.call(.passOn(to: neighbour.key, [number]), two) }
+            cluster.settleAfterLosses()
+        }
+        greet(1)
+        cluster.heal(n1)
+        cluster.settle()
+        greet(2)
+        for neighbour in neighbours {
+            #expect(cluster.committed(neighbour)?.taken == [1, 2])
+            #expect(recoveries(cluster, neighbour) == [])
+        }
+    }
+
     @Test func `idempotency keys are lost with the shard`() {
         let (cluster, _, two) = acquainted()
         let key = RequestKey(scope: "x", body: 1)

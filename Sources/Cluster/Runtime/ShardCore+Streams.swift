@@ -4,10 +4,7 @@ internal import Primitives
 extension ShardCore {
     /// Messages of another shard (or of this one), in order; what is known already is passed over.
     func receive(_ payload: StreamPayload, at clock: Instant) {
-        guard isLeading else { return }
-        guard payload.sourceEpoch >= overlay.epochs[payload.source] ?? 0 else { return }
-        learn(payload.source, epoch: payload.sourceEpoch, at: clock)
-        growEpoch(beyond: payload.targetEpoch, at: clock)
+        guard hears(payload.source, epoch: payload.sourceEpoch, knowing: payload.targetEpoch, at: clock) else { return }
         // Also a sender that knows no epoch yet is told it first: its frame may be older than a recovery of this shard.
         guard payload.targetEpoch == epoch else { return release(.mark(payload.source)) }
         for (offset, message) in payload.messages.enumerated() {
@@ -41,10 +38,7 @@ extension ShardCore {
 
     /// How far another shard has taken this one's messages, and its epoch.
     func acknowledged(_ payload: MarkPayload, at clock: Instant) {
-        guard isLeading else { return }
-        guard payload.epoch >= overlay.epochs[payload.shard] ?? 0 else { return }
-        learn(payload.shard, epoch: payload.epoch, at: clock)
-        growEpoch(beyond: payload.senderEpoch, at: clock)
+        guard hears(payload.shard, epoch: payload.epoch, knowing: payload.senderEpoch, at: clock) else { return }
         guard payload.senderEpoch == epoch else {
             if payload.senderEpoch != 0 { release(.mark(payload.shard)) }
             return
@@ -70,11 +64,23 @@ extension ShardCore {
         }
     }
 
-    /// Peers know a higher epoch of this shard than its own: the clock stepped back between two starts without a log.
-    /// A higher one is taken, or everything said here would be ignored for ever.
-    private func growEpoch(beyond known: UInt64, at clock: Instant) {
-        guard known > overlay.epoch, known < .max else { return }
-        append(ShardRecord(time: now(clock), cause: .genesis(epoch: known + 1)), releases: [])
+    /// Takes in the two epochs that every word of another shard names.
+    /// - Parameter known: this shard's epoch, as the other one knows it.
+    /// - Returns: false when the rest of that word must be dropped.
+    private func hears(_ shard: ShardID, epoch theirs: UInt64, knowing known: UInt64, at clock: Instant) -> Bool {
+        guard isLeading else { return false }
+        if known > epoch {
+            // The clock stepped back between two starts without a log: all that is said here would be ignored for ever.
+            guard let raised = RecoveryEpoch.raised(epoch, above: known) else { return false }
+            append(ShardRecord(time: now(clock), cause: .genesis(epoch: raised)), releases: [])
+        }
+        guard theirs >= overlay.epochs[shard] ?? 0 else {
+            // Of a lost log, or of a new one that has yet to hear what it must be above.
+            release(.mark(shard))
+            return false
+        }
+        learn(shard, epoch: theirs, at: clock)
+        return true
     }
 
     /// Sends again what was not acknowledged in time.
@@ -92,15 +98,16 @@ extension ShardCore {
         }
     }
 
-    /// Another shard's recovery epoch: when it changed, what that shard held is gone, and every entity here that had
-    /// to do with it reconciles in the same record (docs/models/recovery.md).
+    /// Another shard's recovery epoch: when it is of another log, what that shard held is gone, and every entity here
+    /// that had to do with it reconciles in the same record (docs/models/recovery.md).
     private func learn(_ shard: ShardID, epoch newEpoch: UInt64, at clock: Instant) {
         let known = overlay.epochs[shard]
         guard newEpoch > known ?? 0, shard != settings.id else { return }
         var record = ShardRecord(time: now(clock), cause: .peer(shard, epoch: newEpoch))
         var releases: [Release] = []
         var confirmed: [Release] = []
-        if known != nil {
+        let isRecovery = RecoveryEpoch.isRecovery(from: known, to: newEpoch)
+        if isRecovery {
             for (id, resident) in cells.sorted(by: { $0.key < $1.key }) {
                 let cell = resident.awakened(id.key)
                 var context = context(at: clock)
@@ -117,7 +124,7 @@ extension ShardCore {
         }
         overlay.epochs[shard] = newEpoch
         append(record, releases: releases + confirmed)
-        if known != nil { for (id, resident) in cells { if case .awake(let cell) = resident { arm(id, cell) } } }
+        if isRecovery { for (id, resident) in cells { if case .awake(let cell) = resident { arm(id, cell) } } }
     }
 
     /// - Parameter place: where the message stands in its stream; the mark moves there.
