@@ -279,6 +279,23 @@ import Testing
         }
     }
 
+    @Test func `an erasure does not wait for messages that were thrown away with a recovery`() {
+        let (cluster, one, two) = acquainted()
+        func isSettled() -> Bool {
+            cluster.deliver(.init(from: n2, to: n1, linkClass: .calls, frame: WireFrames.settledQuestion))
+            let replies = cluster.takePosts { $0.frame.request == WireFrames.settledQuestion.request }
+            return replies.map(\.frame.payload.last) == [1]
+        }
+        cluster.call(.passOn(to: two.key, [2, 3]), one)
+        #expect(!isSettled(), "the first look notes what is under way")
+        #expect(!isSettled())
+        cluster.recover(n2, incarnation: 2)
+        cluster.settle()
+        cluster.call(.passOn(to: two.key, [4]), one)
+        cluster.settleAfterLosses()
+        #expect(isSettled())
+    }
+
     @Test func `idempotency keys are lost with the shard`() {
         let (cluster, _, two) = acquainted()
         let key = RequestKey(scope: "x", body: 1)

@@ -22,6 +22,9 @@ enum WireFrames {
         return Frame(.stream, shard: map.shard(of: target), payload: writer.bytes)
     }
 
+    /// Asks a node whether all has arrived that was under way when it was first asked; the reply ends with 1 if so.
+    static let settledQuestion = Frame(.nodeCall, request: 4_711, payload: [14, 1])
+
     /// An acknowledgement as it stands in a `streamMark` frame.
     struct Mark: Equatable {
         var shard: ShardID

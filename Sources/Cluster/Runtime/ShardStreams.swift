@@ -133,7 +133,8 @@ struct ShardStreams {
 
     /// Whether the messages up to these have arrived, and are no part of the state any more.
     func hasForgotten(_ ends: [ShardID: UInt64]) -> Bool {
-        ends.allSatisfy { target, last in outboxes[target].map { $0.first > last } ?? true }
+        // A stream that ends earlier than it did has begun anew, after a recovery of its target.
+        ends.allSatisfy { target, last in outboxes[target].map { $0.first > last || $0.last < last } ?? true }
     }
 
     /// Those of these shards that this one has to do with.
