@@ -60,8 +60,6 @@ private struct RecoveryRun {
             cluster.start(node)
         default:
             sent[node] = nil
-            // Without a clock to order two logs, it takes links that end with their process (decision 0035).
-            if clocksStepBack { late.removeAll { $0.from == node } }
             let hundreds = clocksStepBack ? UInt64(random.pick(1...9)) : 1
             cluster.recover(node, incarnation: hundreds * 100 + step)
         }

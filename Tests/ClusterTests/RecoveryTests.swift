@@ -279,6 +279,30 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a late word of a lost log that nobody knew does no harm to its successor`(clockStepsBack: Bool) {
+        let cluster = TestCluster(nodes: 2)
+        let (one, two) = (cluster.counter(on: n1), cluster.counter(on: n2))
+        cluster.recover(n2, incarnation: 10)
+        cluster.recover(n1, incarnation: 2)
+        cluster.world.drain()
+        let late = cluster.takePosts().filter { $0.from == n2 && $0.frame.type == .streamMark }
+        cluster.recover(n2, incarnation: clockStepsBack ? 5 : 20)
+        cluster.call(.passOn(to: two.key, [1]), one)
+        cluster.settleAfterLosses()
+        for post in late { cluster.deliver(post) }
+        cluster.cutOff(n2)
+        cluster.heal(n2)
+        cluster.settleAfterLosses()
+        cluster.call(.passOn(to: two.key, [2]), one)
+        cluster.settleAfterLosses()
+        withKnownIssue("the second message is lost (decision 0035)") {
+            #expect(cluster.committed(two)?.taken == [1, 2])
+        } when: {
+            clockStepsBack
+        }
+    }
+
     @Test func `an erasure does not wait for messages that were thrown away with a recovery`() {
         let (cluster, one, two) = acquainted()
         func isSettled() -> Bool {
