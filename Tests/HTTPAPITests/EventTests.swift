@@ -1,3 +1,4 @@
+import Cluster
 import HTTPAPI
 import JSONDocuments
 import Primitives
@@ -28,6 +29,26 @@ import Testing
             try await reader.events("\(path)&after=\(place)") { events in
                 let event = try await events.next("com.tandem.queue.waiting.v1")
                 #expect(event.data["data"]?["conversation"]?.text == second)
+            }
+        }
+    }
+
+    @Test(.timeLimit(.minutes(5)))
+    func `a stream goes on with a new log of a shard, though its epoch is lower`() async throws {
+        let other = NodeID("n2")
+        try await TestServer.run(nodes: [NodeID("n1"), other]) { server in
+            let entities = (0..<100).map { EntityID(.conversation, "c\($0)") }
+            let entity = try #require(entities.first { !server.leads($0) })
+            let shard = server.node.map.shard(of: entity)
+            try await server.client("supervisor").events("/api/v1/events?topics=conversation:*") { events in
+                for epoch: UInt64 in [10, 5] {
+                    let notice = Notice("conversation.ended", of: entity, at: .zero, [])
+                    let batch = EventBatch(shard: shard, epoch: epoch, index: 1, notices: [notice])
+                    let frame = Frame(.nodeReply, shard: shard, payload: batch.encoded)
+                    server.node.received([frame], from: other, on: .bulk)
+                    let event = try await events.next("com.tandem.conversation.ended.v1")
+                    #expect(event.data["id"]?.text == "\(shard)-\(epoch)-1-0")
+                }
             }
         }
     }

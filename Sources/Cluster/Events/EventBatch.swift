@@ -38,17 +38,13 @@ public struct EventBatch: Sendable, Equatable, WireValue {
 
 /// Where a reader stands in the logs of several shards: the opaque id of an event.
 public struct EventPosition: Sendable, Equatable, WireValue {
-    public struct Place: Sendable, Comparable {
+    public struct Place: Sendable, Equatable {
         public var epoch: UInt64
         public var index: UInt64
 
         public init(epoch: UInt64, index: UInt64) {
             self.epoch = epoch
             self.index = index
-        }
-
-        public static func < (left: Self, right: Self) -> Bool {
-            (left.epoch, left.index) < (right.epoch, right.index)
         }
     }
 
@@ -63,6 +59,11 @@ public struct EventPosition: Sendable, Equatable, WireValue {
         guard text.utf8.count <= 65_536, let bytes = Base64URL.decode(text) else { return nil }
         guard let position = try? EventPosition(decoding: bytes) else { return nil }
         self = position
+    }
+
+    /// Whether the reader is at this index of this log, or beyond it. Epochs have no order: of another log it has read nothing.
+    public func covers(_ shard: ShardID, epoch: UInt64, index: UInt64) -> Bool {
+        places[shard].map { $0.epoch == epoch && $0.index >= index } ?? false
     }
 
     public mutating func advance(to batch: EventBatch) {

@@ -266,9 +266,7 @@ public final class EventHub: Sendable {
         guard state.lines[batch.shard, default: Line()].keep(batch) else { return [] }
         var receivers: [Receiver] = []
         state.readers.visit(batch.shard) { id, reader in
-            if let known = reader.position.places[batch.shard], known.epoch == batch.epoch, known.index >= batch.index {
-                return
-            }
+            if reader.position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return }
             reader.position.advance(to: batch)
             receivers.append((id, reader.give, .batch(batch, reader.position)))
         }
@@ -292,7 +290,7 @@ public final class EventHub: Sendable {
         var receivers: [Receiver] = []
         state.readers.visit(shard) { id, reader in
             // Who is further on already has missed nothing.
-            if let known = reader.position.places[shard], known.epoch == epoch, known.index >= index { return }
+            if reader.position.covers(shard, epoch: epoch, index: index) { return }
             reader.position.places[shard] = .init(epoch: epoch, index: index)
             receivers.append((id, reader.give, .reset(reader.position)))
         }

@@ -24,15 +24,14 @@ struct EventWriter {
 
     /// Nothing up to there was for this reader.
     mutating func pass(_ passed: EventPosition) {
-        for (shard, place) in passed.places where position.places[shard].map({ $0 < place }) ?? true {
+        for (shard, place) in passed.places where !position.covers(shard, epoch: place.epoch, index: place.index) {
             position.places[shard] = place
         }
     }
 
     /// - Returns: nil when nothing of the batch is for this reader, or it was written before.
     mutating func events(of batch: EventBatch, contexts: [String: JSONValue] = [:]) -> ByteBuffer? {
-        let place = EventPosition.Place(epoch: batch.epoch, index: batch.index)
-        if let known = position.places[batch.shard], place <= known { return nil }
+        if position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return nil }
         position.advance(to: batch)
         let wanted = batch.notices.enumerated().filter { sight.sees($0.element) }
         guard let last = wanted.last?.offset else { return nil }
