@@ -16,7 +16,11 @@ extension ClusterNode {
             if ends == delivered { return }
             while true {
                 let behind = ends.flatMap { source, lasts in
-                    lasts.filter { target, last in (seen[target]?.marks[source] ?? 0) < last }.keys
+                    lasts.flatMap { target, last -> [ShardID] in
+                        // A stream that ends earlier than it did has begun anew, after a recovery of either end.
+                        let isAnew = seen[source]?.ends[target] ?? 0 < last
+                        return isAnew || seen[target]?.marks[source] ?? 0 >= last ? [] : [source, target]
+                    }
                 }
                 if behind.isEmpty { break }
                 try await pause()
