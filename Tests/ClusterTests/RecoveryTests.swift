@@ -63,10 +63,11 @@ import Testing
         cluster.call(.passOn(to: one.key, [100]), two)
         // Nothing but the new messages gets through to `n1`.
         for post in cluster.takePosts() where post.frame.type == .stream { cluster.deliver(post) }
-        let state = cluster.committed(one)
-        #expect(state?.recovered.contains(UInt64(cluster.map.shard(of: two).number)) == true)
-        #expect(state?.taken == [1, 100])
+        #expect(cluster.committed(one)?.taken == [1])
+        #expect(recoveries(cluster, one) == [])
+        // They make it ask, and come again without waiting for a timer.
         cluster.settle()
+        #expect(recoveries(cluster, one).contains(UInt64(cluster.map.shard(of: two).number)))
         #expect(cluster.committed(one)?.taken == [1, 100])
     }
 
@@ -218,6 +219,8 @@ import Testing
     /// Seed 42501849 of the simulator.
     @Test func `a shard that commits nothing through two lives of its peer loses no message to the second`() {
         let (cluster, one, two) = strangers()
+        // Only a counter that exists is told of recoveries.
+        cluster.call(.add(0), one)
         cluster.log(n1).isImmediate = false
         cluster.call(.passOn(to: two.key, [1]), one)
         cluster.cutOff(n2)
@@ -225,9 +228,11 @@ import Testing
         cluster.settle()
         cluster.recover(n2, incarnation: 2)
         cluster.settle()
-        cluster.call(.passOn(to: two.key, [2]), one)
         cluster.log(n1).isImmediate = true
         cluster.log(n1).commitAll()
+        cluster.settle()
+        #expect(recoveries(cluster, one).contains(UInt64(cluster.map.shard(of: two).number)))
+        cluster.call(.passOn(to: two.key, [2]), one)
         cluster.settleAfterLosses()
         #expect(cluster.committed(two)?.taken == [2])
     }
@@ -258,7 +263,7 @@ import Testing
         #expect(cluster.committed(one)?.taken == [1, 2])
     }
 
-    @Test func `an epoch that is raised is no recovery to those who know its log`() {
+    @Test func `what one shard remembers of a lost log does not disturb those who know the new one`() {
         let (cluster, _, two) = acquainted()
         cluster.recover(n2, incarnation: 10)
         cluster.settle()
@@ -288,6 +293,7 @@ import Testing
         cluster.world.drain()
         let late = cluster.takePosts().filter { $0.from == n2 && $0.frame.type == .streamMark }
         cluster.recover(n2, incarnation: clockStepsBack ? 5 : 20)
+        cluster.call(.add(0), one)
         cluster.call(.passOn(to: two.key, [1]), one)
         cluster.settleAfterLosses()
         for post in late { cluster.deliver(post) }
@@ -296,11 +302,26 @@ import Testing
         cluster.settleAfterLosses()
         cluster.call(.passOn(to: two.key, [2]), one)
         cluster.settleAfterLosses()
-        withKnownIssue("the second message is lost (decision 0035)") {
-            #expect(cluster.committed(two)?.taken == [1, 2])
-        } when: {
-            clockStepsBack
-        }
+        #expect(cluster.committed(two)?.taken == [1, 2])
+        #expect(recoveries(cluster, one) == [])
+    }
+
+    @Test func `a lost log does not come back with the word by which it replaced its own predecessor`() {
+        let (cluster, one, two) = acquainted()
+        cluster.recover(n2, incarnation: 10)
+        cluster.world.drain()
+        for post in cluster.takePosts() where post.to == n2 { cluster.deliver(post) }
+        let late = cluster.takePosts { $0.frame.type == .streamMark }
+        #expect(!late.isEmpty)
+        cluster.recover(n2, incarnation: 5)
+        cluster.settle()
+        cluster.call(.passOn(to: two.key, [2]), one)
+        cluster.settle()
+        for post in late { cluster.deliver(post) }
+        cluster.call(.passOn(to: two.key, [3]), one)
+        cluster.settleAfterLosses()
+        #expect(cluster.committed(two)?.taken == [2, 3])
+        #expect(recoveries(cluster, one).count { $0 == UInt64(cluster.map.shard(of: two).number) } == 1)
     }
 
     @Test func `an erasure does not wait for messages that were thrown away with a recovery`() {

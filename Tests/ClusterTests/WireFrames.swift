@@ -54,6 +54,8 @@ enum WireFrames {
             writer.write(epoch)
             writer.write(senderEpoch)
             writer.write(mark)
+            // It names no predecessor.
+            writer.writeVariable(0)
             return Frame(.streamMark, shard: target, payload: writer.bytes)
         }
     }

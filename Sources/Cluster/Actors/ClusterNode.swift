@@ -11,7 +11,7 @@ public final class ClusterNode: Sendable {
         public var node: NodeID
         public var map: ShardMap
         public var table: MethodTable
-        /// The recovery epoch of shards that start without a log; larger than any before.
+        /// The recovery epoch of shards that start without a log; not 0, and never the same twice.
         public var incarnation: UInt64
         /// Higher at each start than ever before: the node's incarnation in gossip.
         public var life: UInt64

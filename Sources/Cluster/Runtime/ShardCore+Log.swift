@@ -117,11 +117,12 @@ extension ShardCore {
         case .reply(.nobody, _): break
         case .reply(let slot, let result): effects.append(.reply(slot, result))
         case .soft(let message): effects.append(.soft(message))
-        case .mark(let source):
+        case .mark(let source, let predecessor):
             // Its own epoch is in no table; without it a shard would not hear how far it has taken its own messages.
             let senderEpoch = source == settings.id ? epoch : state.streams.epochs[source] ?? 0
             let mark = MarkPayload(
-                shard: settings.id, epoch: epoch, senderEpoch: senderEpoch, mark: state.streams.marks[source] ?? 0)
+                shard: settings.id, epoch: epoch, senderEpoch: senderEpoch, mark: state.streams.marks[source] ?? 0,
+                predecessor: predecessor)
             effects.append(.mark(to: source, mark))
         }
     }

@@ -4,9 +4,12 @@ internal import Primitives
 extension ShardCore {
     /// Messages of another shard (or of this one), in order; what is known already is passed over.
     func receive(_ payload: StreamPayload, at clock: Instant) {
-        guard hears(payload.source, epoch: payload.sourceEpoch, knowing: payload.targetEpoch, at: clock) else { return }
+        guard isLeading else { return }
+        learn(payload.source, epoch: payload.sourceEpoch, succeeding: 0, at: clock)
         // Also a sender that knows no epoch yet is told it first: its frame may be older than a recovery of this shard.
-        guard payload.targetEpoch == epoch else { return release(.mark(payload.source)) }
+        guard knows(payload.source, as: payload.sourceEpoch), payload.targetEpoch == epoch else {
+            return correct(payload.source, whoKnows: payload.targetEpoch)
+        }
         for (offset, message) in payload.messages.enumerated() {
             let sequence = payload.first + UInt64(offset)
             let mark = overlay.marks[payload.source] ?? 0
@@ -38,11 +41,12 @@ extension ShardCore {
 
     /// How far another shard has taken this one's messages, and its epoch.
     func acknowledged(_ payload: MarkPayload, at clock: Instant) {
-        guard hears(payload.shard, epoch: payload.epoch, knowing: payload.senderEpoch, at: clock) else { return }
-        guard payload.senderEpoch == epoch else {
-            if payload.senderEpoch != 0 { release(.mark(payload.shard)) }
-            return
+        guard isLeading else { return }
+        learn(payload.shard, epoch: payload.epoch, succeeding: payload.predecessor, at: clock)
+        guard knows(payload.shard, as: payload.epoch), payload.senderEpoch == epoch || payload.senderEpoch == 0 else {
+            return correct(payload.shard, whoKnows: payload.senderEpoch)
         }
+        guard payload.senderEpoch == epoch else { return }
         let isNew = state.streams.acknowledge(payload.shard, upTo: payload.mark, at: clock)
         if isNew { overlay.trims[payload.shard] = payload.mark }
         let mayBeLost = state.streams.confirmsDoubt(payload.shard)
@@ -64,23 +68,17 @@ extension ShardCore {
         }
     }
 
-    /// Takes in the two epochs that every word of another shard names.
-    /// - Parameter known: this shard's epoch, as the other one knows it.
-    /// - Returns: false when the rest of that word must be dropped.
-    private func hears(_ shard: ShardID, epoch theirs: UInt64, knowing known: UInt64, at clock: Instant) -> Bool {
-        guard isLeading else { return false }
-        if known > epoch {
-            // The clock stepped back between two starts without a log: all that is said here would be ignored for ever.
-            guard let raised = RecoveryEpoch.raised(epoch, above: known) else { return false }
-            append(ShardRecord(time: now(clock), cause: .genesis(epoch: raised)), releases: [])
-        }
-        guard theirs >= overlay.epochs[shard] ?? 0 else {
-            // Of a lost log, or of a new one that has yet to hear what it must be above.
-            release(.mark(shard))
-            return false
-        }
-        learn(shard, epoch: theirs, at: clock)
-        return true
+    private func knows(_ shard: ShardID, as theirs: UInt64) -> Bool {
+        theirs == (shard == settings.id ? epoch : overlay.epochs[shard])
+    }
+
+    /// Answers a word whose two epochs are not those known here.
+    /// - Parameter known: this shard's epoch, as the other one knows it; 0 for none.
+    private func correct(_ shard: ShardID, whoKnows known: UInt64) {
+        guard known != epoch, known != 0 else { return release(.mark(shard)) }
+        // It drops all messages until it has this answer, and then sends its mark.
+        state.streams.doubt(shard)
+        release(.mark(shard, predecessor: known))
     }
 
     /// Sends again what was not acknowledged in time.
@@ -98,15 +96,19 @@ extension ShardCore {
         }
     }
 
-    /// Another shard's recovery epoch: when it is of another log, what that shard held is gone, and every entity here
+    /// Another shard's recovery epoch: when one was known before, what that shard held is gone, and every entity here
     /// that had to do with it reconciles in the same record (docs/models/recovery.md).
-    private func learn(_ shard: ShardID, epoch newEpoch: UInt64, at clock: Instant) {
+    ///
+    /// A log replaces only the one that it names. A lost log has never heard of a later one, so none of its words brings it
+    /// back, however late they come and whatever the clocks showed (docs/decisions/0035-epochs-of-streams.md).
+    private func learn(_ shard: ShardID, epoch newEpoch: UInt64, succeeding predecessor: UInt64, at clock: Instant) {
         let known = overlay.epochs[shard]
-        guard newEpoch > known ?? 0, shard != settings.id else { return }
+        guard newEpoch != known, newEpoch != 0, shard != settings.id else { return }
+        let isRecovery = known != nil
+        guard !isRecovery || known == predecessor else { return }
         var record = ShardRecord(time: now(clock), cause: .peer(shard, epoch: newEpoch))
         var releases: [Release] = []
         var confirmed: [Release] = []
-        let isRecovery = RecoveryEpoch.isRecovery(from: known, to: newEpoch)
         if isRecovery {
             for (id, resident) in cells.sorted(by: { $0.key < $1.key }) {
                 let cell = resident.awakened(id.key)
@@ -121,6 +123,7 @@ extension ShardCore {
             }
             overlay.marks[shard] = nil
             overlay.trims[shard] = nil
+            releases.append(.mark(shard))
         }
         overlay.epochs[shard] = newEpoch
         append(record, releases: releases + confirmed)

@@ -31,7 +31,7 @@ final class ShardCore {
         let id: ShardID
         let map: ShardMap
         let table: MethodTable
-        /// The recovery epoch of a log that begins here; larger than any before.
+        /// The recovery epoch of a log that begins here; one that no log of this shard has had.
         var newEpoch: UInt64 = 1
         let planted: PlantedBug?
         /// Entries that may wait for their commit before requests are refused as overloaded.
@@ -63,7 +63,7 @@ final class ShardCore {
     enum Release {
         case reply(ReplySlot, Result<CallAnswer, CallError>)
         case soft(Outgoing)
-        case mark(ShardID)
+        case mark(ShardID, predecessor: UInt64 = 0)
     }
 
     struct Pending {

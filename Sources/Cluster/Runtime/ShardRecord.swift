@@ -3,11 +3,11 @@ internal import Primitives
 /// One entry of a shard's log: what one or several decisions changed, what follows from it, and the answers to keep.
 struct ShardRecord: WireValue, Equatable {
     enum Cause: Equatable {
-        /// First record: the recovery epoch of this log. Later: a raised one (``RecoveryEpoch``).
+        /// First record: the recovery epoch of this log.
         case genesis(epoch: UInt64)
         /// Requests, timers, and messages of shards.
         case work
-        /// Another shard's recovery epoch became known; when one of another log was known, what that shard held is gone.
+        /// Another shard's recovery epoch became known; when another was known before, what that shard held is gone.
         case peer(ShardID, epoch: UInt64)
     }
 

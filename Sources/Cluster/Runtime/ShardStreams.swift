@@ -69,7 +69,7 @@ struct ShardStreams {
     mutating func apply(_ record: ShardRecord, map: ShardMap, planted: PlantedBug?) {
         switch record.cause {
         case .peer(let shard, let epoch):
-            if RecoveryEpoch.isRecovery(from: epochs[shard], to: epoch) {
+            if epochs[shard] != nil {
                 outboxes[shard] = nil
                 marks[shard] = nil
             }

@@ -148,12 +148,15 @@ struct MarkPayload: WireValue, Equatable {
     var senderEpoch: UInt64
     /// Everything up to here is part of the receiver's committed state.
     var mark: UInt64
+    /// The epoch of a lost log of ``shard`` that the stream's sender still goes by, said back to it; otherwise 0.
+    var predecessor: UInt64
 
-    init(shard: ShardID, epoch: UInt64, senderEpoch: UInt64, mark: UInt64) {
+    init(shard: ShardID, epoch: UInt64, senderEpoch: UInt64, mark: UInt64, predecessor: UInt64) {
         self.shard = shard
         self.epoch = epoch
         self.senderEpoch = senderEpoch
         self.mark = mark
+        self.predecessor = predecessor
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -161,6 +164,7 @@ struct MarkPayload: WireValue, Equatable {
         writer.write(epoch)
         writer.write(senderEpoch)
         writer.write(mark)
+        writer.writeVariable(predecessor)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
@@ -168,5 +172,6 @@ struct MarkPayload: WireValue, Equatable {
         epoch = try reader.read(UInt64.self)
         senderEpoch = try reader.read(UInt64.self)
         mark = try reader.read(UInt64.self)
+        predecessor = try reader.readVariable()
     }
 }

@@ -228,7 +228,8 @@ final class SimulatedCluster: @unchecked Sendable {
         machine.life = NodeLife()
         if wipe {
             wipes += 1
-            machine.incarnation += 1
+            // The time of its next start, by a clock that may show anything.
+            machine.incarnation = world.random { UInt64($0.pick(2...1 << 52)) }
             machine.disk.wipe()
             ledger.forget { map.replicas(of: $0) == [id] }
         } else if world.chance(500) {
