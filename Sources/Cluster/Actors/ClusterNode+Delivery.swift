@@ -18,8 +18,8 @@ extension ClusterNode {
                 let behind = ends.flatMap { source, lasts in
                     lasts.flatMap { target, last -> [ShardID] in
                         // A stream that ends earlier than it did has begun anew, after a recovery of either end.
-                        let isAnew = seen[source]?.ends[target] ?? 0 < last
-                        return isAnew || seen[target]?.marks[source] ?? 0 >= last ? [] : [source, target]
+                        guard let sender = seen[source], sender.ends[target] ?? 0 >= last else { return [] }
+                        return seen[target]?.mark(of: source, whichSays: sender) ?? 0 < last ? [source, target] : []
                     }
                 }
                 if behind.isEmpty { break }
@@ -54,7 +54,7 @@ extension ClusterNode {
         shard.enter { shard in
             guard shard.streams(since: nil) != nil else { return give(nil) }
             shard.input { core, _ in
-                let progress = StreamProgress(core.state.streams)
+                let progress = StreamProgress(of: id, core.state)
                 let slot = ReplySlot.local { give(try? $0.map { _ in progress }.get()) }
                 core.answer(.reply(slot, .success(.bytes([]))))
             }

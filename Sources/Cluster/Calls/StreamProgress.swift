@@ -5,17 +5,29 @@ struct StreamProgress: Sendable, WireValue {
     /// The last message to each shard.
     let ends: [ShardID: UInt64]
     /// The last message that was taken in from each shard.
-    let marks: [ShardID: UInt64]
+    private let marks: [ShardID: UInt64]
+    /// The recovery epochs that these numbers belong to, the shard's own among them.
+    private let epochs: [ShardID: UInt64]
 
-    init(_ streams: ShardStreams) { (ends, marks) = (streams.ends, streams.marks) }
+    init(of shard: ShardID, _ state: ShardState) {
+        (ends, marks) = (state.streams.ends, state.streams.marks)
+        epochs = state.streams.epochs.merging([shard: state.epoch]) { $1 }
+    }
+
+    /// The last message that was taken in from the log that `source` has according to its own progress; 0 for none.
+    func mark(of source: ShardID, whichSays theirs: StreamProgress) -> UInt64 {
+        epochs[source] == theirs.epochs[source] ? marks[source] ?? 0 : 0
+    }
 
     func encode(into writer: inout ByteWriter) {
         ShardStreams.write(ends, into: &writer)
         ShardStreams.write(marks, into: &writer)
+        ShardStreams.write(epochs, into: &writer)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         ends = try ShardStreams.readTable(from: &reader)
         marks = try ShardStreams.readTable(from: &reader)
+        epochs = try ShardStreams.readTable(from: &reader)
     }
 }
