@@ -2,5 +2,5 @@
 public enum WrittenForms {
     /// A node refuses a peer and a data directory of another version, since it would misread them. Raise it with every
     /// change of the golden bytes that does more than add to them; their test holds you to it.
-    public static let version: UInt32 = 22
+    public static let version: UInt32 = 23
 }
