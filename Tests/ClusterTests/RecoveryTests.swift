@@ -324,6 +324,19 @@ import Testing
         #expect(recoveries(cluster, one).count { $0 == UInt64(cluster.map.shard(of: two).number) } == 1)
     }
 
+    @Test func `a shard that has heard of a new log asks until it is answered, though nobody has a message`() {
+        let (cluster, one, two) = acquainted()
+        cluster.settleAfterLosses()
+        cluster.recover(n2, incarnation: 2)
+        cluster.world.drain()
+        for post in cluster.takePosts() where post.to == n1 { cluster.deliver(post) }
+        cluster.world.advance(.seconds(5))
+        _ = cluster.takePosts()
+        #expect(recoveries(cluster, one) == [])
+        cluster.settleAfterLosses()
+        #expect(recoveries(cluster, one).contains(UInt64(cluster.map.shard(of: two).number)))
+    }
+
     @Test func `an erasure does not wait for messages that were thrown away with a recovery`() {
         let (cluster, one, two) = acquainted()
         func isSettled() -> Bool {

@@ -81,12 +81,16 @@ extension ShardCore {
         release(.mark(shard, predecessor: known))
     }
 
-    /// Sends again what was not acknowledged in time.
+    /// Sends again what was not acknowledged or answered in time.
     func resendStalled(at clock: Instant) {
         guard isLeading else { return }
         for shard in state.streams.stalled(at: clock) {
             state.streams.rewind(shard)
             flush(shard, at: clock)
+        }
+        for (shard, dispute) in overlay.disputes.sorted(by: { $0.key < $1.key }) where dispute.due <= clock {
+            overlay.disputes[shard] = dispute.left > 1 ? (clock + ShardStreams.resendAfter, dispute.left - 1) : nil
+            release(.mark(shard))
         }
     }
 
@@ -105,7 +109,11 @@ extension ShardCore {
         let known = overlay.epochs[shard]
         guard newEpoch != known, newEpoch != 0, shard != settings.id else { return }
         let isRecovery = known != nil
-        guard !isRecovery || known == predecessor else { return }
+        guard !isRecovery || known == predecessor else {
+            overlay.disputes[shard] = (clock + ShardStreams.resendAfter, ShardStreams.disputeLimit)
+            return
+        }
+        overlay.disputes[shard] = nil
         var record = ShardRecord(time: now(clock), cause: .peer(shard, epoch: newEpoch))
         var releases: [Release] = []
         var confirmed: [Release] = []

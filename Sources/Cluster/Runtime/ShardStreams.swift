@@ -56,6 +56,8 @@ struct ShardStreams {
     static let resendAfter = Span.seconds(2)
     /// Marks that make an outbox be sent again after each change of its target's leader.
     static let doubtLimit = 3
+    /// So often a shard is asked again whether it has a new log. No answer comes where it has none.
+    static let disputeLimit = 30
 
     private(set) var outboxes: [ShardID: Outbox] = [:]
     /// Soft: how many marks of a target still make what they do not cover be sent again. See ``doubt(_:)``.
