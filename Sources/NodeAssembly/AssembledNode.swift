@@ -142,7 +142,7 @@ public struct AssembledNode: Sendable {
         let log = try ReplicatedLog(
             settings, recovered: storage.recovered,
             writer: storage.writer, shelf: storage.shelf, loop: NIOEntityLoop(control.next()), clock: clock)
-        // A log that begins counts as a forced recovery: the time of the start names it, and only grows.
+        // A log that begins counts as a forced recovery: the time of the start names it.
         let incarnation = UInt64(clamping: clock.now.microseconds)
         var node = ClusterNode.Settings(
             cluster: configuration.cluster, node: configuration.node, map: map, table: .contactCentre,

@@ -337,6 +337,28 @@ import Testing
         #expect(recoveries(cluster, one).contains(UInt64(cluster.map.shard(of: two).number)))
     }
 
+    @Test func `a shard goes on asking a new log though a lost one has answered meanwhile`() {
+        let (cluster, one, two) = acquainted()
+        let shard = UInt64(cluster.map.shard(of: two).number)
+        func deliver(to node: NodeID) {
+            for post in cluster.takePosts() where post.to == node { cluster.deliver(post) }
+        }
+        cluster.settleAfterLosses()
+        cluster.recover(n2, incarnation: 11)
+        cluster.world.drain()
+        deliver(to: n2)
+        let late = cluster.takePosts { $0.frame.type == .streamMark }
+        cluster.recover(n2, incarnation: 12)
+        cluster.world.drain()
+        deliver(to: n1)
+        for post in late { cluster.deliver(post) }
+        cluster.world.advance(.seconds(5))
+        _ = cluster.takePosts()
+        #expect(recoveries(cluster, one).count { $0 == shard } == 1)
+        cluster.settleAfterLosses()
+        #expect(recoveries(cluster, one).count { $0 == shard } == 2)
+    }
+
     @Test func `an erasure does not wait for messages that were thrown away with a recovery`() {
         let (cluster, one, two) = acquainted()
         func isSettled() -> Bool {

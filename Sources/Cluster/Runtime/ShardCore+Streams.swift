@@ -89,7 +89,8 @@ extension ShardCore {
             flush(shard, at: clock)
         }
         for (shard, dispute) in overlay.disputes.sorted(by: { $0.key < $1.key }) where dispute.due <= clock {
-            overlay.disputes[shard] = dispute.left > 1 ? (clock + ShardStreams.resendAfter, dispute.left - 1) : nil
+            overlay.disputes[shard] =
+                dispute.left > 1 ? (dispute.epoch, clock + ShardStreams.resendAfter, dispute.left - 1) : nil
             release(.mark(shard))
         }
     }
@@ -109,11 +110,14 @@ extension ShardCore {
         let known = overlay.epochs[shard]
         guard newEpoch != known, newEpoch != 0, shard != settings.id else { return }
         let isRecovery = known != nil
+        // Of two logs that have spoken, the one that answers first may be lost already.
+        let isAlone = overlay.disputes[shard].map { $0.epoch == newEpoch } ?? true
         guard !isRecovery || known == predecessor else {
-            overlay.disputes[shard] = (clock + ShardStreams.resendAfter, ShardStreams.disputeLimit)
+            let due = clock + ShardStreams.resendAfter
+            overlay.disputes[shard] = (isAlone ? newEpoch : nil, due, ShardStreams.disputeLimit)
             return
         }
-        overlay.disputes[shard] = nil
+        if isAlone { overlay.disputes[shard] = nil }
         var record = ShardRecord(time: now(clock), cause: .peer(shard, epoch: newEpoch))
         var releases: [Release] = []
         var confirmed: [Release] = []

@@ -61,8 +61,9 @@ struct ShardOverlay {
     var epoch: UInt64
     var marks: [ShardID: UInt64]
     var epochs: [ShardID: UInt64]
-    /// Shards that spoke with another epoch than the one known: when they are told that one again, and how often yet.
-    var disputes: [ShardID: (due: Instant, left: Int)] = [:]
+    /// Shards that spoke with another epoch than the one known (nil: with several): when they are told the known one again,
+    /// and how often yet.
+    var disputes: [ShardID: (epoch: UInt64?, due: Instant, left: Int)] = [:]
     /// Acknowledged messages that the next record lets go.
     var trims: [ShardID: UInt64] = [:]
     var requests: [String: Kept] = [:]
