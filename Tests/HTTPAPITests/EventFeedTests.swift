@@ -12,9 +12,11 @@ import Testing
         func close() { count.add(1, ordering: .relaxed) }
     }
 
-    private static func batch(_ shard: UInt32, _ index: UInt64, of agent: String = "anna") -> EventHub.Item {
+    private static func batch(
+        _ shard: UInt32, _ index: UInt64, of agent: String = "anna", epoch: UInt64 = 1
+    ) -> EventHub.Item {
         let notice = Notice("changed", of: EntityID(.agent, agent), at: .zero, [])
-        return .batch(EventBatch(shard: ShardID(shard), epoch: 1, index: index, notices: [notice]), EventPosition())
+        return .batch(EventBatch(shard: ShardID(shard), epoch: epoch, index: index, notices: [notice]), EventPosition())
     }
 
     private func makeFeed(_ close: @escaping @Sendable () -> Void = {}) -> EventFeed {
@@ -56,6 +58,20 @@ import Testing
         #expect(!closing.isClosed)
         feed.beat()
         #expect(closing.isClosed)
+    }
+
+    @Test func `what a lost log has said comes before its successor, whose epoch is lower`() async {
+        let feed = makeFeed()
+        for (epoch, index) in [(10, 6), (5, 1), (10, 7)] as [(UInt64, UInt64)] {
+            _ = feed.take(Self.batch(0, index, epoch: epoch))
+        }
+        var present = EventPosition()
+        present.places[ShardID(0)] = .init(epoch: 5, index: 1)
+        feed.begin(at: present)
+        feed.finish()
+        var seen: [String] = []
+        for await item in feed.items { seen.append(text(item)) }
+        #expect(seen == ["0.6", "0.7", "0.1"])
     }
 
     @Test func `what was missed and what came meanwhile are put in order`() async {

@@ -62,17 +62,22 @@ package final class EventFeed: Sendable {
     }
 
     /// Everything missed has been given: new batches may have come between it, on other threads.
-    package func begin() {
+    /// - Parameter present: where the shards are now; batches of a lost log come before those of the present one. Asked
+    ///   while nothing can be added, so that no batch is of a later log than it names.
+    package func begin(at present: @autoclosure () -> EventPosition = EventPosition()) {
         state.withLock { state in
-            for item in (state.early ?? []).sorted(by: Self.comesBefore) { _ = put(item, &state) }
+            let present = present()
+            for item in (state.early ?? []).sorted(by: { Self.comesBefore($0, $1, present) }) { _ = put(item, &state) }
             state.early = nil
         }
     }
 
-    private static func comesBefore(_ left: EventHub.Item, _ right: EventHub.Item) -> Bool {
-        switch (left, right) {
-        case (.batch(let left, _), .batch(let right, _)):
-            (left.shard, left.epoch, left.index) < (right.shard, right.epoch, right.index)
+    private static func comesBefore(_ left: EventHub.Item, _ right: EventHub.Item, _ present: EventPosition) -> Bool {
+        func place(_ batch: EventBatch) -> (ShardID, Int, UInt64, UInt64) {
+            (batch.shard, present.places[batch.shard]?.epoch == batch.epoch ? 1 : 0, batch.epoch, batch.index)
+        }
+        return switch (left, right) {
+        case (.batch(let left, _), .batch(let right, _)): place(left) < place(right)
         case (.reset, .batch): true
         default: false
         }

@@ -25,7 +25,7 @@ struct EventStream: Sendable {
         let hub = services.node.events
         start = after ?? hub.position(of: shards)
         reader = hub.read(shards, after: start) { feed.take($0) }
-        feed.begin()
+        feed.begin(at: hub.position(of: shards))
     }
 
     /// Writes until the reader leaves, is cut off, its token expires or the node stops.
