@@ -93,6 +93,22 @@ import Testing
     #endif
 }
 
+/// The last seconds of a run have checks of their own, beside those that go on all the time.
+@Suite struct LastSecondsTests {
+    @Test(arguments: [Span.seconds(15), .microseconds(1)])
+    func `a violation shortly before the end is reported`(_ before: Span) async {
+        let (sound, broken) = await onThread {
+            let settings = SimulationRun.Settings(isFaultFree: true)
+            let sound = SimulationRun(seed: 1, settings: settings).run()
+            let run = SimulationRun(seed: 1, settings: settings)
+            run.plant("promise 4: planted", after: sound.virtualTime - before)
+            return (sound.violation, run.run().violation)
+        }
+        #expect(sound == nil)
+        #expect(broken == "promise 4: planted")
+    }
+}
+
 /// Runs one long computation on a thread of its own: on the shared pool it would hold up every test beside it.
 private func onThread<Result: Sendable>(_ work: @escaping @Sendable () -> Result) async -> Result {
     await withCheckedContinuation { continuation in

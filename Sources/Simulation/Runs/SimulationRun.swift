@@ -128,6 +128,11 @@ public struct SimulationRun {
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
     }
 
+    /// Has a check of decisions find this, so long after the run's beginning: for tests that it is not overlooked.
+    package func plant(_ violation: String, after delay: Span) {
+        world.after(delay) { OrderLedger.record { $0.report(violation) } }
+    }
+
     public func run() -> Report {
         let begin = world.now
         cluster.watchOrder(following: settings.followed)
@@ -151,7 +156,10 @@ public struct SimulationRun {
 
     /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
     private final class Progress: @unchecked Sendable {
-        var violation: String?
+        /// The first one stays: checks go on beside those of the end, and neither may take back what the other has found.
+        private(set) var violation: String?
+
+        func report(_ found: String?) { violation = violation ?? found }
     }
 
     /// Faults stop for a quorum: everything that was acknowledged must end. Then every node runs, and the logs must agree.
@@ -167,8 +175,8 @@ public struct SimulationRun {
         guard state.violation == nil else { return }
         guard centre.isOver else {
             let open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
-            state.violation =
-                toldWrongly ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)"
+            state.report(
+                toldWrongly ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)")
             cluster.noteLeaderless()
             cluster.noteUnsettled()
             for line in cluster.inspect().summary(of: Array(open.prefix(5))) { world.note(line) }
@@ -185,9 +193,15 @@ public struct SimulationRun {
             cluster.retireRemoved()
             world.run(until: world.now + .seconds(20)) { state.violation != nil }
         } while state.violation == nil && world.now < end && !cluster.isPlaced
-        state.violation =
-            cluster.ledger.violation ?? cluster.differingReplicas() ?? cluster.wrongMembership()
-            ?? cluster.misplaced() ?? toldWrongly
+        guard state.violation == nil else { return }
+        state.report(
+            foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
+                ?? toldWrongly)
+        if state.violation == nil { checkWhatIsLeft(state) }
+    }
+
+    /// Nothing is under way or held any more, and all that was put aside is there.
+    private func checkWhatIsLeft(_ state: Progress) {
         var left = lookAtAll()
         if cluster.wipes == 0, left.underWay != nil {
             // A leader that has just changed does not know yet what was acknowledged.
@@ -197,17 +211,22 @@ public struct SimulationRun {
         }
         if cluster.wipes == 0 {
             let judges = registers.judges + (centre.settings.knowsCustomers ? source.judges : []) + correspondent.judges
-            state.violation =
-                state.violation ?? left.differingFigures ?? left.underWay
-                ?? ArchiveChecker.firstViolation(in: cluster, by: judges, within: settings.patience)
+            state.report(
+                left.differingFigures ?? left.underWay
+                    ?? ArchiveChecker.firstViolation(in: cluster, by: judges, within: settings.patience))
         }
         for agent in left.agents where !agent.slots.isEmpty {
-            state.violation =
-                state.violation ?? "I4: \(agent.id) holds at the end \(agent.slots.map { "\($0.ticket) \($0.state)" })"
+            state.report("I4: \(agent.id) holds at the end \(agent.slots.map { "\($0.ticket) \($0.state)" })")
         }
         for queue in left.queues where !queue.tickets.isEmpty {
-            state.violation = state.violation ?? "I4: \(queue.id) holds \(queue.tickets.keys.sorted()) at the end"
+            state.report("I4: \(queue.id) holds \(queue.tickets.keys.sorted()) at the end")
         }
+        state.report(foundWhileDeciding)
+    }
+
+    /// What those who watch logs, decisions and clients have seen; they wait to be asked.
+    private var foundWhileDeciding: String? {
+        cluster.ledger.violation ?? OrderLedger.takeViolations().first ?? centre.snooper.violation
     }
 
     /// A group that is being handed over just then has no leader to look at: it is waited for.
@@ -232,9 +251,7 @@ public struct SimulationRun {
             let clockError = max(nemesis.clockError, .microseconds(cluster.settings.clockOffset)) + .milliseconds(200)
             let checker = InvariantChecker(
                 snapshot: snapshot, now: world.now, clockError: clockError, unparked: supervisor.unparked)
-            state.violation =
-                cluster.ledger.violation ?? OrderLedger.takeViolations().first ?? centre.snooper.violation
-                ?? checker.firstViolation()
+            state.report(foundWhileDeciding ?? checker.firstViolation())
             if !nemesis.isCalm, !settings.isFaultFree, world.chance(200) { centre.snooper.guess(snapshot) }
             check(state)
         }
