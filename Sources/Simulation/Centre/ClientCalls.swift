@@ -38,16 +38,20 @@ final class ClientCalls: @unchecked Sendable {
         let once = Once()
         // A node that crashes answers nothing: the client gives up on it.
         world.after(.seconds(3)) { if once.take() { done(.unknown) } }
-        node.submit(command, to: entity, context: context) { [world] result in
+        node.submit(command, to: entity, context: context) { [world, ledger = cluster.ledger] result in
             guard once.take() else { return }
+            // These clients send nothing but what entities understand, and understand all that entities answer.
+            func outcome(of reply: Command.Reply?) -> Outcome<Command.Reply> {
+                if reply == nil { ledger.report("codec: \(command) on \(entity), or its reply, cannot be read") }
+                return reply.map { .answered($0) } ?? .refused
+            }
             switch result {
-            case .success(.typed(let message)):
-                done((message as? Command.Reply).map { .answered($0) } ?? .refused)
-            case .success(.bytes(let bytes)):
-                done((try? Command.Reply(decoding: bytes)).map { .answered($0) } ?? .refused)
+            case .success(.typed(let message)): done(outcome(of: message as? Command.Reply))
+            case .success(.bytes(let bytes)): done(outcome(of: try? Command.Reply(decoding: bytes)))
+            case .failure(.malformed): done(outcome(of: nil))
             case .failure(.notExecuted): done(.notExecuted)
             case .failure(.outcomeUnknown): done(.unknown)
-            case .failure(.keyReused), .failure(.tooLarge), .failure(.malformed):
+            case .failure(.keyReused), .failure(.tooLarge):
                 world.note("refused \(command) on \(entity)")
                 done(.refused)
             }
