@@ -2,11 +2,9 @@
 import collections
 import math
 
-from history import records
+from history import TOO_LATE, records
 
 NOT_CALLS = ("stream", "finished", "offerAlerting", "offerEnded")
-# Answers that say that another was faster: an offer is over, a conversation has ended.
-TOO_LATE = {(operation, status) for operation in ("accept", "decline", "end", "abandon", "wrapUp") for status in (409, 410)}
 UNREACHABLE = "not reachable"
 PERCENTILES = (("p50", 0.50), ("p99", 0.99))
 

@@ -53,6 +53,8 @@ class Cluster:
         self.harmed_archives = set()
         # Nodes that may end by themselves at the moment.
         self.mortal = set()
+        # Of nodes that had crashed when they were to be killed, or did not stop well at the end.
+        self.bad_ends = []
 
     def path(self, *parts):
         return os.path.join(self.work, *parts)
@@ -95,10 +97,14 @@ class Cluster:
         self.run(*before, self.program("tandemctl"), "certs", "issue", "--dir", self.path("certs"), "--node", name, *hosts,
                  *words)
 
-    def said(self, name, text):
-        """Whether the node has written this into its log."""
-        with open(self.path(f"{name}.log"), encoding="utf-8", errors="replace") as log:
-            return any(text in line for line in log)
+    def log_length(self, name):
+        return os.path.getsize(self.path(f"{name}.log"))
+
+    def said(self, name, text, since):
+        """Whether the node has written this into its log, since that had this length."""
+        with open(self.path(f"{name}.log"), "rb") as log:
+            log.seek(since)
+            return text.encode() in log.read()
 
     def hosts(self, name):
         """Under which names and addresses the node is reached."""
@@ -131,9 +137,11 @@ class Cluster:
     def kill(self, names):
         """SIGKILL to all of them, then a wait until they are gone."""
         for name in names:
-            os.kill(self.processes[name].pid, signal.SIGKILL)
+            self.processes[name].kill()
         for name in names:
-            self.processes.pop(name).wait()
+            code = self.processes.pop(name).wait()
+            if code != -signal.SIGKILL and name not in self.mortal:
+                self.bad_ends.append(f"{name} had ended by itself with {code}; see {self.path(name)}.log")
 
     def end(self, names):
         """SIGTERM to all of them, then a wait until they are gone; each must end by itself, and well."""
@@ -158,14 +166,17 @@ class Cluster:
         os.rename(self.path("data-before"), self.path("data"))
 
     def damage(self, name, dice):
-        """Does the next harm of a round to a node that does not run; says what it did."""
+        """Does the next harm of a round to a node that does not run.
+
+        Returns the kind of file that it was meant for, whether the node had one, and what was done.
+        """
         self.spared = [name]
         self.harms = self.harms or decay.one_round(dice)
         kind, harm = self.harms.pop()
         path, text = decay.strike(self.path("data", name), kind, harm, dice)
         if path and kind == "archive":
             self.harmed_archives.add(int(path.split("/")[1], 16))
-        return text
+        return kind, path is not None, text
 
     def check(self):
         """A node that ended though nobody killed it has failed."""
@@ -216,13 +227,16 @@ class Cluster:
                         "--authority", self.path("certs", "authority.pem"))
 
     def stop(self):
+        """Leaves no node behind, whatever has gone wrong; what goes wrong now is added to `bad_ends`."""
         for process in self.processes.values():
             process.terminate()
         for name, process in self.processes.items():
             try:
-                process.wait(STOP_LIMIT)
+                if process.wait(STOP_LIMIT) != 0:
+                    self.bad_ends.append(f"{name} ended with {process.returncode} at the last stop; see {self.path(name)}.log")
             except subprocess.TimeoutExpired:
-                say(f"{name} did not stop within {STOP_LIMIT:.0f} s: ended by force")
+                self.bad_ends.append(f"{name} did not stop within {STOP_LIMIT:.0f} s: ended by force")
+                say(self.bad_ends[-1])
                 process.kill()
                 process.wait()
         self.processes = {}

@@ -17,6 +17,9 @@ REFUSAL_LIMIT = 30.0
 CLOCK_ERROR = 0.5
 # Where the identity file says how records are written (docs/log-format.md, "identity").
 FORMS_OFFSET = 8
+# What a node says of a disk that is not its own. One that once joined has used its token up.
+EMPTY_REASONS = ("another data directory", "may not join")
+FOREIGN_REASONS = ("the data directory belongs to",)
 # Starts of a node behind the proxy, each for new connections, until every trouble has struck.
 PROXY_STARTS = 5
 
@@ -81,7 +84,10 @@ def damage(stage, dice):
     journeys.fill_archive(stage, victim)
     while True:
         stage.cluster.kill([victim])
-        stage.tally.note(stage.cluster.damage(victim, dice))
+        kind, has_hit, text = stage.cluster.damage(victim, dice)
+        stage.tally.note(text)
+        stage.tally.expect(f"{kind} files harmed")
+        stage.tally.add(f"{kind} files harmed", has_hit)
         stage.wait(dice.uniform(0.2, 2.0))
         stage.cluster.heal()
         stage.cluster.wait_ready([victim])
@@ -111,7 +117,7 @@ def proxy(stage, dice):
 
 
 def stranger(stage, dice):
-    """A node is started with an empty disk, or with that of another node: it must refuse, and change nothing."""
+    """A node is started with an empty disk, or with that of another node: it must refuse, and leave the other's files alone."""
     victim, other = dice.sample(stage.cluster.names, 2)
     stage.cluster.kill([victim])
     own, aside = stage.cluster.path("data", victim), stage.cluster.path("data-aside")
@@ -121,10 +127,13 @@ def stranger(stage, dice):
         if not is_empty:
             stage.cluster.run("cp", "-a", "--sparse=always", stage.cluster.path("data", other), own)
         stage.tally.note(f"{victim} with {'an empty disk' if is_empty else 'the disk of ' + other}")
+        before = files(own)
         done = subprocess.run(stage.cluster.command(victim), capture_output=True, text=True, timeout=REFUSAL_LIMIT)
-        said = (done.stdout + done.stderr).strip().split("\n")[-1]
-        if done.returncode == 0 or not said:
-            stage.tally.broke(f"{victim} ended with {done.returncode} and said: {said}")
+        said = done.stdout + done.stderr
+        if done.returncode <= 0 or not any(reason in said for reason in (EMPTY_REASONS if is_empty else FOREIGN_REASONS)):
+            stage.tally.broke(f"{victim} ended with {done.returncode} and said: {said[-500:]}")
+        if not is_empty and files(own) != before:
+            stage.tally.broke(f"{victim} changed the disk of {other}")
         stage.tally.count("strange disks refused")
     except subprocess.TimeoutExpired:
         raise Failed(f"{victim} runs with a disk that is not its own", is_violation=True) from None

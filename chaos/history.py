@@ -11,6 +11,8 @@ import time
 # No line that ends a history is longer, in bytes.
 LAST_LINE = 65_536
 COMMANDS = ("create", "abandon", "end", "accept", "decline", "wrapUp", "presence")
+# Answers that say that another was faster: an offer is over, a conversation has ended.
+TOO_LATE = {(operation, status) for operation in ("accept", "decline", "end", "abandon", "wrapUp") for status in (409, 410)}
 
 
 def outcome(status):
@@ -102,8 +104,26 @@ def never_known(records):
     return sum(1 for is_known in known.values() if not is_known)
 
 
+def unserved(answers):
+    """A cluster that refuses everything promises nothing, and so breaks no promise that `verify` could see.
+
+    `answers`: how many tries there were of each (operation, status).
+    """
+    def was_served(name):
+        return any(operation == name and 200 <= status < 300 for operation, status in answers)
+
+    found = [f"{count} calls `{operation}` were refused for good with {status}"
+             for (operation, status), count in sorted(answers.items())
+             if operation in ("create", "read", "explain") and 400 <= status < 500 and status != 429]
+    if not was_served("create"):
+        found.append("no conversation was created")
+    if was_served("accept") and not was_served("explain"):
+        found.append("offers were accepted, and no receipt was read")
+    return found
+
+
 def judge(cluster, path):
-    """What `tandem-lab verify` says, in numbers. Its text is kept beside the history."""
+    """What `tandem-lab verify` says, in numbers, and what is broken. Its text is kept beside the history."""
     done = subprocess.run([cluster.program("tandem-lab"), "verify", path], capture_output=True, text=True)
     with open(path + ".txt", "w", encoding="utf-8") as file:
         file.write(done.stdout + done.stderr)
@@ -114,17 +134,21 @@ def judge(cluster, path):
         promise = re.match(r"promise (\d)", name)
         kind = {"1": "lost", "2": "doubled", "6": "doubled"}.get(promise.group(1) if promise else "", "other")
         found[kind] = found.get(kind, 0) + int(count)
-    counts, conversations = collections.Counter(), set()
+    counts, answers, conversations = collections.Counter(), collections.Counter(), set()
     for record in records(path):
-        operation, result = record["operation"], record["outcome"]
+        operation, result, status = record["operation"], record["outcome"], record.get("status", 0)
+        answers[operation, status] += 1
         counts["commands"] += operation in COMMANDS and result == "ok"
         counts["unknown"] += result == "unknown"
         # Streams end with the node that feeds them, and go on from another.
-        counts["failed"] += operation != "stream" and (result == "unknown" or record.get("status", 0) >= 500)
+        is_failure = result == "unknown" or status >= 400 and (operation, status) not in TOO_LATE
+        counts["failed"] += operation != "stream" and is_failure
         if operation == "create" and result == "ok":
             conversations.add(record["conversation"])
+    broken = [f"tandem-lab verify {path}: see {path}.txt"] if done.returncode != 0 else []
+    broken += [f"{path}: {text}" for text in unserved(answers)]
     return {
-        "path": path, "holds": done.returncode == 0, "lost": found.get("lost", 0), "doubled": found.get("doubled", 0),
+        "path": path, "broken": broken, "lost": found.get("lost", 0), "doubled": found.get("doubled", 0),
         "other": found.get("other", 0), "conversations": len(conversations), "commands": counts["commands"],
         "unknown": counts["unknown"], "failed": counts["failed"],
     }

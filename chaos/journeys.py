@@ -89,10 +89,17 @@ def lead_with_damage(cluster):
     return folders
 
 
+def parts(file):
+    """The numbers of the parts in an archive file, by its name (docs/log-format.md, "Archive")."""
+    level, first = (int(word, 16) for word in file.removesuffix(".arc").split("-"))
+    return range(first, first + 8 ** level)
+
+
 def judge_repairs(cluster, folders, tally):
     """Each file that was found damaged must be there again, or within one of a higher level."""
     def is_back(folder, file):
-        return any(other == file or other[:2] > file[:2] for other in glob.glob("*.arc", root_dir=folder))
+        wanted = parts(file)
+        return any(wanted[0] in parts(other) and wanted[-1] in parts(other) for other in glob.glob("*.arc", root_dir=folder))
 
     deadline = time.monotonic() + REPAIR_LIMIT
     for folder in folders:

@@ -23,6 +23,8 @@ COMMAND_LIMIT = 120.0
 FINAL_READERS = 8
 # Conversations whose end was acknowledged have ended so long after the first of these reads.
 END_LIMIT = 30.0
+# Without an acknowledged write for so long after a restart, or the healing, the run ends as failed.
+RECOVERY_LIMIT = 60.0
 PAGE = 500
 # Nobody of the sample centre speaks all of these so well: what the writers create stays in the queue.
 NOBODY = [{"skill": name, "minimumProficiency": 5.0} for name in ("english", "german", "french", "spanish")]
@@ -187,6 +189,15 @@ class Writers:
                     break
             return found
 
+    def wait_for_write(self, since, cluster):
+        """Seconds from `since` until a write that was sent after it was acknowledged."""
+        while (found := self.first_acknowledged_after(since)) is None:
+            if time.monotonic() - since > RECOVERY_LIMIT:
+                raise Failed(f"no write was acknowledged within {RECOVERY_LIMIT:.0f} s of the fault's end", is_violation=True)
+            cluster.check()
+            time.sleep(0.02)
+        return found - since
+
     def longest_gap(self, start, end):
         """The longest time without an acknowledgement, and when it began."""
         with self.lock:
@@ -282,6 +293,8 @@ class FinalReads:
         self.unheard = 0
         # Whose the conversations are that have ended.
         self.owners = {}
+        # Conversations of which no node would tell.
+        self.unread = []
 
     def of_writers(self, writers):
         writers.history.file.flush()
@@ -308,6 +321,9 @@ class FinalReads:
         for thread in threads:
             thread.join()
         history.finish()
+        if self.unread:
+            raise Failed(f"{len(self.unread)} conversations could not be read after the faults, as {self.unread[0]}",
+                         is_violation=True)
 
     def read_some(self, history, names, number, deadline):
         """Each at least once, whatever the time."""
@@ -315,6 +331,10 @@ class FinalReads:
         for name in names:
             while True:
                 status, body = client.read(name)
+                if status is None:
+                    # Each further one would take all of `COMMAND_LIMIT`.
+                    self.unread.append(name)
+                    return
                 if status == 200 and body.get("state") == "ended" and body.get("customerId"):
                     self.owners[name] = body["customerId"]
                 if status != 200 or body.get("state") == "ended" or time.monotonic() > deadline:

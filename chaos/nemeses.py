@@ -21,6 +21,8 @@ STORM_SPAN = 1.0
 PROBED = 12
 # A rebalance is long enough to be hit in its middle from so many moves on.
 ENOUGH_MOVES = 8
+COORDINATOR_TRIES = 3
+KILLED_WITHIN = "registry leaders killed within a rebalance"
 
 
 class Stage:
@@ -54,9 +56,9 @@ class Stage:
                 return
             time.sleep(min(0.05, left))
 
-    def wait_until(self, is_so):
-        """Whether it came to be within `STRIKE_LIMIT`."""
-        deadline = time.monotonic() + STRIKE_LIMIT
+    def wait_until(self, is_so, limit=STRIKE_LIMIT):
+        """Whether it came to be within so many seconds."""
+        deadline = time.monotonic() + limit
         while not is_so():
             if time.monotonic() > deadline:
                 return False
@@ -306,6 +308,14 @@ def drain(stage, dice):
 
 def coordinator(stage, dice):
     """The leader of the registry is killed in the middle of a rebalance, which must go on and end."""
+    stage.tally.expect(KILLED_WITHIN)
+    for _ in range(COORDINATOR_TRIES):
+        if kill_within_rebalance(stage, dice):
+            return
+
+
+def kill_within_rebalance(stage, dice):
+    """Whether it came to that: the registry may refuse the rebalance, or be done with it too soon."""
     plan = stage.cluster.ask("POST", "/cluster/rebalance", {"dryRun": True}).body
     for _ in range(5):
         if plan["moves"] >= ENOUGH_MOVES:
@@ -317,7 +327,7 @@ def coordinator(stage, dice):
         plan = stage.cluster.ask("POST", "/cluster/rebalance", {"dryRun": True}).body
     operation = stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": 1})
     if operation is None:
-        return
+        return False
     over, victim = 0, None
     while over == 0 or victim is None:
         stage.wait(0.05)
@@ -326,11 +336,11 @@ def coordinator(stage, dice):
         over = now["done"] + now["overtaken"] + now["cancelled"]
         if now["state"] != "running":
             stage.tally.count("rebalances over too soon")
-            return
+            return False
     stage.cluster.kill([victim])
     stage.tally.note(f"{victim} killed when {over} of {now['moves']} moves were over")
     is_within = over < now["moves"]
-    stage.tally.count("registry leaders killed within a rebalance" if is_within else "rebalances over too soon")
+    stage.tally.count(KILLED_WITHIN if is_within else "rebalances over too soon")
     stage.wait(dice.uniform(0.5, 5.0))
     stage.cluster.heal()
     ended = stage.finished(operation)
@@ -338,6 +348,7 @@ def coordinator(stage, dice):
         stage.tally.broke(f"{operation} ended as {ended['state']} with {ended['done']} of {ended['moves']} moves done, "
                           f"{ended['overtaken']} overtaken, though nobody cancelled it")
     stage.tally.note(f"{operation} went on: {ended['done']} of {ended['moves']} moves done")
+    return is_within
 
 
 ALL = {

@@ -10,6 +10,8 @@ LEFT_FREE = (16 << 20, 200 << 20)
 # MiB of data; a node has some 130 in these runs.
 MEMORY = (30, 130)
 DAY = 86_400
+# A node gives the same reason for refusing the same peer once a minute.
+SAID_LIMIT = 75.0
 
 
 def disk(stage, dice):
@@ -34,11 +36,12 @@ def disk(stage, dice):
         filler = os.path.join(data, "filler")
         fill(filler, free)
         stage.tally.note(f"{victim}, {shutil.disk_usage(data).free >> 10} KiB left")
-        is_told = stage.wait_until(lambda: (stage.cluster.metrics(victim) or {}).get("tandem_disk_full") == 1)
-        stage.tally.struck("nodes that told of a full disk", int(is_told))
+        stage.tally.struck("nodes that told of a full disk", int(tells_full(stage, victim, 1)))
         stage.wait(dice.uniform(5.0, 20.0))
         os.remove(filler)
         # Without a restart.
+        if not tells_full(stage, victim, 0):
+            stage.tally.broke(f"{victim} takes its disk for full though there is room again")
         stage.cluster.wait_ready([victim])
         stage.wait(dice.uniform(1.0, 5.0))
         stage.cluster.kill([victim])
@@ -54,6 +57,10 @@ def disk(stage, dice):
         os.remove(image)
     shutil.rmtree(os.path.join(data, "lost+found"), ignore_errors=True)
     stage.cluster.heal()
+
+
+def tells_full(stage, name, value):
+    return stage.wait_until(lambda: (stage.cluster.metrics(name) or {}).get("tandem_disk_full") == value)
 
 
 def fill(path, free):
@@ -106,19 +113,25 @@ def certificate(stage, dice):
     """The certificate of one node has expired: no other takes its connections, until it has a new one."""
     victim = dice.choice(stage.cluster.names)
     others = [name for name in stage.cluster.names if name != victim]
+    stage.cluster.wait_ready(others)
     stage.cluster.kill([victim])
+    lengths = {name: stage.cluster.log_length(name) for name in others}
     # Issued yesterday for a day.
     stage.cluster.renew(victim, "--days", "1", clock=-DAY - 60)
     stage.cluster.start([victim])
     stage.wait(dice.uniform(4.0, 12.0))
     lacking = [name for name in others if victim not in stage.cluster.not_alive(name)]
+    # Who does not answer sees nobody alive, not even itself.
+    for name in (name for name in others if name in stage.cluster.not_alive(name)):
+        stage.tally.broke(f"{name} does not say whom it sees, while the certificate of {victim} has expired")
     stage.tally.note(f"{victim}, not alive to {len(others) - len(lacking)} of {len(others)}")
     if lacking:
         stage.tally.broke(f"{' '.join(lacking)} took connections of {victim}, whose certificate has expired")
     # By its name where it was called, by its address where it called.
-    names = (victim, stage.net.address(victim))
-    if not any(stage.cluster.said(name, f"tandem.peer={who} tandem.reason=expired") for name in others for who in names):
-        stage.tally.broke(f"no log says that the certificate of {victim} has expired")
+    lines = [f"tandem.peer={who} tandem.reason=expired" for who in (victim, stage.net.address(victim))]
+    for name in others:
+        if not stage.wait_until(lambda: any(stage.cluster.said(name, line, lengths[name]) for line in lines), SAID_LIMIT):
+            stage.tally.broke(f"{name} does not say that the certificate of {victim} has expired")
     stage.cluster.kill([victim])
     stage.cluster.renew(victim)
     stage.cluster.heal()

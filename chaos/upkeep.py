@@ -63,6 +63,7 @@ def join(stage, dice):
     node, fault = dice.choice(cluster.names[:-1]), dice.choice(list(FAULTS))
     others = shuffled_others(stage, dice, node)
     cluster.wait_ready(cluster.names)
+    stage.tally.expect("shards given to nodes that joined")
     if stage.begin(f"drain {node}", f"/cluster/nodes/{node}/drain") is None:
         return
     cluster.wait_for_operations(stage.wait)

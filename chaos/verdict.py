@@ -16,6 +16,8 @@ class Tally:
         self.strikes = collections.Counter()
         self.seconds = collections.Counter()
         self.counts = collections.Counter()
+        # Counts that must be above 0 when the last nemesis has struck.
+        self.expected = set()
         self.spans = {}
         # Figures of the scenario, by name: texts, or figures by name.
         self.measured = {}
@@ -38,6 +40,14 @@ class Tally:
         self.add(name, number)
         if number == 0:
             self.broke(f"a fault did not strike, so that the run shows too little: 0 {name}")
+
+    def expect(self, name):
+        """As `struck`, for a fault that may miss now and then, but not in a whole run: see `demand_expected`."""
+        self.expected.add(name)
+
+    def demand_expected(self):
+        for name in sorted(self.expected):
+            self.struck(name, self.counts.pop(name, 0))
 
     def longest(self, name, seconds):
         self.spans[name] = max(self.spans.get(name, 0.0), seconds)
@@ -81,14 +91,14 @@ def verdict(cluster, tally, paths, strangers, placement):
     verdicts = [judge(cluster, path) for path in paths]
     figures = {name: sum(one[name] for one in verdicts) for name in KINDS}
     for one in verdicts:
-        if not one["holds"]:
-            tally.broke(f"tandem-lab verify {one['path']}: see {one['path']}.txt")
+        for text in one["broken"]:
+            tally.broke(text)
     if strangers:
         tally.broke(f"{len(strangers)} conversations that nobody asked for: {' '.join(strangers[:5])}")
     damaged, _ = cluster.verify_logs()
     for text in damaged:
         tally.broke(f"the log of a node is damaged: {text}")
-    for text in placement:
+    for text in cluster.bad_ends + placement:
         tally.broke(text)
     total, retries, failures = calls(paths)
     return figures | {"calls": total, "retries": retries, "failures": failures, "strangers": len(strangers),
