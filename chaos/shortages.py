@@ -7,6 +7,8 @@ import time
 # A node takes no entries with less than 256 MiB free (docs/runbook.md); what is needed for votes stays.
 DISK_SIZE, BLOCK = 1 << 30, 4096
 LEFT_FREE = (16 << 20, 200 << 20)
+# Seconds: a disk counts as full until it has refused nothing for 30 (docs/decisions/0010-who-leads.md).
+ROOM_LIMIT = 50.0
 # MiB of data; a node has some 130 in these runs.
 MEMORY = (30, 130)
 DAY = 86_400
@@ -36,11 +38,11 @@ def disk(stage, dice):
         filler = os.path.join(data, "filler")
         fill(filler, free)
         stage.tally.note(f"{victim}, {shutil.disk_usage(data).free >> 10} KiB left")
-        stage.tally.struck("nodes that told of a full disk", int(tells_full(stage, victim, 1)))
+        stage.tally.struck("nodes that told of a full disk", int(stage.wait_until(lambda: disk_full(stage, victim) == 1)))
         stage.wait(dice.uniform(5.0, 20.0))
         os.remove(filler)
         # Without a restart.
-        if not tells_full(stage, victim, 0):
+        if not stage.wait_until(lambda: disk_full(stage, victim) == 0, ROOM_LIMIT):
             stage.tally.broke(f"{victim} takes its disk for full though there is room again")
         stage.cluster.wait_ready([victim])
         stage.wait(dice.uniform(1.0, 5.0))
@@ -59,8 +61,9 @@ def disk(stage, dice):
     stage.cluster.heal()
 
 
-def tells_full(stage, name, value):
-    return stage.wait_until(lambda: (stage.cluster.metrics(name) or {}).get("tandem_disk_full") == value)
+def disk_full(stage, name):
+    """1 or 0, as the node tells; `None` when it does not answer."""
+    return (stage.cluster.metrics(name) or {}).get("tandem_disk_full")
 
 
 def fill(path, free):
