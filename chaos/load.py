@@ -117,9 +117,8 @@ class Writers:
     def __init__(self, cluster, count, history, seed):
         self.history = history
         self.lock = threading.Lock()
-        # (first invoked of the try that was acknowledged, acknowledged), of the monotonic clock.
+        # Of each write (first tried, last tried, acknowledged), by the monotonic clock, in the order of the last.
         self.times = []
-        self.slowest = 0.0
         self.is_over = threading.Event()
         self.is_aborted = threading.Event()
         # What customers were told to have done elsewhere, by their ids: of each it was said that it is kept.
@@ -132,6 +131,11 @@ class Writers:
     @property
     def acknowledged(self):
         return len(self.times)
+
+    @property
+    def slowest(self):
+        """Seconds from the first try of a write to its acknowledgement."""
+        return max((done - first for first, _, done in self.times), default=0.0)
 
     def start(self):
         for thread in self.threads:
@@ -171,10 +175,8 @@ class Writers:
         def learn(answer, record):
             record["conversation"] = answer["id"]
             invoked = record["invoked"] / 1e6 + self.history.origin
-            now = time.monotonic()
             with self.lock:
-                self.times.append((invoked, now))
-                self.slowest = max(self.slowest, now - began)
+                self.times.append((began, invoked, time.monotonic()))
 
         status, answer = client.send(draft, "POST", path, body, key, learn, self.is_aborted.is_set)
         return answer if status is not None and status < 300 else None
@@ -182,7 +184,7 @@ class Writers:
     def first_acknowledged_after(self, moment):
         with self.lock:
             found = None
-            for invoked, completed in reversed(self.times):
+            for _, invoked, completed in reversed(self.times):
                 if invoked >= moment:
                     found = completed if found is None else min(found, completed)
                 elif completed < moment:
@@ -199,9 +201,10 @@ class Writers:
         return found - since
 
     def longest_gap(self, start, end):
-        """The longest time without an acknowledgement, and when it began."""
+        """The longest time without an acknowledgement, and when it began; one that lasts beyond `end` counts to its own end."""
         with self.lock:
-            moments = sorted([start, end] + [time for _, time in self.times if start < time < end])
+            after = [done for _, _, done in self.times if done > start]
+        moments = [start, *(done for done in after if done < end), next((done for done in after if done >= end), end)]
         return max(((later - earlier, earlier) for earlier, later in zip(moments, moments[1:])), default=(0.0, start))
 
     def stop(self):

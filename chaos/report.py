@@ -41,11 +41,11 @@ class Elections:
 def page(path, title, span, tally, lines, writes, elections):
     """Writes the page.
 
-    `writes`: (sent first, acknowledged) of each write; `elections`: (time, new leaders since the last look), all by one clock.
+    `writes`: (sent first, sent last, acknowledged) of each write; `elections`: (time, new leaders since the last look), all by one clock.
     """
     seconds = max(1, int((span[1] - span[0]) / STEP) + 1)
     rates, slowest, leaders = [0.0] * seconds, [0.0] * seconds, [0.0] * seconds
-    for sent, acknowledged in writes:
+    for sent, _, acknowledged in writes:
         place = int((acknowledged - span[0]) / STEP)
         if 0 <= place < seconds:
             rates[place] += 1 / STEP

@@ -133,12 +133,12 @@ def show(scenario, seed, span, tally, figures, writers):
 def suffered(tally, writers):
     """What clients had of each nemesis at worst, by name: seconds without any acknowledged write, and those that one write took.
 
-    A write counts for the strike amid which it was first tried.
+    A write counts for the strike amid which it was first tried, a gap for that amid which it began: both may outlast it.
     """
     found = {}
     for name, began, ended, _ in tally.timeline if writers else ():
         gap, slowest = found.get(name, (0.0, 0.0))
-        took = max((done - sent for sent, done in writers.times if began <= sent < ended), default=0.0)
+        took = max((done - sent for sent, _, done in writers.times if began <= sent < ended), default=0.0)
         found[name] = (max(gap, writers.longest_gap(began, ended)[0]), max(slowest, took))
     return dict(sorted(found.items()))
 
