@@ -23,6 +23,7 @@ PROBED = 12
 ENOUGH_MOVES = 8
 COORDINATOR_TRIES = 3
 KILLED_WITHIN = "registry leaders killed within a rebalance"
+MOVED = "moves begun just before a fault, and done"
 
 
 class Stage:
@@ -257,31 +258,37 @@ def storm(stage, dice):
 
 
 def moves(stage, dice):
-    """Begins a rebalance, or moves some shards somewhere."""
-    if dice.random() < 0.4:
-        stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": dice.randint(1, 4)})
-        return
-    for _ in range(dice.randint(1, 4)):
-        move(stage, dice, dice.choice)
+    """Begins a rebalance that has something to move, or moves some shards somewhere. Returns the operations."""
+    if dice.random() < 0.4 and planned_moves(stage) > 0:
+        begun = [stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": dice.randint(1, 4)})]
+    else:
+        begun = [move(stage, dice, dice.choice) for _ in range(dice.randint(1, 4))]
+    return [operation for operation in begun if operation is not None]
+
+
+def planned_moves(stage):
+    return stage.cluster.ask("POST", "/cluster/rebalance", {"dryRun": True}).body["moves"]
 
 
 def move(stage, dice, choose):
-    """A replica of some shard goes to another node, which `choose` takes from those without one."""
+    """A replica of some shard goes to another node, which `choose` takes from those without one; as `Stage.begin`."""
     item = dice.choice(stage.cluster.shards())
     kept = sorted(replica["node"] for replica in item["replicas"])
     others = [name for name in stage.cluster.names if name not in kept]
-    if others:
-        source, target = dice.choice(kept), choose(others)
-        stage.begin(f"shard {item['shard']} from {source} to {target}", f"/cluster/shards/{item['shard']}/move",
-                    {"from": source, "to": target})
+    if not others:
+        return None
+    source, target = dice.choice(kept), choose(others)
+    return stage.begin(f"shard {item['shard']} from {source} to {target}", f"/cluster/shards/{item['shard']}/move",
+                       {"from": source, "to": target})
 
 
 def rebalance(stage, dice):
     """Shards move while another nemesis strikes; what was begun must end."""
-    moves(stage, dice)
+    stage.tally.expect(MOVED)
+    operations = moves(stage, dice)
     stage.wait(dice.uniform(0.0, 2.0))
     dice.choice((kill, pause, isolate, one_way))(stage, dice)
-    stage.cluster.wait_for_operations(stage.wait)
+    stage.tally.add(MOVED, sum(stage.finished(operation)["done"] for operation in operations))
 
 
 def drain(stage, dice):
@@ -316,15 +323,13 @@ def coordinator(stage, dice):
 
 def kill_within_rebalance(stage, dice):
     """Whether it came to that: the registry may refuse the rebalance, or be done with it too soon."""
-    plan = stage.cluster.ask("POST", "/cluster/rebalance", {"dryRun": True}).body
     for _ in range(5):
-        if plan["moves"] >= ENOUGH_MOVES:
+        if planned_moves(stage) >= ENOUGH_MOVES:
             break
         for _ in range(4):
             # All towards the first nodes: a heap that a rebalance has to take down again.
             move(stage, dice, min)
         stage.cluster.wait_for_operations(stage.wait)
-        plan = stage.cluster.ask("POST", "/cluster/rebalance", {"dryRun": True}).body
     operation = stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": 1})
     if operation is None:
         return False
