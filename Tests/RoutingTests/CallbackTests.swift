@@ -69,6 +69,25 @@ import Testing
         #expect(conversation.state.segments.allSatisfy { $0.state == .completed })
     }
 
+    @Test(arguments: [DialOutcome.busy, .connected])
+    func `the agent hears of a code only where somebody was joined`(_ outcome: DialOutcome) throws {
+        var conversation = calling()
+        conversation.give(.dialled(outcome, Self.rules(), by: ann))
+        if outcome == .connected { conversation.give(.connectFailed(by: ann)) }
+        let inVain = try #require(conversation.state.segments.last?.id)
+        let said = conversation.give(.wrapUp(inVain, code: "later", notes: "", by: ann))
+        #expect(said.reply == .done && said.toAgents.isEmpty)
+        #expect(conversation.state.segments.last?.code == "later")
+
+        conversation.connected(attempt: 2, owesCode: true)
+        conversation.give(.dialled(.connected, Self.rules(), by: ann))
+        conversation.give(.end(by: ann))
+        conversation.withdrawn(wasConnected: true, attempts: [conversation.attempt(2, .completed)])
+        let talked = try #require(conversation.state.segments.last?.id)
+        let told = conversation.give(.wrapUp(talked, code: "sold", notes: "", by: ann))
+        #expect(told.toAgents == [To("ann", .wrappedUp(Ticket("c1"), attempt: 2, code: "sold"))])
+    }
+
     @Test func `ended while it rings at the customer, it is cancelled`() {
         var conversation = calling()
         conversation.give(.end(by: ann))

@@ -14,10 +14,21 @@ extension ConversationTurn {
         log(.wrapUpSet(id, code: code, notes: state.isForgotten ? "" : notes, byDefault: false))
         // The agent tells the queue, with what the work took; of a code that nobody waits for, or another one, we do.
         if !segment.awaitsCode { tellCode(code, of: segment, insteadOf: segment.code) }
-        outgoing.append(
-            .logged(AgentCommand.wrappedUp(id.ticket, attempt: id.attempt, code: code), to: segment.agent.key))
+        // To the agent a code says that a contact has ended, and it may overtake the queue's word that there was none.
+        if !joinedNobody(segment) {
+            outgoing.append(
+                .logged(AgentCommand.wrappedUp(id.ticket, attempt: id.attempt, code: code), to: segment.agent.key))
+        }
         notice("conversation.wrappedUp", [.init("segment", .text(id.text)), .init("code", .text(code))])
         return .done
+    }
+
+    /// Whether an accepted offer came to nothing: its connection failed, or its customer was called in vain.
+    private func joinedNobody(_ segment: Segment) -> Bool {
+        guard segment.role == .owner else { return false }
+        let calls = state.work?.callback?.attempts ?? []
+        return segment.state == .withdrawn
+            || segment.state == .completed && calls.contains { $0.outcome != .connected && $0.ended == segment.ended }
     }
 
     /// A code is owed from now on, and the slot kept for it.
