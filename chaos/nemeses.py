@@ -21,9 +21,10 @@ STORM_SPAN = 1.0
 PROBED = 12
 # A rebalance is long enough to be hit in its middle from so many moves on.
 ENOUGH_MOVES = 8
-COORDINATOR_TRIES = 3
+# So often a nemesis begins moves anew that were over before it could strike.
+AIMS = 3
 KILLED_WITHIN = "registry leaders killed within a rebalance"
-MOVED = "moves begun just before a fault, and done"
+MOVING = "moves under way when a fault struck"
 
 
 class Stage:
@@ -258,12 +259,18 @@ def storm(stage, dice):
 
 
 def moves(stage, dice):
-    """Begins a rebalance that has something to move, or moves some shards somewhere. Returns the operations."""
+    """Begins a rebalance that has something to move, or moves some shards somewhere."""
     if dice.random() < 0.4 and planned_moves(stage) > 0:
-        begun = [stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": dice.randint(1, 4)})]
+        stage.begin("rebalance", "/cluster/rebalance", {"maxConcurrentMoves": dice.randint(1, 4)})
     else:
-        begun = [move(stage, dice, dice.choice) for _ in range(dice.randint(1, 4))]
-    return [operation for operation in begun if operation is not None]
+        for _ in range(dice.randint(1, 4)):
+            move(stage, dice, dice.choice)
+
+
+def moves_under_way(stage):
+    """Those that have begun and not ended; one that waits for its turn is none."""
+    return sum(step["state"] == "running" for item in stage.cluster.under_way()
+               for step in stage.cluster.read(f"/cluster/operations/{item['id']}")["steps"])
 
 
 def planned_moves(stage):
@@ -284,11 +291,17 @@ def move(stage, dice, choose):
 
 def rebalance(stage, dice):
     """Shards move while another nemesis strikes; what was begun must end."""
-    stage.tally.expect(MOVED)
-    operations = moves(stage, dice)
-    stage.wait(dice.uniform(0.0, 2.0))
+    stage.tally.expect(MOVING)
+    for _ in range(AIMS):
+        moves(stage, dice)
+        # A move takes about half a second.
+        stage.wait(dice.uniform(0.0, 0.3))
+        moving = moves_under_way(stage)
+        if moving:
+            break
     dice.choice((kill, pause, isolate, one_way))(stage, dice)
-    stage.tally.add(MOVED, sum(stage.finished(operation)["done"] for operation in operations))
+    stage.tally.add(MOVING, moving)
+    stage.cluster.wait_for_operations(stage.wait)
 
 
 def drain(stage, dice):
@@ -316,7 +329,7 @@ def drain(stage, dice):
 def coordinator(stage, dice):
     """The leader of the registry is killed in the middle of a rebalance, which must go on and end."""
     stage.tally.expect(KILLED_WITHIN)
-    for _ in range(COORDINATOR_TRIES):
+    for _ in range(AIMS):
         if kill_within_rebalance(stage, dice):
             return
 
