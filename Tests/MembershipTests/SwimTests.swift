@@ -180,6 +180,18 @@ import Testing
         #expect(network.swims.values.allSatisfy { $0.member(NodeID("evil")) == nil })
     }
 
+    @Test func `a member that is taken out while it runs is not probed for ever`() {
+        let network = GossipNetwork(3)
+        network.run(for: .seconds(3))
+        for id in network.ids { network.act(id) { $0.admitted = Set(network.ids.dropLast()) } }
+        network.crash(network.ids[2])
+        network.run(for: .seconds(30))
+        #expect(network.status(of: network.ids[2], at: network.ids[0]) == .dead)
+        let failed = network.swims[network.ids[0]]?.counters.failedProbes
+        network.run(for: .seconds(30))
+        #expect(network.swims[network.ids[0]]?.counters.failedProbes == failed)
+    }
+
     @Test(arguments: [UInt64.max, UInt64(1) << 62, (UInt64(1) << 62) - 1, UInt64(1) << 60])
     func `an incarnation that can be nobody's changes nothing`(incarnation: UInt64) {
         let network = GossipNetwork(3)

@@ -45,7 +45,8 @@ extension Swim {
     mutating func apply(_ word: MemberNews, at now: Instant) {
         guard isPlausible(word) else { return }
         if word.member == id { return hearOfOneself(word) }
-        guard admitted?.contains(word.member) ?? true else { return }
+        // Who was taken out while it ran must still be able to die here, or it would be probed for ever.
+        guard admitted?.contains(word.member) != false || members[word.member]?.status.takesPart == true else { return }
         switch word.word {
         case .alive(let metadata): alive(word, metadata, at: now)
         case .suspect(let accuser): suspected(word, by: accuser, at: now)
