@@ -50,7 +50,8 @@ import Testing
         #expect(try NodeFigures(decoding: figures.encoded) == figures)
         let empty = NodeFigures(node: NodeID("n2"))
         #expect(try NodeFigures(decoding: empty.encoded) == empty)
-        for duty in [LeaderDuty.leads, .diskIsFull, .drains] {
+        for duty in [LeaderDuty.leads, .diskIsFull, .linkIsMissing(to: NodeID("n2")), .drains] {
+            #expect(LeaderDuty.words.contains(duty.word))
             #expect(try LeaderDuty(decoding: duty.encoded) == duty)
         }
     }

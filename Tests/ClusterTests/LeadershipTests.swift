@@ -90,6 +90,35 @@ import Testing
         #expect(cluster.leaders[0] == heir)
     }
 
+    @Test func `both ends of a missing link hand over to the node that reaches both`() throws {
+        let cluster = try LogCluster()
+        cluster.sever("n1", from: "n3", isUp: false)
+        cluster.run(.seconds(3))
+        #expect(cluster.leaders == ["n2", "n2", "n2", "n2"], "though they have led for less than ten seconds")
+        let terms = cluster["n2"].leads
+        cluster.append([1], to: ShardID(0))
+        cluster.run(.seconds(60))
+        #expect(cluster["n2"].leads == terms, "nothing goes home meanwhile")
+        #expect(cluster["n3"].committed[ShardID(0)] == [[1]])
+        cluster.sever("n1", from: "n3", isUp: true)
+        cluster.run(.seconds(10))
+        #expect(cluster.leaders == home)
+        #expect(cluster["n1"].duties == [.linkIsMissing(to: NodeID("n3")), .leads])
+    }
+
+    @Test func `nodes that miss a link still inherit from one that is about to stop`() throws {
+        let cluster = try LogCluster()
+        for id in ["n1", "n3"] { cluster[id].log?.missesLink(to: NodeID("n9")) }
+        cluster.run(.seconds(10))
+        #expect(cluster.leaders == ["n2", "n2", "n2", "n2"])
+        cluster["n2"].log?.drain()
+        cluster.run(.seconds(1))
+        #expect(!cluster.leaders.contains("n2") && !cluster.leaders.contains("-"))
+        let terms = [cluster["n1"].leads, cluster["n3"].leads]
+        cluster.run(.seconds(60))
+        #expect([cluster["n1"].leads, cluster["n3"].leads] == terms, "neither is better than the other")
+    }
+
     @Test func `no write waits for a transfer to a node that says it should not lead`() throws {
         let cluster = try LogCluster()
         cluster["n2"].clock.error = .seconds(3)

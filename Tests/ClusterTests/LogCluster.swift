@@ -24,6 +24,7 @@ final class LogCluster: @unchecked Sendable {
     let map = ShardMap(shardCount: 4, nodes: ["n1", "n2", "n3"].map { NodeID($0) }, replicationFactor: 3)
     private(set) var members: [NodeID: Member] = [:]
     private var isCut: Set<NodeID> = []
+    private var severed: Set<NodeID> = []
 
     /// - Parameters:
     ///   - recovered: what nodes find at their start, where it is not nothing.
@@ -56,7 +57,7 @@ final class LogCluster: @unchecked Sendable {
     }
 
     private func send(_ frame: Frame, from: NodeID, to: NodeID) -> Bool {
-        guard !isCut.contains(from), !isCut.contains(to) else { return false }
+        guard !isCut.contains(from), !isCut.contains(to), severed != [from, to] else { return false }
         world.execute { [weak self] in self?.members[to]?.log?.received(frame, from: from) }
         return true
     }
@@ -73,6 +74,15 @@ final class LogCluster: @unchecked Sendable {
         for peer in map.nodes where peer != node {
             members[peer]?.log?.linkChanged(node, isUp: isUp)
             members[node]?.log?.linkChanged(peer, isUp: isUp)
+        }
+    }
+
+    /// The link between two nodes is cut, and the membership has told them so; or all is well again.
+    func sever(_ one: String, from other: String, isUp: Bool) {
+        severed = isUp ? [] : [NodeID(one), NodeID(other)]
+        for (end, peer) in [(one, NodeID(other)), (other, NodeID(one))] {
+            self[end].log?.linkChanged(peer, isUp: isUp)
+            self[end].log?.missesLink(to: isUp ? nil : peer)
         }
     }
 

@@ -89,6 +89,14 @@ import OperatorCommands
         #expect(finding.severity == .critical && finding.text.contains("leads nothing"))
     }
 
+    @Test func `a missing link is blamed on the network, from both of its ends`() throws {
+        let near = try only(try reading(node: ["duty": .string("linkIsMissing")]))
+        #expect(near.severity == .critical && near.advice.contains("network"))
+        let far = try only(
+            try reading(node: ["reachable": .bool(false), "version": .null], member: ["state": .string("alive")]))
+        #expect(far.advice.contains("network") && !far.advice.contains("replace"))
+    }
+
     @Test func `a node that cannot be reached is named with reason and state`() throws {
         let finding = try only(
             try reading(

@@ -14,7 +14,7 @@ extension ClusterNode {
         swim.planted = settings.planted
         let log = world.log
         return GossipDriver(
-            swim, loop: world.control, clock: world.clock, send: send,
+            swim, map: settings.map, loop: world.control, clock: world.clock, send: send,
             describe: { told in
                 var metadata = told
                 metadata.leads = led(settings, log)
@@ -24,7 +24,8 @@ extension ClusterNode {
             changed: { change in
                 if change.kind == .confirmed { log.suspected(change.member.id) }
                 settings.memberChanged(change)
-            })
+            },
+            missed: { log.missesLink(to: $0) })
     }
 
     /// The shards that this node leads, as bits.

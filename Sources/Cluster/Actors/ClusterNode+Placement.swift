@@ -180,7 +180,7 @@ extension ClusterNode {
             shards.withLock { $0[group] = nil }
         }
         open(change.opened)
-        membership.admit(change.map.nodes)
+        membership.follow(change.map)
         port.follow(change.map.members)
         let feeders = events.follow(change.map)
         guard !feeders.isEmpty else { return }

@@ -1,15 +1,16 @@
 public import Membership
-internal import Primitives
+package import Primitives
 internal import Synchronization
 
 /// Drives the membership of a node: brings it links, messages and the time, sends what it wants sent, and passes on what
 /// it has found out. The registry of the cluster's nodes stays with the shard map; here is only who answers.
 public final class GossipDriver: Sendable {
-    /// How often metadata that change by themselves are looked at.
+    /// How often links, and metadata that change by themselves, are looked at.
     private static let refreshTicks = 20
 
     private struct State {
         var swim: Swim
+        var links: LinkWatch
         var ticks = 0
         var isStopped = false
     }
@@ -19,23 +20,26 @@ public final class GossipDriver: Sendable {
     private let clock: any NodeClock
     private let send: @Sendable (Frame, NodeID) -> Void
     private let changed: @Sendable (MemberChange) -> Void
+    private let missed: @Sendable (NodeID?) -> Void
     private let describe: @Sendable (MemberMetadata) -> MemberMetadata
 
     /// - Parameters:
     ///   - describe: this node's metadata as they are now, made from those told last.
     ///   - changed: told of every change of the view.
+    ///   - missed: told of every change of ``LinkWatch/missing``.
     init(
-        _ swim: Swim, loop: any EntityLoop, clock: any NodeClock,
+        _ swim: Swim, map: ShardMap, loop: any EntityLoop, clock: any NodeClock,
         send: @escaping @Sendable (Frame, NodeID) -> Void,
         describe: @escaping @Sendable (MemberMetadata) -> MemberMetadata,
-        changed: @escaping @Sendable (MemberChange) -> Void
+        changed: @escaping @Sendable (MemberChange) -> Void, missed: @escaping @Sendable (NodeID?) -> Void
     ) {
-        state = Mutex(State(swim: swim))
+        state = Mutex(State(swim: swim, links: LinkWatch(map)))
         self.loop = loop
         self.clock = clock
         self.send = send
         self.describe = describe
         self.changed = changed
+        self.missed = missed
     }
 
     func start() { schedule() }
@@ -51,8 +55,14 @@ public final class GossipDriver: Sendable {
         act { $0.receive(message, from: peer, at: $1) }
     }
 
-    /// Only these are members; who is not is not talked about.
-    func admit(_ nodes: [NodeID]) { act { swim, _ in swim.admitted = Set(nodes) } }
+    /// Only the nodes of this map are members; who is not is not talked about.
+    func follow(_ map: ShardMap) {
+        state.withLock { $0.links.follow(map) }
+        act { swim, _ in swim.admitted = Set(map.nodes) }
+    }
+
+    /// A peer that others reach, and this node has not for a while.
+    package var missingLink: NodeID? { state.withLock { $0.links.missing } }
 
     func linkChanged(_ peer: NodeID, isUp: Bool) {
         act { isUp ? $0.linkUp(peer, at: $1) : $0.linkDown(peer, at: $1) }
@@ -96,6 +106,11 @@ public final class GossipDriver: Sendable {
         guard let told else { return }
         let metadata = describe(told)
         if metadata != told { act { swim, _ in swim.update(metadata) } }
+        let now = clock.now
+        let (hasChanged, missing) = state.withLock { state in
+            (state.links.look(unlinked: state.swim.unlinked, at: now), state.links.missing)
+        }
+        if hasChanged { missed(missing) }
     }
 
     private func act(_ body: (inout Swim, Instant) -> Void) {

@@ -59,6 +59,9 @@ extension LeaderDuty: WireValue {
             writer.write(distance.microseconds)
         case .diskIsFull: writer.write(UInt8(3))
         case .drains: writer.write(UInt8(4))
+        case .linkIsMissing(let peer):
+            writer.write(UInt8(5))
+            writer.write(peer.name)
         }
     }
 
@@ -68,9 +71,13 @@ extension LeaderDuty: WireValue {
         case 2: self = .clockIsOff(by: Span(microseconds: try reader.read(Int64.self)))
         case 3: self = .diskIsFull
         case 4: self = .drains
+        case 5: self = .linkIsMissing(to: NodeID(try NodeFigures.text(&reader)))
         case let tag: throw .unknownTag("duty of a node", Int(tag))
         }
     }
+
+    /// All that ``word`` can be.
+    public static let words = ["leads", "clockIsOff", "diskIsFull", "linkIsMissing", "drains"]
 
     /// One word for figures.
     public var word: String {
@@ -78,6 +85,7 @@ extension LeaderDuty: WireValue {
         case .leads: "leads"
         case .clockIsOff: "clockIsOff"
         case .diskIsFull: "diskIsFull"
+        case .linkIsMissing: "linkIsMissing"
         case .drains: "drains"
         }
     }

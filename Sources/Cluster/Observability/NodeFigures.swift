@@ -73,7 +73,7 @@ public struct NodeFigures: Sendable, Equatable, WireValue {
         links = try LinkFigures(from: &reader)
     }
 
-    private static func text(_ reader: inout ByteReader) throws(WireError) -> String {
+    static func text(_ reader: inout ByteReader) throws(WireError) -> String {
         let text = try reader.readString()
         guard text.utf8.count <= textLimit else { throw .tooLong(text.utf8.count) }
         return text

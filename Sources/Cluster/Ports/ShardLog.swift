@@ -116,6 +116,8 @@ public protocol ShardLog: AnyObject, Sendable {
     func linkChanged(_ peer: NodeID, isUp: Bool)
     /// This node and others have no answer from a peer: a hint to look for other leaders, no more.
     func suspected(_ peer: NodeID)
+    /// Others reach this peer and this node has not for a while, so others had better lead; nil when that is over.
+    func missesLink(to peer: NodeID?)
 
     /// Removes what the node's disk holds beside the present state of its groups. It takes a while: the same order is
     /// given again until it is done.
@@ -143,6 +145,7 @@ extension ShardLog {
     public func received(_ frame: Frame, from peer: NodeID) {}
     public func linkChanged(_ peer: NodeID, isUp: Bool) {}
     public func suspected(_ peer: NodeID) {}
+    public func missesLink(to peer: NodeID?) {}
     public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) { answer(true) }
     public func drain() {}
     public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { body([]) }

@@ -2,7 +2,8 @@ internal import Consensus
 internal import Primitives
 
 /// Who should lead: a leader goes home to the first of a group's nodes when that node is there and well, and a node
-/// that should not lead (its clock is off, or its disk is full) hands over to one that may.
+/// that should not lead (its clock is off, or its disk is full) hands over to one that may. One that misses a link stays on
+/// duty, in elections and as an heir, but passes what it gets on to one that misses none (decision 0036).
 ///
 /// Nobody steps down without an heir, and a node that should not lead campaigns all the same where no other voter is there
 /// and fit, or for a group that has been without a leader for long: a leader with a wrong clock is better than none.
@@ -28,15 +29,24 @@ extension RaftDriver {
     /// Ticks without a leader after which everybody campaigns.
     static let leaderlessTicks: UInt64 = 100
 
-    /// Whether this node should lead.
-    var isOnDuty: Bool { duty == .leads }
+    var fitness: BeatPayload.Fitness {
+        switch duty {
+        case .leads: .fit
+        case .linkIsMissing: .partlyReached
+        case .clockIsOff, .diskIsFull, .drains: .unfit
+        }
+    }
 
-    private var fitness: LeaderDuty {
+    /// Whether this node may lead.
+    private var isOnDuty: Bool { fitness != .unfit }
+
+    private var nextDuty: LeaderDuty {
         if isDraining { return .drains }
         if clockWatch.isOff { return .clockIsOff(by: clockWatch.distance) }
         if let since = fullSince { return ticks - since >= Self.fullTicks ? .diskIsFull : duty }
         // A disk at its limit is full again in a moment.
-        return duty == .diskIsFull && ticks - refusedAt < Self.roomTicks ? .diskIsFull : .leads
+        if duty == .diskIsFull, ticks - refusedAt < Self.roomTicks { return .diskIsFull }
+        return missingLink.map { .linkIsMissing(to: $0) } ?? .leads
     }
 
     /// Hands over what this node leads, soon, and leads nothing more while another can.
@@ -46,9 +56,13 @@ extension RaftDriver {
     }
 
     private func review() {
-        let next = fitness
+        let next = nextDuty
         if case (.clockIsOff, .clockIsOff) = (duty, next) { return }
         guard next != duty else { return }
+        // The pauses that keep the groups of a fit node from coming and going are over.
+        for case .some(let group) in groups where fitness == .fit {
+            group.transferAt = min(group.transferAt, ticks + Self.balanceTicks)
+        }
         duty = next
         settings.dutyChanged(next)
     }
@@ -69,7 +83,7 @@ extension RaftDriver {
                 group.seenLeading = group.leadingTerm
                 group.unwell = [:]
                 // Fit nodes stay for a while, so that leaders do not come and go; all hear first how the others are.
-                group.transferAt = max(group.transferAt, ticks + (isOnDuty ? Self.stayTicks : Self.balanceTicks))
+                group.transferAt = max(group.transferAt, ticks + (fitness == .fit ? Self.stayTicks : Self.balanceTicks))
             }
             guard begun < Self.transfersPerLook, group.leadingTerm != nil, ticks >= group.transferAt else { continue }
             if group.isAlone, isAwaited(group) {
@@ -84,14 +98,14 @@ extension RaftDriver {
             }
             guard let heir = heir(of: group) else { continue }
             group.transfers += 1
-            group.transferAt = ticks + (isOnDuty ? Self.homeAgainTicks : Self.nextHeirTicks)
+            group.transferAt = ticks + (fitness == .fit ? Self.homeAgainTicks : Self.nextHeirTicks)
             if transfer(group.shard, to: heir) { begun += 1 }
         }
     }
 
     /// Whether another voter is linked and says that it is fit.
     private func hasFitPeer(_ group: ReplicaGroup) -> Bool {
-        group.nodes.contains { $0 != settings.node && links.contains($0) && !offDuty.contains($0) }
+        group.nodes.contains { $0 != settings.node && links.contains($0) && peerFitness[$0] != .unfit }
     }
 
     /// Who should lead in this node's place, if anybody.
@@ -100,8 +114,10 @@ extension RaftDriver {
         guard !heirs.isEmpty else { return nil }
         // Whoever did not take it may be hanging: the next one is asked.
         guard isOnDuty else { return heirs[group.transfers % heirs.count] }
+        let reached = heirs.filter { peerFitness[$0] != .partlyReached }
+        if fitness == .partlyReached, !reached.isEmpty { return reached[group.transfers % reached.count] }
         if isAwaited(group) { return heirs.last }
-        return heirs.first == group.nodes.first ? heirs.first : nil
+        return reached.first == group.nodes.first ? reached.first : nil
     }
 
     /// Whether a replica that was repaired has everything: it counts in elections again, and is whole, once something of a
@@ -113,7 +129,8 @@ extension RaftDriver {
     }
 
     private func mayInherit(_ peer: NodeID) -> Bool {
-        guard peer != settings.node, links.contains(peer), !offDuty.contains(peer), let since = linkedSince[peer] else {
+        guard peer != settings.node, links.contains(peer), peerFitness[peer] != .unfit, let since = linkedSince[peer]
+        else {
             return false
         }
         return ticks - since >= Self.settlingTicks
@@ -126,7 +143,7 @@ extension RaftDriver {
         var isBegun = false
         touch(shard) { group in
             // One that should not lead lets the offer pass while another is fit, and proposals would wait until it is given up.
-            let letsPass = offDuty.contains(heir) && (isOnDuty || hasFitPeer(group))
+            let letsPass = peerFitness[heir] == .unfit && (isOnDuty || hasFitPeer(group))
             guard !letsPass, let target = group.replica(on: heir) else { return }
             isBegun = (try? group.raft.transferLeadership(to: target)) != nil
         }

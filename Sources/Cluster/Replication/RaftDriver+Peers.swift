@@ -115,7 +115,7 @@ extension RaftDriver {
     // MARK: beats
 
     private func beat(about items: [BeatPayload.Item]) -> BeatPayload {
-        BeatPayload(items, clock: clock.now, isOnDuty: isOnDuty)
+        BeatPayload(items, clock: clock.now, fitness: fitness)
     }
 
     /// One frame for all groups that this node leads and the peer keeps; groups with nothing to say send nothing else.
@@ -180,7 +180,7 @@ extension RaftDriver {
     private func answerBeat(_ frame: Frame, from peer: NodeID) {
         guard let payload = try? BeatPayload(decoding: frame.payload) else { return }
         clockWatch.hear(payload.clock, of: peer, at: clock.now)
-        if !payload.isOnDuty { offDuty.insert(peer) } else if !offDuty.isEmpty { offDuty.remove(peer) }
+        peerFitness[peer] = payload.fitness
         var followed: [BeatPayload.Item] = []
         followed.reserveCapacity(payload.items.count)
         for item in payload.items where isOpen(item.shard) {

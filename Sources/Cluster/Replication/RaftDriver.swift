@@ -62,8 +62,10 @@ final class RaftDriver: @unchecked Sendable {
     var linkedSince: [NodeID: UInt64] = [:]
     /// The tick of the last hint about a node.
     var hintedAt: [NodeID: UInt64] = [:]
-    /// Nodes that say that they should not lead.
-    var offDuty: Set<NodeID> = []
+    /// What nodes have last said of themselves.
+    var peerFitness: [NodeID: BeatPayload.Fitness] = [:]
+    /// A peer that others reach, and this node does not.
+    var missingLink: NodeID?
     var clockWatch = ClockWatch()
     /// The tick since which the disk has been full.
     var fullSince: UInt64?
@@ -203,6 +205,7 @@ final class RaftDriver: @unchecked Sendable {
         case .frame(let frame, let peer): receive(frame, from: peer)
         case .link(let peer, let isUp): linkChanged(peer, isUp: isUp)
         case .suspected(let peer): suspected(peer)
+        case .missesLink(let peer): missingLink = peer
         case .follow(let map): follow(map)
         case .kept(let map): kept(map)
         }

@@ -76,28 +76,36 @@ struct BeatPayload: WireValue, Equatable {
         }
     }
 
+    /// Whether a node should lead.
+    enum Fitness: UInt8 {
+        case unfit, fit
+        /// Nothing is wrong with it, but some node does not reach it: it leads where no fit one does.
+        case partlyReached
+    }
+
     var items: [Item]
     /// The sender's clock when it wrote this.
     var clock: Instant
-    /// Whether the sender should lead.
-    var isOnDuty: Bool
+    var fitness: Fitness
 
-    init(_ items: [Item], clock: Instant, isOnDuty: Bool) {
+    init(_ items: [Item], clock: Instant, fitness: Fitness) {
         self.items = items
         self.clock = clock
-        self.isOnDuty = isOnDuty
+        self.fitness = fitness
     }
 
     func encode(into writer: inout ByteWriter) {
         writer.write(items)
         writer.write(clock)
-        writer.write(isOnDuty)
+        writer.write(fitness.rawValue)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         items = try reader.readList(limit: ShardMap.groupLimit)
         clock = try reader.readInstant()
-        isOnDuty = try reader.readFlag()
+        let tag = try reader.read(UInt8.self)
+        guard let told = Fitness(rawValue: tag) else { throw .unknownTag("fitness of a node", Int(tag)) }
+        fitness = told
     }
 }
 

@@ -27,6 +27,8 @@ public enum LeaderDuty: Sendable, Equatable, CustomStringConvertible {
     /// The median of the cluster's clocks is so far ahead of this node's (behind, where negative).
     case clockIsOff(by: Span)
     case diskIsFull
+    /// Other nodes reach this peer, and this one does not.
+    case linkIsMissing(to: NodeID)
     /// It is about to stop.
     case drains
 
@@ -38,6 +40,8 @@ public enum LeaderDuty: Sendable, Equatable, CustomStringConvertible {
                 + "it hands its shards over; set the clock and start the node again"
         case .drains: "this node is about to stop; it hands its shards over"
         case .diskIsFull: "the disk has been full for a while; the node hands its shards over; free space"
+        case .linkIsMissing(let peer):
+            "this node has no link to \(peer), which others reach; it hands its shards over; mend the network between the two"
         }
     }
 }
@@ -132,6 +136,7 @@ public final class ReplicatedLog: ShardLog {
         case frame(Frame, NodeID)
         case link(NodeID, isUp: Bool)
         case suspected(NodeID)
+        case missesLink(NodeID?)
         indirect case follow(ShardMap)
         indirect case kept(ShardMap?)
         case durable(LogSubmission)
@@ -220,6 +225,7 @@ public final class ReplicatedLog: ShardLog {
     public func compared(_ shard: ShardID, differs: Bool) { give(.compared(shard, differs: differs)) }
 
     public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) { give(.purge(order, answer)) }
+    public func missesLink(to peer: NodeID?) { give(.missesLink(peer)) }
     public func drain() { give(.drain) }
     public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { give(.report(body)) }
     public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { give(.figures(body)) }

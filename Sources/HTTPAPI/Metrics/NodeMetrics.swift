@@ -33,7 +33,7 @@ package enum NodeMetrics {
 
     private static func log(_ log: LogFigures, into text: inout PrometheusText) {
         text.family("tandem_duty", .gauge, "1 for what the node should do about leading.")
-        for word in ["leads", "clockIsOff", "diskIsFull", "drains"] {
+        for word in LeaderDuty.words {
             text.sample("tandem_duty", ["duty": word], log.duty.word == word ? 1 : 0)
         }
         text.single(

@@ -1,3 +1,4 @@
+internal import Cluster
 package import JSONDocuments
 
 /// How nodes are.
@@ -15,7 +16,7 @@ extension Schema {
                     .required("node", anyText), .required("reachable", .flag),
                     .optional("reason", anyText, "Why nothing more is known of it."), .optional("version", anyText),
                     .optional("zone", anyText), .optional("draining", .flag),
-                    .optional("duty", .choice(["leads", "clockIsOff", "diskIsFull", "drains"])),
+                    .optional("duty", .choice(LeaderDuty.words)),
                     .optional("dutyText", anyText),
                     .optional(
                         "clockOffsetMs",

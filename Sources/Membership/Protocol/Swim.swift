@@ -147,6 +147,9 @@ public struct Swim: Sendable {
         if members[peer]?.status == .alive { lost[peer] = now }
     }
 
+    /// Members that are taken for alive though no link to them stands.
+    public var unlinked: Set<NodeID> { Set(members.values.filter { $0.status == .alive }.map(\.id)).subtracting(links) }
+
     /// Time goes on; called every ``SwimSettings/tick``.
     public mutating func tick(at now: Instant) {
         noticePause(at: now)

@@ -39,13 +39,15 @@ package enum Diagnosis {
             let state = member?["state"]?.text ?? "unseen"
             return Finding(
                 .critical, name(node), "cannot be reached (\(reason)); gossip takes it for \(state)",
-                advice: "Start it, or look at its log and at the network. If it does not come back: "
-                    + "tandemctl node replace \(name(node))")
+                advice: state == "alive"
+                    ? "Ask again at another node. If that one reaches it, mend the network between it and this one."
+                    : "Start it, or look at its log and at the network. If it does not come back: "
+                        + "tandemctl node replace \(name(node))")
         }
     }
 
     private static func state(of node: JSONValue) -> [Finding] {
-        [disk(node), clock(node), certificate(node), sync(node), repair(node), leaderless(node)].compactMap(\.self)
+        [disk, clock, link, certificate, sync, repair, leaderless].compactMap { $0(node) }
     }
 
     private static func disk(_ node: JSONValue) -> Finding? {
@@ -65,6 +67,13 @@ package enum Diagnosis {
             advice: isOff
                 ? "Set the clock (NTP) and start the node again."
                 : "Look at its NTP; at 500 ms it gives up what it leads.")
+    }
+
+    private static func link(_ node: JSONValue) -> Finding? {
+        guard node["duty"]?.text == "linkIsMissing" else { return nil }
+        return Finding(
+            .critical, name(node), "has no link to a node that others reach: it hands over what it leads",
+            advice: "Its log names that node. Mend the network between the two; it leads again by itself.")
     }
 
     private static func certificate(_ node: JSONValue) -> Finding? {

@@ -217,6 +217,7 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
     func received(_ frame: Frame, from peer: NodeID) { log.received(frame, from: peer) }
     func linkChanged(_ peer: NodeID, isUp: Bool) { log.linkChanged(peer, isUp: isUp) }
     func suspected(_ peer: NodeID) { log.suspected(peer) }
+    func missesLink(to peer: NodeID?) { log.missesLink(to: peer) }
     func drain() { log.drain() }
     func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { log.report(body) }
     func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { log.figures(body) }

@@ -11,9 +11,12 @@ extension SimulatedCluster {
         return found.difference
     }
 
-    /// A node that does not take another one for alive, though both run; nil when all views are right.
+    /// A node that does not take another one for alive, though both run, or misses a link; nil when all views are right.
     func wrongMembership() -> String? {
         for node in alive {
+            if let peer = node.membership.missingLink {
+                return "membership: \(node.id) still misses its link to \(peer)"
+            }
             let seen = node.membership.members
             for peer in alive where seen.first(where: { $0.id == peer.id })?.status != .alive {
                 return "membership: \(node.id) does not see that \(peer.id) is alive"
