@@ -17,6 +17,8 @@ ALIVE_LIMIT = 10.0
 ALIVE_PATIENCE = 60.0
 # Within so many seconds more a fault must show.
 STRIKE_LIMIT = 20.0
+# Leaders have left the ends of a severed link by then, also where their heir's disk was full a moment before.
+DETOUR_LIMIT = 60.0
 STORM_SPAN = 1.0
 PROBED = 12
 # A rebalance is long enough to be hit in its middle from so many moves on.
@@ -219,6 +221,29 @@ def bridge(stage, dice):
         stage.wait(dice.uniform(SETTLED, 20.0))
 
 
+def sever(stage, dice):
+    """Two nodes lose each other, and nothing else; while that lasts, both must come to take writes to every shard."""
+    ends = dice.sample(stage.cluster.names, 2)
+    shards = sorted(keepers(stage, stage.cluster.names))
+    stage.tally.note(" from ".join(ends))
+
+    def is_served():
+        return all(stage.registers.takes_all(shards, node) for node in ends)
+
+    with stage.losing("sever"):
+        stage.net.cut([ends, ends[::-1]])
+        began = time.monotonic()
+        if not stage.wait_until(is_served, DETOUR_LIMIT):
+            stage.tally.broke(f"{' and '.join(ends)} do not serve every shard {DETOUR_LIMIT:.0f} s after losing each other")
+            return
+        stage.tally.longest("a severed link to service at its ends", time.monotonic() - began)
+        stage.tally.struck("shards served at the ends of a severed link", len(shards))
+        # Long enough for leaders to go home, if they wrongly would.
+        stage.wait(dice.uniform(12.0, 20.0))
+        if not stage.wait_until(is_served, SETTLED):
+            stage.tally.broke(f"{' and '.join(ends)} served every shard without each other, and do so no more")
+
+
 def swizzle(stage, dice):
     """Some nodes are cut off one after the other, and come back in another order."""
     names = stage.cluster.names
@@ -372,6 +397,6 @@ def kill_within_rebalance(stage, dice):
 ALL = {
     "kill": kill, "kill-minority": kill_minority, "kill-majority": kill_majority, "pause": pause, "isolate": isolate,
     "one-way": one_way, "halves": halves, "minority": minority, "ring": ring, "bridge": bridge, "swizzle": swizzle,
-    "storm": storm, "rebalance": rebalance, "drain": drain, "coordinator": coordinator,
+    "sever": sever, "storm": storm, "rebalance": rebalance, "drain": drain, "coordinator": coordinator,
     **hardships.ALL, **shortages.ALL, **upkeep.ALL,
 }

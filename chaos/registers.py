@@ -10,6 +10,8 @@ CALLERS = 8
 REFUSAL_LIMIT = 15.0
 # A side with two of three copies serves within so long.
 SERVICE_LIMIT = 10.0
+# To set a flag as it is logs nothing: of these two writes one at least needs a commit.
+BOTH = (False, True)
 
 
 def shard_of(kind, key):
@@ -50,9 +52,14 @@ class Registers:
         with concurrent.futures.ThreadPoolExecutor(CALLERS) as pool:
             return list(pool.map(work, items))
 
-    def write(self, node, shard, timeout=REFUSAL_LIMIT):
+    def write(self, node, shard, timeout=REFUSAL_LIMIT, active=True):
         return self.cluster.one_call(node, "PUT", f"/agents/{self.names[shard]}/direct-call",
-                                     {"active": True}, timeout=timeout)
+                                     {"active": active}, timeout=timeout)
+
+    def takes_all(self, shards, node):
+        """Whether writes to each of them are taken at their first try."""
+        answers = (self.write(node, shard, active=active) for shard in shards for active in BOTH)
+        return all(answer is not None and answer.status == 200 for answer in answers)
 
     def refusals(self, shards, node):
         """Broken promises, and how many were refused as they must be: this node's side has no majority of these."""
@@ -71,8 +78,11 @@ class Registers:
         """Broken promises, and how many were written: this node's side has a majority of these."""
         def one(shard):
             deadline = time.monotonic() + SERVICE_LIMIT
+            return next(filter(None, (put(shard, active, deadline) for active in BOTH)), None)
+
+        def put(shard, active, deadline):
             while True:
-                answer = self.write(node, shard, timeout=SERVICE_LIMIT)
+                answer = self.write(node, shard, timeout=SERVICE_LIMIT, active=active)
                 if answer is not None and answer.status == 200:
                     return None
                 if time.monotonic() > deadline:

@@ -21,6 +21,8 @@ final class Nemesis: @unchecked Sendable {
         var hasCopies = false
         /// Strikes, in thousandths, that are partitions.
         var partitions = 0
+        /// Two nodes lose each other for so long that they give up leading.
+        var severs = false
         /// Clocks jump, stand still and run fast.
         var hasClockFaults = false
     }
@@ -40,7 +42,7 @@ final class Nemesis: @unchecked Sendable {
         Partition.allCases.map(\.rawValue) + ClockFault.allCases.map(\.rawValue) + DiskFault.allCases.map(\.rawValue)
         + [
             "cut", "gossipLost", "crash", "crashSeveral", "crashAll", "wipe", "decay", "pause", "drain", "staysAway",
-            "transfer", "join", "move", "rebalance", "empty", "undrain", "cancel",
+            "transfer", "join", "move", "rebalance", "empty", "undrain", "cancel", "sever",
         ]
 
     private let powers: Powers
@@ -118,7 +120,9 @@ final class Nemesis: @unchecked Sendable {
     }
 
     private func choose() {
-        if world.chance(powers.partitions) {
+        if powers.severs, world.chance(100) {
+            sever()
+        } else if world.chance(powers.partitions) {
             partition()
         } else if powers.hasClockFaults, world.chance(100), let node = cluster.anyNode() {
             upsetClock(of: node.id)
@@ -161,6 +165,18 @@ final class Nemesis: @unchecked Sendable {
             world.after(world.span(spread)) { [self] in
                 cluster.network.block(path, classes, until: heals + world.span(spread) * -1)
             }
+        }
+    }
+
+    private func sever() {
+        let (nodes, heals) = (
+            world.shuffled(cluster.nodeIDs), min(end, world.now + world.span(20_000_000...50_000_000))
+        )
+        guard heals > world.now else { return }
+        count("sever")
+        world.note("sever \(nodes[0])–\(nodes[1]) for \((heals - world.now).milliseconds) ms")
+        for (from, to) in [(nodes[0], nodes[1]), (nodes[1], nodes[0])] {
+            cluster.network.block(.init(from: from, to: to), LinkClass.allCases, until: heals)
         }
     }
 

@@ -89,6 +89,8 @@ public struct SimulationRun {
             cluster.clockOffset = world.random { isClockOff ? $0.pick(500_000...3_000_000) : $0.pick(0...200_000) }
             powers.hasClockFaults = isClockOff || world.chance(100)
             powers.partitions = world.chance(700) ? Int(world.random { $0.pick(50...400) }) : 0
+            // Not drawn: that would give every kept seed other dice.
+            powers.severs = seed % 11 == 8
             cluster.clockDrift = world.random { $0.pick(0...500) }
             centre.queues = Int(world.random { $0.pick(1...4) })
             centre.agents = Int(world.random { $0.pick(2...6) })
