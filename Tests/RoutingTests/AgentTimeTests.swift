@@ -137,11 +137,9 @@ import Testing
         agent.connected(agent.work())
         let forgotten = AgentCommand.statusAnswer(Ticket("c1"), attempt: 1, .free(.off))
         #expect(agent.give(forgotten).saysNothing)
-        agent.wait(.seconds(20))
-        agent.give(forgotten)
+        keepGiving(forgotten, to: &agent, seconds: 28)
         #expect(agent.slot("c1")?.isConnected == true)
-        agent.wait(.seconds(11))
-        agent.give(forgotten)
+        keepGiving(forgotten, to: &agent, seconds: 2)
         #expect(agent.state.slots.isEmpty, "a word that never comes is not waited for")
         agent.connected(agent.work(attempt: 2))
         #expect(agent.give(.statusAnswer(Ticket("c1"), attempt: 2, .free(.off))).saysNothing)
@@ -155,8 +153,26 @@ import Testing
         var other = agent
         agent.give(.free(Ticket("c1"), attempt: 1, .rona))
         #expect(agent.state.slots.isEmpty && agent.state.notResponding)
-        other.wait(.seconds(600))
-        other.give(forgotten)
+        keepGiving(forgotten, to: &other, seconds: 30)
         #expect(other.state.slots.isEmpty && !other.state.notResponding, "a word that never comes is not waited for")
+    }
+
+    @Test(arguments: [false, true])
+    func `a partition does not use up the wait for the queue's own word`(isConnected: Bool) {
+        var agent = Bench.agent()
+        if isConnected { agent.connected(agent.work()) } else { agent.reserved(agent.work()) }
+        for _ in 1...2 {
+            agent.wait(.seconds(600))
+            agent.give(.statusAnswer(Ticket("c1"), attempt: 1, .free(.off)))
+            #expect(agent.slot("c1") != nil)
+        }
+    }
+
+    /// As a queue answers that is asked every two seconds.
+    private func keepGiving(_ answer: AgentCommand, to agent: inout Bench<AgentState>, seconds: Int) {
+        for _ in 0..<seconds / 2 {
+            agent.wait(.seconds(2))
+            agent.give(answer)
+        }
     }
 }

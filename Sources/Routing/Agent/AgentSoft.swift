@@ -23,8 +23,8 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     private var words: [BidPlace: Word] = [:]
-    /// Connected work of which a queue has said that it does not know it, and when it first said so.
-    private var forgotten: [Ticket: Instant] = [:]
+    /// Work in hand that its queue does not know any more.
+    private var forgotten: [Ticket: Forgotten] = [:]
     var reservation = MediumReservation()
     var windowEnds: Instant?
     var patience: [UInt64: Instant] = [:]
@@ -40,15 +40,22 @@ public struct AgentSoft: Sendable, Equatable {
     /// What follows from the figures, kept so that a word costs no sum; nil until this leader has decided something.
     var shares: TimeShares?
 
-    /// A queue does not know this work any more, which was connected at `joined`.
-    /// - Returns: since when it has said so; of an earlier attempt it does not count.
-    mutating func forgotten(
-        _ ticket: Ticket, joined: Instant, besides slots: [AgentSlot], at now: Instant
-    ) -> Instant {
+    private struct Forgotten: Sendable, Equatable {
+        let attempt: UInt32
+        var lastSaid: Instant
+        var length = Span.zero
+    }
+
+    /// A queue says that it does not know this work any more.
+    /// - Returns: for how long it has kept saying so. Silence hardly counts: what holds its answers up holds its stream up, too.
+    mutating func forgotten(_ ticket: Ticket, attempt: UInt32, besides slots: [AgentSlot], at now: Instant) -> Span {
         forgotten = forgotten.filter { known in slots.contains { $0.ticket == known.key } }
-        let since = forgotten[ticket].flatMap { $0 < joined ? nil : $0 } ?? now
-        forgotten[ticket] = since
-        return since
+        var said =
+            forgotten[ticket].flatMap { $0.attempt == attempt ? $0 : nil } ?? .init(attempt: attempt, lastSaid: now)
+        said.length = said.length + min(now - said.lastSaid, AgentState.reannouncement * 2)
+        said.lastSaid = now
+        forgotten[ticket] = said
+        return said.length
     }
 
     // MARK: signs of life

@@ -285,10 +285,8 @@ struct AgentTurn {
     private mutating func awaitsWord(_ ticket: Ticket, _ attempt: UInt32, _ reason: FreeReason) -> Bool {
         guard reason == .off, let slot = state.slot(ticket, attempt: attempt)?.0 else { return false }
         switch slot.state {
-        case .reserved(let work, let since): return context.now < since + work.alert + AgentState.wordTime
-        case .connected(_, let joined):
-            let since = soft.forgotten(ticket, joined: joined, besides: state.slots, at: context.now)
-            return context.now < since + AgentState.wordTime
+        case .reserved, .connected:
+            return soft.forgotten(ticket, attempt: attempt, besides: state.slots, at: context.now) < AgentState.wordTime
         case .awarded, .wrapUp: return false
         }
     }

@@ -19,7 +19,7 @@ public struct AgentState: Entity, Equatable {
     public static let bidClaim = Span.milliseconds(40)
     /// How long bids are collected before the best one is taken (offer-protocol section 4).
     public static let bidWindow = Span.milliseconds(20)
-    /// How long after a ring a queue's own word about its end is waited for, before its answer to `status?` counts instead.
+    /// How long a queue must keep answering `status?` with `off` before that counts instead of its own word about the end.
     static let wordTime = Span.seconds(30)
     /// How long an ungranted award is waited for.
     public static let awardPatience = Span.milliseconds(500)
