@@ -121,10 +121,41 @@ import Testing
         agent.give(.reserve(work))
         agent.give(.bids([agent.bid("old", queue: "help", media: .chat, place: 2)]))
         agent.give(.free(work.ticket, attempt: work.attempt, .off))
+        agent.wait(AgentState.bidClaim)
         let said = agent.give(.reserve(agent.work("c3", media: .chat, place: 9)))
         agent.give(.reserve(agent.work("c4", media: .chat, place: 9)))
         #expect(said.awards.isEmpty)
         #expect(agent.state.slots.map(\.ticket) == [Ticket("c3"), Ticket("c4")])
+    }
+
+    @Test(arguments: [false, true])
+    func `a push that comes as the agent gets more room competes with what a higher bidder bids anew`(bidsAnew: Bool) {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        agent.connected(agent.work("c0", media: .chat))
+        let higher = AgentCommand.bids([agent.bid("c1", queue: "help", media: .chat, place: 1)])
+        agent.give(higher)
+        agent.give(.free(Ticket("c0"), attempt: 1, .end))
+        let said = agent.give(.reserve(agent.work("c2", place: 2)))
+        #expect(said.refusals == [Ticket("c2")] && said.awards.isEmpty)
+        if bidsAnew { agent.give(higher) }
+        #expect(agent.passTime().awards.map(\.ticket) == [Ticket(bidsAnew ? "c1" : "c2")])
+    }
+
+    @Test(arguments: [false, true], [false, true])
+    func `a push waits for what stands behind a higher bid that fits no more`(isBidLate: Bool, hasMore: Bool) throws {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        let email = AgentCommand.bids([agent.bid("email", queue: "help", media: .email, place: 2)])
+        if !isBidLate { agent.give(email) }
+        _ = try agent.awarded("c1", media: .chat, place: 1)
+        if isBidLate { agent.give(email) }
+        let push = AgentCommand.reserve(agent.work("c4", media: .chat, place: 4))
+        var (above, answered) = (agent, agent)
+        #expect(above.give(.reserve(agent.work("c0", media: .chat, place: 0))).refusals.isEmpty)
+        answered.give(.bids([agent.bid("c5", queue: "help", media: .chat, place: 5)]))
+        #expect(answered.give(push).refusals.isEmpty)
+        #expect(agent.give(push).refusals == [Ticket("c4")])
+        if hasMore { agent.give(.bids([agent.bid("c3", queue: "help", media: .chat, place: 3)])) }
+        #expect(agent.passTime().awards.map(\.ticket) == [Ticket(hasMore ? "c3" : "c4")])
     }
 
     @Test func `what a queue bid above its best of now is not awarded`() throws {

@@ -345,6 +345,8 @@ class Model(Recovery, Exclusion):
             have = {(y[0], y[1]) for y in res}
             bids = sorted({b for p in range(s.Q) for b in sf[p * s.Ag + a][2] or ()} - have) if s.soft else []
             hi = [x for x in bids if x < (c, n) and s.queue_of(*x) != q]
+            if 'postpone' in s.ev and not own:                          # it expects a higher bid: a disturbance, no trigger of I5
+                emit(lab + ': refused for now', 0, pop=i, popi=j, sends=[(back, ('refused', c, n, k))])
             if s.avail(ags[a]) and not own and s.cap > len(res) and len(hi) >= s.cap - len(res):
                 if not s.v['cmp']: raise Bad(f'P4: {lab}: rings although the higher bid c{hi[0][0]} is in hand')
                 c2, n2 = hi[0]; r = s.next_r(st, a)
@@ -594,6 +596,8 @@ SUITE = {
     '2 queues 1 agent 2 conv, stale bids': ('ok', K(2, 1, 0, 1, ev=('giveup', 'end', 'stale'))),
     '2 queues 2 agents, moves to an own line': ('ok', K(2, 2, 0, N=2, L=1, members=[(0, 1), (1,)], ev=CORE + ('stale',) + MOVE)),
     '2 queues 1 agent of capacity 2, 2 conv': ('ok', K(2, 1, 0, 1, cap=2, L=1, ev=('giveup', 'end', 'timeout', 'dropaward'))),
+    'pushes are postponed, capacity 2': ('ok', K(2, 1, 0, 1, cap=2, L=1, ev=('postpone', 'giveup', 'end', 'stale'))),
+    'pushes are postponed, 2 agents': ('ok', K(1, 2, 0, ev=('postpone', 'giveup', 'end', 'stale'))),
     'agent leaderless for ever': ('ok', K(1, 2, 0, ev=('giveup', 'timeout', 'stale', 'dropaward'), down=1)),
     'queue leaderless for ever': ('ok', K(2, 1, 0, 1, L=1, ev=('giveup', 'end', 'stale', 'dropaward'), downq=0)),
     '2 queues 2 agents 1 conv, transfers, wrap-up': ('ok', K(2, 2, 0, N=2, L=1, ev=CORE + ('wrap',) + MOVE)),

@@ -22,7 +22,15 @@ public struct AgentSoft: Sendable, Equatable {
         var heard: Instant
     }
 
+    /// A queue's best bid for a room that the agent has no more. It is never awarded.
+    private struct Outdated: Sendable, Equatable {
+        let bid: Bid
+        /// A queue that has not bid anew by then has nothing.
+        let until: Instant
+    }
+
     private var words: [BidPlace: Word] = [:]
+    private var outdated: [QueueID: Outdated] = [:]
     /// Work in hand that its queue does not know any more.
     private var forgotten: [Ticket: Forgotten] = [:]
     var reservation = MediumReservation()
@@ -113,8 +121,22 @@ public struct AgentSoft: Sendable, Equatable {
 
     /// A queue's new word takes the place of its last one.
     mutating func keep(_ bids: [Bid], areTentative: Bool, at now: Instant) {
-        if let first = bids.first { words[BidPlace(first)] = Word(bids: bids, areTentative: areTentative, heard: now) }
+        guard let first = bids.first else { return }
+        words[BidPlace(first)] = Word(bids: bids, areTentative: areTentative, heard: now)
+        if !outdated.isEmpty { outdated[first.queue] = nil }
     }
+
+    /// The queues of these bids, the highest first, are hearing that the agent's room has changed, and will bid anew.
+    mutating func expectBids(after bids: [Bid], in context: DecisionContext) {
+        if bids.isEmpty || context.wordsAreInstant { return }
+        outdated = outdated.filter { $0.value.until >= context.now }
+        for bid in bids.reversed() {
+            outdated[bid.queue] = Outdated(bid: bid, until: context.now + AgentState.bidClaim)
+        }
+    }
+
+    /// Of the queues whose new bids are still expected, in no order.
+    func outdatedBids(at now: Instant) -> [Bid] { outdated.values.compactMap { $0.until >= now ? $0.bid : nil } }
 
     func isTentative(_ bid: Bid) -> Bool { words[BidPlace(bid)]?.areTentative ?? false }
 

@@ -114,6 +114,7 @@ struct AgentTurn {
         }
         if capacity.free(work.media, work.label) > 0 || context.planted == .overCapacity {
             let higher = higherBids(than: work)
+            if expectsHigherBid(than: work, behind: higher.unfitting) { return postpone(work) }
             if higher.leaveRoom {
                 // What ranks higher does not come behind it, either.
                 for bid in higher.bids { awardNow(bid) }
@@ -155,28 +156,6 @@ struct AgentTurn {
         return true
     }
 
-    /// The bids in hand that rank higher than `work` and fit, the best first, and whether `work` can ring beside them. It
-    /// cannot where they claim every slot that it could take, or where it would keep away one of them that may come before it.
-    private func higherBids(than work: OfferedWork) -> (bids: [Bid], leaveRoom: Bool) {
-        // Within its queue the push is the best there is.
-        let claims = ranked(soft.claims(at: context.now)).filter { $0.queue != work.queue }
-        if claims.isEmpty { return ([], true) }
-        var (claimed, taken) = (capacity, capacity)
-        taken.add(AgentSlot(reserved: work, since: context.now))
-        var higher: [Bid] = []
-        for bid in claims where (bid.rank, bid.ticket) < (work.rank, work.ticket) {
-            guard claimed.free(bid.media, bid.label) > 0 else { continue }
-            let slot = AgentSlot(award: bid, reservation: 0)
-            claimed.add(slot)
-            higher.append(bid)
-            if claimed.free(work.media, work.label) == 0 || taken.free(bid.media, bid.label) == 0 {
-                return (higher, false)
-            }
-            taken.add(slot)
-        }
-        return (higher, true)
-    }
-
     /// The lowest ungranted award below `work` whose slot `work` could have.
     private func lowerAwardMakingRoom(for work: OfferedWork) -> UInt64? {
         let lower = state.slots.filter { $0.reservation != nil && ($0.rank, $0.ticket) > (work.rank, work.ticket) }
@@ -188,6 +167,13 @@ struct AgentTurn {
 
     private mutating func refuse(_ work: OfferedWork) {
         tell(work.queue, .refused(work.ticket, attempt: work.attempt, word(to: work.queue)))
+    }
+
+    /// The push competes as a bid with those that are about to come.
+    private mutating func postpone(_ work: OfferedWork) {
+        refuse(work)
+        let bid = Bid(queue: work.queue, ticket: work.ticket, rank: work.rank, media: work.media, label: work.label)
+        take([bid], areTentative: false)
     }
 
     private mutating func granted(_ work: OfferedWork, _ reservation: UInt64) {

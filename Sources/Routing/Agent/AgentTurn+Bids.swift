@@ -6,7 +6,10 @@ extension AgentTurn {
         guard let first = bids.first else { return }
         let word = bids.filter { $0.queue == first.queue && $0.media == first.media }
         let capacity = capacity
-        guard state.takesOffers, word.contains(where: { capacity.free($0.media, $0.label) > 0 }) else { return }
+        guard state.takesOffers else { return }
+        guard word.contains(where: { capacity.free($0.media, $0.label) > 0 }) else {
+            return soft.expectBids(after: [first], in: context)
+        }
         soft.keep(word, areTentative: areTentative, at: context.now)
         soft.forget(above: first) { capacity.free($0.media, $0.label) > 0 }
         guard word.contains(where: { !isInHand($0.ticket) }) else { return }
@@ -18,6 +21,50 @@ extension AgentTurn {
     /// Those for tickets that are not in hand already, the highest first.
     func ranked(_ bids: [Bid]) -> [Bid] {
         bids.filter { !isInHand($0.ticket) }.sorted { ($0.rank, $0.ticket) < ($1.rank, $1.ticket) }
+    }
+
+    /// The bids in hand that rank higher than a push, the best first.
+    struct HigherBids {
+        /// Those that fit beside each other.
+        var bids: [Bid] = []
+        var unfitting: [Bid] = []
+        /// False where they claim every slot that the push could take, or where it would keep away one that may come before it.
+        var leaveRoom = true
+    }
+
+    func higherBids(than work: OfferedWork) -> HigherBids {
+        var higher = HigherBids()
+        let claims = rivals(of: work, among: soft.claims(at: context.now))
+        if claims.isEmpty { return higher }
+        var (claimed, taken) = (capacity, capacity)
+        taken.add(AgentSlot(reserved: work, since: context.now))
+        for bid in claims where higher.leaveRoom {
+            guard claimed.free(bid.media, bid.label) > 0 else {
+                higher.unfitting.append(bid)
+                continue
+            }
+            let slot = AgentSlot(award: bid, reservation: 0)
+            claimed.add(slot)
+            higher.bids.append(bid)
+            higher.leaveRoom = claimed.free(work.media, work.label) > 0 && taken.free(bid.media, bid.label) > 0
+            taken.add(slot)
+        }
+        return higher
+    }
+
+    /// Whether a queue that has bid above `work` has yet to say what it has for the room that the agent has now. It bids
+    /// one medium at a time: behind an email that fits no more may stand a chat (promise 4).
+    func expectsHigherBid(than work: OfferedWork, behind unfitting: [Bid]) -> Bool {
+        if context.wordsAreInstant { return false }
+        let hidesMore = unfitting.contains { bid in
+            !soft.claims(at: context.now).contains { $0.queue == bid.queue && $0.media == work.media }
+        }
+        return hidesMore || !rivals(of: work, among: soft.outdatedBids(at: context.now)).isEmpty
+    }
+
+    /// Those of other queues that rank higher: within its queue a push is the best there is.
+    private func rivals(of work: OfferedWork, among bids: [Bid]) -> [Bid] {
+        ranked(bids).filter { $0.queue != work.queue && ($0.rank, $0.ticket) < (work.rank, work.ticket) }
     }
 
     /// The window is over: the best bid that fits is awarded. The others stay in hand until nothing is free: when the
@@ -123,7 +170,10 @@ extension AgentTurn {
                 || soft.reservation.settled?.ticket != reservation.settled?.ticket
         else { return askForMore(room) }
         // Every queue bids anew to who can take more; what is in hand from before may long be with somebody else.
-        if room.isMore(than: last) { soft.forgetBids() }
+        if room.isMore(than: last) {
+            soft.expectBids(after: ranked(soft.claims(at: context.now)), in: context)
+            soft.forgetBids()
+        }
         announce(to: soft.audience(state, at: context.now))
         soft.announceAt = context.nextAnnouncement
     }
