@@ -35,6 +35,27 @@ import Testing
         #expect(said.notices.map(\.name) == ["offer.ended"] && agent.state.slots.isEmpty)
     }
 
+    @Test(arguments: [false, true])
+    func `work without a time limit ends when its conversation is lost, though no recovery is told`(isLost: Bool) {
+        var agent = Bench.agent()
+        agent.connected(agent.work(after: .mandatory))
+        agent.give(.free(Ticket("c1"), attempt: 1, .end))
+        let ended = agent.now
+        agent.failOver()
+        var asked: [(after: Int64, word: To<ConversationCommand>)] = []
+        for _ in 0..<100 where asked.count < 2 {
+            agent.give(.heartbeat)
+            agent.now = min(agent.now + .seconds(7), max(agent.now, agent.state.nextDue(soft: agent.soft) ?? .zero))
+            asked += agent.give(.due).softToConversations.map { ((agent.now - ended).milliseconds, $0) }
+        }
+        #expect(asked.map(\.after) == [30_000, 60_000] && asked.allSatisfy { $0.word.key == "c1" })
+        var conversation = isLost ? Bench<ConversationState>("c1") : Bench.conversation()
+        for (_, word) in asked {
+            for answer in conversation.give(word.command).softToAgents { agent.give(answer.command) }
+        }
+        #expect(agent.state.slots.isEmpty == isLost)
+    }
+
     @Test func `timed work ends by the agent's own clock, and the conversation is told`() {
         var agent = Bench.agent()
         agent.connected(agent.work(after: .mandatoryTimed(.seconds(10))))

@@ -155,6 +155,7 @@ struct Said<E: Entity> {
     /// Soft words, the confirmed ones among them.
     var softToAgents: [To<AgentCommand>] { words(logged: false) }
     var softToQueues: [To<QueueCommand>] { words(logged: false) }
+    var softToConversations: [To<ConversationCommand>] { words(logged: false) }
     var saysNothing: Bool { events.isEmpty && !outgoing.contains { $0.delivery == .logged } }
 
     /// What an agent is bid firmly, in order.

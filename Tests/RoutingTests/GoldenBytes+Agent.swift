@@ -104,6 +104,8 @@ extension GoldenBytes {
           1701
         agent command wrapUpRequested
           160263310103000000
+        agent command unknownConversation
+          1902633101
         agent command prospect (2)
           150573616c6573010573616c65730263310100202c28c8990100000000ceeeb54006000573616c657309000000000000
           0004000000ceeeb5400600

@@ -115,6 +115,8 @@ extension GoldenBytes {
           1a
         conversation command requestWrapUp
           1b02633101030103616e6e
+        conversation command codeAwaited
+          270263310103616e6e
         conversation command wrapUpTimedOut
           04026331010300000001046c6f7374
         conversation command create

@@ -222,7 +222,7 @@ enum Samples {
         .statusAnswer(ticket, attempt: 3, .current), .statusAnswer(ticket, attempt: 3, .connected),
         .statusAnswer(ticket, attempt: 3, .free(.declined)), .setPresence(.meal, onQueue: false), .view, .figures,
         .configure(agentSettings), .due, .recovered(ShardID(5)), .prospect(sales, nil), .directCall(true),
-        .wrapUpRequested(ticket, attempt: 3),
+        .wrapUpRequested(ticket, attempt: 3), .unknownConversation(ticket),
         .prospect(sales, Prospect(bid, waitingSince: time)), .tentativeBids(sales, [bid]),
     ]
     static var agentEvents: [AgentEvent] {
@@ -263,7 +263,7 @@ enum Samples {
         .withdrawn(ticket, wasConnected: true, triedDirect: false, attempts: [attempt]), .tooLate(ticket),
         .leaveQueue(ticket, .queue(sales)), .leaveQueue(ticket, .callback(boost: -2)),
         .leaveQueue(ticket, .message), .leaveQueue(ticket, .end), .leaveQueue(ticket, .noCall), .locate,
-        .requestWrapUp(segment, by: ann),
+        .requestWrapUp(segment, by: ann), .codeAwaited(ticket, by: ann),
         .wrapUpTimedOut(ticket, attempt: 3, code: "lost"), .create(conversation), .claimKey, .identify(zoe),
         .erase(zoe),
         .add(ConversationID("c3"), .voice, sales, after: ConversationID("c2"), by: ann), .refer(ConversationID("c2")),

@@ -62,6 +62,9 @@ extension AgentCommand {
             writer.write(queue)
             writer.write(prospect)
         case .wrapUpRequested(let ticket, let attempt): write(22, ticket, attempt, into: &writer)
+        case .unknownConversation(let ticket):
+            writer.write(UInt8(25))
+            writer.write(ticket)
         case .directCall(let isActive):
             writer.write(UInt8(23))
             writer.write(isActive)
@@ -108,6 +111,7 @@ extension AgentCommand {
         case 22: self = .wrapUpRequested(try reader.read(), attempt: try reader.read(UInt32.self))
         case 23: self = .directCall(try reader.readFlag())
         case 24: self = .tentativeBids(try reader.read(), try reader.readList(limit: Bid.limit))
+        case 25: self = .unknownConversation(try reader.read())
         case let tag: throw .unknownTag("agent command", Int(tag))
         }
     }

@@ -14,6 +14,9 @@ public enum AgentCommand: EntityCommand, Equatable {
     case handled(Ticket, attempt: UInt32, Handling)
     /// The agent wants time after this contact.
     case wrapUpRequested(Ticket, attempt: UInt32)
+    // From the conversation, soft.
+    /// Nothing is known of it, and so no code can be given.
+    case unknownConversation(Ticket)
     // From the queue, soft.
     /// Of one queue and one medium, the highest first; at least one.
     case bids([Bid])

@@ -38,6 +38,8 @@ public struct AgentSoft: Sendable, Equatable {
     var patience: [UInt64: Instant] = [:]
     /// When `available` and `status?` are said next; at once after a failover.
     var announceAt = Instant.zero
+    /// No conversation is asked about its code before this.
+    var askForCodesAt = Instant.zero
     /// Queues of which the agent is no member but which aim at it, and until when they are told how it is.
     private var listeners: [QueueID: Instant] = [:]
     private static let listenerLimit = 64
@@ -106,6 +108,12 @@ public struct AgentSoft: Sendable, Equatable {
 
     func announces(_ state: AgentState) -> Bool {
         state.slots.contains { $0.isReserved || $0.isConnected || unwatched($0) } || !state.room.isZero
+    }
+
+    /// When its conversation is asked next; nil unless only a code can free this slot.
+    func codeQuestionDue(_ slot: AgentSlot) -> Instant? {
+        guard case .wrapUp(_, nil) = slot.state, askForCodesAt != .distantFuture else { return nil }
+        return slot.contact.ended.map { max($0 + AgentState.codePatience, askForCodesAt) }
     }
 
     /// An award whose patience a failover forgot: it is counted afresh.

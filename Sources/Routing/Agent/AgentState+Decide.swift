@@ -44,6 +44,7 @@ struct AgentTurn {
         case .wrappedUp(let ticket, let attempt, let code): wrappedUp(ticket, attempt, code)
         case .handled(let ticket, let attempt, let handling): handled(ticket, attempt, handling)
         case .wrapUpRequested(let ticket, let attempt): wrapUpRequested(ticket, attempt)
+        case .unknownConversation(let ticket): for slot in state.slots where slot.ticket == ticket { dropWrapUp(slot) }
         case .bids(let bids): take(bids, areTentative: false)
         case .tentativeBids(let queue, let bids):
             soft.forgetTentativeBids(of: queue)
@@ -371,10 +372,7 @@ struct AgentTurn {
                 if conversationLost { log(.wrapUpWaived(work.ticket, attempt: work.attempt)) }
                 // No after-contact work: the conversation may be lost with the queue, and then no code would end it.
                 if queueLost { log(.freed(work.ticket, attempt: work.attempt, .end, wrapUp: nil)) }
-            case .wrapUp(let work, _):
-                guard conversationLost else { continue }
-                if work.afterContactWork.owesCode { tellTimes(slot, work) }
-                log(.wrapUpEnded(work.ticket, attempt: work.attempt))
+            case .wrapUp: if conversationLost { dropWrapUp(slot) }
             }
         }
     }

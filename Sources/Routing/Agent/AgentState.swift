@@ -21,6 +21,8 @@ public struct AgentState: Entity, Equatable {
     public static let bidWindow = Span.milliseconds(20)
     /// How long a queue must keep answering `status?` with `off` before that counts instead of its own word about the end.
     static let wordTime = Span.seconds(30)
+    /// How long a wrap-up code is waited for before its conversation is asked, and asked again, whether it is still there.
+    public static let codePatience = Span.seconds(30)
     /// How long an ungranted award is waited for.
     public static let awardPatience = Span.milliseconds(500)
     /// How often `available` and `status?` are said again.
@@ -91,7 +93,9 @@ public struct AgentState: Entity, Equatable {
     public func nextDue(soft: AgentSoft) -> Instant? {
         var due = Instant.earlier(soft.windowEnds, soft.patience.values.min())
         for slot in slots {
-            if case .wrapUp(_, let until) = slot.state { due = Instant.earlier(due, until) }
+            if case .wrapUp(_, let until) = slot.state {
+                due = Instant.earlier(due, until ?? soft.codeQuestionDue(slot))
+            }
         }
         if soft.announces(self) { due = Instant.earlier(due, soft.announceAt) }
         return Instant.earlier(due, Instant.earlier(reachDue(soft), soft.reservation.next))

@@ -134,6 +134,7 @@ extension AgentTurn {
             endWrapUp(work)
         }
         lookAfterReach()
+        askForCodes()
         if soft.announceAt <= now { sayAgain() }
     }
 

@@ -59,6 +59,25 @@ extension AgentTurn {
         outgoing.append(.logged(timedOut, to: work.ticket.conversation.key))
     }
 
+    /// Asks whether the conversations whose codes take long are still there. The agent has heard of them from their queues:
+    /// if its shard never knew a conversation's log, it takes the next one for the first, and learns of no recovery.
+    mutating func askForCodes() {
+        let overdue = state.slots.filter { slot in soft.codeQuestionDue(slot).map { $0 <= context.now } ?? false }
+        if overdue.isEmpty { return }
+        soft.askForCodesAt = context.wordsAreInstant ? .distantFuture : context.now + AgentState.codePatience
+        for slot in overdue where !context.wordsAreInstant {
+            outgoing.append(
+                .soft(ConversationCommand.codeAwaited(slot.ticket, by: state.id), to: slot.ticket.conversation.key))
+        }
+    }
+
+    /// The conversation is lost: its code will never come.
+    mutating func dropWrapUp(_ slot: AgentSlot) {
+        guard case .wrapUp(let work, _) = slot.state else { return }
+        if work.afterContactWork.owesCode { tellTimes(slot, work) }
+        log(.wrapUpEnded(work.ticket, attempt: work.attempt))
+    }
+
     /// The agent is done with it, after-contact work included: what the queue counts. Who was connected for no time has none.
     ///
     /// - Parameters:

@@ -17,6 +17,10 @@ extension ConversationCommand {
         case .tooLate(let ticket):
             writer.write(UInt8(3))
             writer.write(ticket)
+        case .codeAwaited(let ticket, let agent):
+            writer.write(UInt8(39))
+            writer.write(ticket)
+            writer.write(agent)
         case .wrapUpTimedOut(let ticket, let attempt, let code):
             writer.write(UInt8(4))
             writer.write(ticket)
@@ -186,6 +190,7 @@ extension ConversationCommand {
         case 36: self = .transferOut(try reader.readString(), by: try reader.readOptional())
         case 37: self = .post(try reader.read())
         case 38: self = .putAside(try reader.readList(limit: CustomerState.toldLimit))
+        case 39: self = .codeAwaited(try reader.read(), by: try reader.read())
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
         case let tag: throw .unknownTag("conversation command", Int(tag))

@@ -14,6 +14,8 @@ public enum ConversationCommand: EntityCommand, Equatable {
     case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)
     /// Also from the agent, logged: it has been away for too long.
     case agentLost(Ticket, attempt: UInt32, OnAgentLost)
+    /// From the agent, soft: its after-contact work goes on. Answered only where the conversation is unknown.
+    case codeAwaited(Ticket, by: AgentID)
     // Requests.
     indirect case create(NewConversation)
     /// The customer of a thread has written. Creates it where it is not there yet; within this time of its end a new interaction

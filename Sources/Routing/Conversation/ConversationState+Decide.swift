@@ -42,6 +42,7 @@ struct ConversationTurn {
         case .leaveQueue(let ticket, let way): leaveQueue(ticket, way)
         case .wrapUpTimedOut(let ticket, let attempt, let code):
             wrapUpTimedOut(SegmentID(ticket, attempt: attempt), code)
+        case .codeAwaited(let ticket, let agent): codeAwaited(ticket, by: agent)
         case .end(let agent): return end(by: agent)
         case .abandon: return abandon()
         case .finish(let reason, let agent): return end(by: agent, as: reason)

@@ -46,6 +46,11 @@ extension ConversationTurn {
         return .done
     }
 
+    /// Confirmed: a deposed leader does not know what was created since.
+    mutating func codeAwaited(_ ticket: Ticket, by agent: AgentID) {
+        if state.work == nil { outgoing.append(.confirmed(AgentCommand.unknownConversation(ticket), to: agent.key)) }
+    }
+
     mutating func wrapUpTimedOut(_ id: SegmentID, _ code: String?) {
         guard let segment = state.segments.first(where: { $0.id == id }) else { return }
         // Somebody gave one at the same moment, and the queue was told the other.
