@@ -182,12 +182,45 @@ import Testing
 
 /// A replica that comes back with a hole in its log.
 @Suite struct RepairedReplicaTests {
-    @Test func `a repaired replica votes again, since the leader lets another one begin a term`() throws {
+    /// With such a hole in every group of n2, which finds the others in the term that it had.
+    private func damagedCluster() throws -> LogCluster {
         let hard = StoredHardState(term: 1, vote: nil, commit: 0)
         let damaged = (0..<4).map {
             RecoveredGroup(group: $0, hardState: hard, entries: [], condition: .repairing(from: 1))
         }
-        let cluster = try LogCluster(recovered: ["n2": .of(damaged)])
+        let cluster = try LogCluster(recovered: ["n2": .of(damaged)], away: "n2")
+        cluster.cut("n2", isUp: true)
+        cluster.run(.seconds(1))
+        expectRepair(in: cluster, toBeOver: false)
+        return cluster
+    }
+
+    /// Of the shard that is at home on n1.
+    private func expectRepair(in cluster: LogCluster, toBeOver isOver: Bool) {
+        cluster["n2"].log?.status { #expect(($0[ShardID(0)]?.condition == .intact) == isOver) }
+        cluster.run(.zero)
+    }
+
+    @Test func `a leader begins the term itself where the third node is not fit to lead`() throws {
+        let cluster = try damagedCluster()
+        cluster["n3"].log?.drain()
+        cluster.run(.seconds(60))
+        expectRepair(in: cluster, toBeOver: true)
+        #expect(cluster.leaders[0] == "n1")
+    }
+
+    @Test(arguments: [false, true])
+    func `a leader keeps its term where nobody could elect it again`(isFull: Bool) throws {
+        let cluster = try damagedCluster()
+        if isFull { cluster["n3"].writer.isFull = true } else { cluster.cut("n3", isUp: false) }
+        cluster.append([1], to: ShardID(0))
+        cluster.run(.seconds(60))
+        expectRepair(in: cluster, toBeOver: false)
+        #expect(cluster.leaders[0] == "n1")
+    }
+
+    @Test func `a repaired replica votes again, since the leader lets another one begin a term`() throws {
+        let cluster = try damagedCluster()
         cluster.run(.seconds(60))
         cluster["n2"].log?.status { groups in
             for group in groups.values { #expect(group.condition == .intact, "\(group)") }

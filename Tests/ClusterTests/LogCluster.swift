@@ -29,7 +29,8 @@ final class LogCluster: @unchecked Sendable {
     /// - Parameters:
     ///   - recovered: what nodes find at their start, where it is not nothing.
     ///   - full: nodes whose disks are full from the start.
-    init(recovered: [String: RecoveredLog] = [:], full: Set<String> = []) throws {
+    ///   - away: a node that is cut off from the start.
+    init(recovered: [String: RecoveredLog] = [:], full: Set<String> = [], away: String? = nil) throws {
         for id in map.nodes {
             let member = Member(clock: SetClock(world: world))
             member.writer.isFull = full.contains(id.name)
@@ -48,6 +49,7 @@ final class LogCluster: @unchecked Sendable {
         for one in map.nodes {
             for other in map.nodes where one != other { members[one]?.log?.linkChanged(other, isUp: true) }
         }
+        if let away { cut(away, isUp: false) }
         run(.seconds(5))
     }
 

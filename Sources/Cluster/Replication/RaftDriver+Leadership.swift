@@ -86,21 +86,26 @@ extension RaftDriver {
                 group.transferAt = max(group.transferAt, ticks + (fitness == .fit ? Self.stayTicks : Self.balanceTicks))
             }
             guard begun < Self.transfersPerLook, group.leadingTerm != nil, ticks >= group.transferAt else { continue }
-            if group.isAlone, isAwaited(group) {
-                // There is nobody to hand it to: a new term of the same leader does as well.
-                group.transferAt = ticks + Self.homeAgainTicks
-                touch(group) { group in
-                    group.raft.stepDown()
-                    group.raft.campaign()
-                }
-                begun += 1
+            guard let heir = heir(of: group) else {
+                if isAwaited(group), renewTerm(of: group) { begun += 1 }
                 continue
             }
-            guard let heir = heir(of: group) else { continue }
             group.transfers += 1
             group.transferAt = ticks + (fitness == .fit ? Self.homeAgainTicks : Self.nextHeirTicks)
             if transfer(group.shard, to: heir) { begun += 1 }
         }
+    }
+
+    /// Where there is no other voter, or none that is fit to lead, a new term of the same leader does as well as a transfer.
+    /// - Returns: false where it might not be elected again.
+    private func renewTerm(of group: ReplicaGroup) -> Bool {
+        let voters = group.nodes.filter { isSteadilyLinked($0) && group.unwell[$0] == nil }.compactMap(group.replica)
+        var isBegun = false
+        touch(group) { isBegun = $0.raft.renewTerm(countingOn: voters.contains) }
+        guard isBegun else { return false }
+        group.campaignReason = .transfer
+        group.transferAt = ticks + Self.homeAgainTicks
+        return true
     }
 
     /// Whether another voter is linked and says that it is fit.
@@ -110,7 +115,7 @@ extension RaftDriver {
 
     /// Who should lead in this node's place, if anybody.
     private func heir(of group: ReplicaGroup) -> NodeID? {
-        let heirs = group.nodes.filter { mayInherit($0) && group.unwell[$0] == nil }
+        let heirs = group.nodes.filter { isSteadilyLinked($0) && peerFitness[$0] != .unfit && group.unwell[$0] == nil }
         guard !heirs.isEmpty else { return nil }
         // Whoever did not take it may be hanging: the next one is asked.
         guard isOnDuty else { return heirs[group.transfers % heirs.count] }
@@ -128,11 +133,8 @@ extension RaftDriver {
         }
     }
 
-    private func mayInherit(_ peer: NodeID) -> Bool {
-        guard peer != settings.node, links.contains(peer), peerFitness[peer] != .unfit, let since = linkedSince[peer]
-        else {
-            return false
-        }
+    private func isSteadilyLinked(_ peer: NodeID) -> Bool {
+        guard peer != settings.node, links.contains(peer), let since = linkedSince[peer] else { return false }
         return ticks - since >= Self.settlingTicks
     }
 

@@ -174,6 +174,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 snapshotBytes: settings.snapshotBytes,
                 planted: settings.planted,
                 die: { [weak self] failure in self?.logFailed(id, failure) })
+            replicated.dutyChanged = { [world] duty in world.show("\(id): \(duty)") }
             replicated.submissionBytes = Self.segmentBytes / 16
             let log = try ReplicatedLog(
                 replicated, recovered: opened.recovered,

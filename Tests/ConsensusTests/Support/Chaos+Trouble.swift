@@ -121,7 +121,11 @@ extension Chaos {
         for _ in 0..<60 where nodes[king]?.group.role != .leader { advance() }
         if random.chance(400) { propose() }
         for _ in 0..<random.pick(0...9) { advance() }
-        if random.chance(600) { crash(king) } else { input(king) { $0.stepDown() } }
+        if random.chance(600) {
+            crash(king)
+        } else {
+            input(king) { if $0.term % 4 != 0 || !$0.renewTerm(countingOn: { _ in true }) { $0.stepDown() } }
+        }
     }
 
     /// Cuts the leader off, stops its clock and has another elected, so that two lead for a while.
