@@ -28,15 +28,12 @@ extension CE43Tests {
         try await centre.queue("line-8", ["callback": ["enabled": true, "allowedNumbers": ["+49"]]])
         var line: [String] = []
         for _ in 1...3 { line.append(try await centre.call("line-8")) }
-        func waiting() async throws -> [JSON] {
-            try await centre.get("admin", "GET", "/queues/line-8/waiting")["items"]?.list ?? []
-        }
-        let before = try await waiting()
+        let before = try await centre.untilWaiting(line.count, in: "line-8")
         #expect(before.map { $0["conversation"]?.text } == line)
         let refused = try await centre.ask(
             "integration", "POST", "/conversations/\(line[1])/callback", ["number": "+15550100"])
         #expect(refused.status == 422, "\(refused)")
-        let after = try await waiting()
+        let after = try await centre.untilWaiting(line.count, in: "line-8")
         #expect(after.map { $0["waitingSince"] } == before.map { $0["waitingSince"] })
         #expect(after.map { $0["conversation"]?.text } == line)
     }
@@ -88,7 +85,7 @@ extension CE43Tests {
         #expect(special["state"] == "specialDay" && special["action"]?["queue"] == "holiday-10")
         let guest = try await centre.get(
             "integration", "POST", "/conversations", ["mediaType": "voice", "serviceLine": "help-10"])
-        let waiting = try await centre.get("admin", "GET", "/queues/holiday-10/waiting")["items"]?.list ?? []
+        let waiting = try await centre.untilWaiting(in: "holiday-10")
         #expect(waiting.map { $0["conversation"] } == [guest["id"]])
         let emergency = try await line(isEmergency: true)
         #expect(emergency["state"] == "emergency" && emergency["action"]?["text"] == "Leave the house")
@@ -132,7 +129,7 @@ extension CE43Tests {
         }
         let caller = try await call("21")
         #expect(caller.status == 201, "\(caller)")
-        let waiting = try await centre.get("admin", "GET", "/queues/sales-11/waiting")["items"]?.list ?? []
+        let waiting = try await centre.untilWaiting(in: "sales-11")
         #expect(waiting.map { $0["priority"] } == [3])
     }
 
@@ -146,7 +143,7 @@ extension CE43Tests {
             let created = try await centre.get(
                 "integration", "POST", "/conversations",
                 ["mediaType": "voice", "serviceLine": .text("\(kind)-12"), "attributes": ["identity": .text(kind)]])
-            let line = try await centre.get("admin", "GET", "/queues/\(kind)-12/waiting")["items"]?.list ?? []
+            let line = try await centre.untilWaiting(in: "\(kind)-12")
             #expect(line.map { $0["conversation"] } == [created["id"]])
         }
     }

@@ -119,7 +119,7 @@ private let crowd = (0...100).map { "crowd-\($0)" }
         try await Task.sleep(for: .seconds(9))
         let late = try await centre.call("line-6", ["priority": 5])
         let expected = [high, soon, low, late]
-        let line = try await centre.get("admin", "GET", "/queues/line-6/waiting")["items"]?.list ?? []
+        let line = try await centre.untilWaiting(expected.count, in: "line-6")
         #expect(line.map { $0["conversation"]?.text } == expected)
         try await centre.goOnQueue("ann-6")
         for id in expected {

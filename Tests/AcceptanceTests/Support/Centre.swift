@@ -126,6 +126,12 @@ struct Centre: Sendable {
         }
     }
 
+    /// Who waits, once so many do: a conversation may be created before its queue has heard of it.
+    func untilWaiting(_ count: Int = 1, in queue: String) async throws -> [JSON] {
+        let line = try await wait("\(count) wait", "/queues/\(queue)/waiting") { $0["total"] == .number(Double(count)) }
+        return line["items"]?.list ?? []
+    }
+
     /// Until a queue has heard of so many free agents: it says so when asked why none takes a call for what nobody can do.
     func untilFree(_ count: Int, in queue: String) async throws {
         try await get("admin", "PUT", "/skills/impossible", ["name": "Impossible"])
