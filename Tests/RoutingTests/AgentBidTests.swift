@@ -158,6 +158,20 @@ import Testing
         #expect(agent.passTime().awards.map(\.ticket) == [Ticket(hasMore ? "c3" : "c4")])
     }
 
+    @Test func `a push waits for what stands behind a higher award of another medium`() throws {
+        var agent = Bench.agent()
+        let rules = UtilizationRules(media: [.email: .init(mayBeInterruptedBy: [.chat])])
+        agent.give(.configure(AgentSettings(version: 2, utilization: rules, queues: [sales, QueueID("help")])))
+        _ = try agent.awarded("email", queue: "help", media: .email, place: 1)
+        let push = AgentCommand.reserve(agent.work("c3", media: .chat, place: 3))
+        var later = agent
+        later.wait(AgentState.bidClaim)
+        #expect(later.give(push).refusals.isEmpty)
+        #expect(agent.give(push).refusals == [Ticket("c3")])
+        agent.give(.bids([agent.bid("c2", queue: "help", media: .chat, place: 2)]))
+        #expect(agent.passTime().awards.map(\.ticket) == [Ticket("c2")])
+    }
+
     @Test func `what a queue bid above its best of now is not awarded`() throws {
         var agent = Bench.agent(queues: [sales, QueueID("help")])
         // The email was the best while the agent seemed to be kept for emails.

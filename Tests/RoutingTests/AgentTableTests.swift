@@ -85,6 +85,8 @@ import Testing
         let said = agent.give(.reserve(agent.work("c1", media: .chat, place: 2)))
         #expect(said.refusals == [Ticket("c1")])
         #expect(said.awards.map(\.ticket) == [Ticket("c0")])
+        // The other queue turns out to have no chat behind its email.
+        agent.wait(AgentState.bidClaim)
         let again = agent.give(.reserve(agent.work("c1", attempt: 2, media: .chat, place: 2)))
         #expect(again.toQueues == [Word("sales", .ringing(Ticket("c1"), attempt: 2, ann))])
     }

@@ -22,9 +22,11 @@ public struct AgentSoft: Sendable, Equatable {
         var heard: Instant
     }
 
-    /// A queue's best bid for a room that the agent has no more. It is never awarded.
+    /// A queue's best bid for a room that the agent has no more.
     private struct Outdated: Sendable, Equatable {
         let bid: Bid
+        /// What stands behind it in its own medium is in hand then.
+        let isAwarded: Bool
         /// A queue that has not bid anew by then has nothing.
         let until: Instant
     }
@@ -135,16 +137,18 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     /// The queues of these bids, the highest first, are hearing that the agent's room has changed, and will bid anew.
-    mutating func expectBids(after bids: [Bid], in context: DecisionContext) {
+    mutating func expectBids(after bids: [Bid], areAwarded: Bool = false, in context: DecisionContext) {
         if bids.isEmpty || context.wordsAreInstant { return }
         outdated = outdated.filter { $0.value.until >= context.now }
         for bid in bids.reversed() {
-            outdated[bid.queue] = Outdated(bid: bid, until: context.now + AgentState.bidClaim)
+            outdated[bid.queue] = Outdated(bid: bid, isAwarded: areAwarded, until: context.now + AgentState.bidClaim)
         }
     }
 
-    /// Of the queues whose new bids are still expected, in no order.
-    func outdatedBids(at now: Instant) -> [Bid] { outdated.values.compactMap { $0.until >= now ? $0.bid : nil } }
+    /// Of the queues whose new bids are still expected and may tell more about this medium, in no order.
+    func outdatedBids(hiding media: MediaType, at now: Instant) -> [Bid] {
+        outdated.values.filter { $0.until >= now && !($0.isAwarded && $0.bid.media == media) }.map(\.bid)
+    }
 
     func isTentative(_ bid: Bid) -> Bool { words[BidPlace(bid)]?.areTentative ?? false }
 

@@ -115,7 +115,7 @@ struct AgentTurn {
         }
         if capacity.free(work.media, work.label) > 0 || context.planted == .overCapacity {
             let higher = higherBids(than: work)
-            if expectsHigherBid(than: work, behind: higher.unfitting) { return postpone(work) }
+            if expectsHigherBid(than: work, behind: higher) { return postpone(work) }
             if higher.leaveRoom {
                 // What ranks higher does not come behind it, either.
                 for bid in higher.bids { awardNow(bid) }

@@ -34,7 +34,7 @@ extension AgentTurn {
 
     func higherBids(than work: OfferedWork) -> HigherBids {
         var higher = HigherBids()
-        let claims = rivals(of: work, among: soft.claims(at: context.now))
+        let claims = ranked(soft.claims(at: context.now)).filter { beats($0, work) }
         if claims.isEmpty { return higher }
         var (claimed, taken) = (capacity, capacity)
         taken.add(AgentSlot(reserved: work, since: context.now))
@@ -53,18 +53,19 @@ extension AgentTurn {
     }
 
     /// Whether a queue that has bid above `work` has yet to say what it has for the room that the agent has now. It bids
-    /// one medium at a time: behind an email that fits no more may stand a chat (promise 4).
-    func expectsHigherBid(than work: OfferedWork, behind unfitting: [Bid]) -> Bool {
+    /// one medium at a time: behind an email, be it awarded or not, may stand a chat (promise 4).
+    func expectsHigherBid(than work: OfferedWork, behind higher: HigherBids) -> Bool {
         if context.wordsAreInstant { return false }
-        let hidesMore = unfitting.contains { bid in
+        // Where those that fit leave no room, the push is refused for their sake.
+        let hidesMore = (higher.unfitting + (higher.leaveRoom ? higher.bids : [])).contains { bid in
             !soft.claims(at: context.now).contains { $0.queue == bid.queue && $0.media == work.media }
         }
-        return hidesMore || !rivals(of: work, among: soft.outdatedBids(at: context.now)).isEmpty
+        return hidesMore || soft.outdatedBids(hiding: work.media, at: context.now).contains { beats($0, work) }
     }
 
-    /// Those of other queues that rank higher: within its queue a push is the best there is.
-    private func rivals(of work: OfferedWork, among bids: [Bid]) -> [Bid] {
-        ranked(bids).filter { $0.queue != work.queue && ($0.rank, $0.ticket) < (work.rank, work.ticket) }
+    /// Within its queue a push is the best there is.
+    private func beats(_ bid: Bid, _ work: OfferedWork) -> Bool {
+        bid.queue != work.queue && (bid.rank, bid.ticket) < (work.rank, work.ticket)
     }
 
     /// The window is over: the best bid that fits is awarded. The others stay in hand until nothing is free: when the
@@ -103,6 +104,7 @@ extension AgentTurn {
         let (word, beaten) = (word(to: bid.queue), beaten(by: bid))
         let reservation = state.lastReservation + 1
         log(.awarded(bid, reservation: reservation))
+        soft.expectBids(after: [bid], areAwarded: true, in: context)
         soft.patience[reservation] = context.now + AgentState.awardPatience
         tell(
             bid.queue,
