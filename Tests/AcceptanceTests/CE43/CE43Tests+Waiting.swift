@@ -33,7 +33,7 @@ extension CE43Tests {
         let refused = try await centre.ask(
             "integration", "POST", "/conversations/\(line[1])/callback", ["number": "+15550100"])
         #expect(refused.status == 422, "\(refused)")
-        let after = try await centre.untilWaiting(line.count, in: "line-8")
+        let after = try await centre.get("admin", "GET", "/queues/line-8/waiting")["items"]?.list ?? []
         #expect(after.map { $0["waitingSince"] } == before.map { $0["waitingSince"] })
         #expect(after.map { $0["conversation"]?.text } == line)
     }
