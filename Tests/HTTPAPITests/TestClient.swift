@@ -79,11 +79,11 @@ struct TestClient: Sendable {
     ) async throws -> TestAnswer {
         var head = head(method, path, headers, body)
         if head.headers.first(name: "Content-Type") == "-" { head.headers.remove(name: "Content-Type") }
-        let request = head
+        var request: [HTTPClientRequestPart] = [.head(head)]
+        if let body { request.append(.body(.byteBuffer(ByteBuffer(bytes: body)))) }
         return try await connect().executeThenClose { inbound, outbound in
-            try await outbound.write(.head(request))
-            if let body { try await outbound.write(.body(.byteBuffer(ByteBuffer(bytes: body)))) }
-            try await outbound.write(.end(nil))
+            // In one write: the server may answer the head alone and close, and a further write would fail.
+            try await outbound.write(contentsOf: request + [.end(nil)])
             var answer = TestAnswer()
             for try await part in inbound {
                 switch part {
@@ -109,8 +109,7 @@ struct TestClient: Sendable {
     ) async throws -> Result {
         let request = head("GET", path, headers, nil)
         return try await connect().executeThenClose { inbound, outbound in
-            try await outbound.write(.head(request))
-            try await outbound.write(.end(nil))
+            try await outbound.write(contentsOf: [.head(request), .end(nil)])
             var reader = EventReader(parts: inbound.makeAsyncIterator())
             try await reader.open()
             return try await body(&reader)
