@@ -9,6 +9,7 @@ import hardships
 import shortages
 import upkeep
 from cluster import Failed
+from sides import keepers, probe
 
 # From a cut on: leaders without a majority have stepped down, and others are elected.
 SETTLED = 6.0
@@ -20,7 +21,6 @@ STRIKE_LIMIT = 20.0
 # Leaders have left the ends of a severed link by then, also where their heir's disk was full a moment before.
 DETOUR_LIMIT = 60.0
 STORM_SPAN = 1.0
-PROBED = 12
 # A rebalance is long enough to be hit in its middle from so many moves on.
 ENOUGH_MOVES = 8
 # So often a nemesis begins moves anew that were over before it could strike.
@@ -96,28 +96,6 @@ class Stage:
         """The operation when it is over."""
         self.cluster.wait_for_operations(self.wait)
         return self.cluster.read(f"/cluster/operations/{operation}")
-
-
-def keepers(stage, asked):
-    """The nodes of each shard that does not move, and whose replicas all vote: one under repair does not."""
-    return {item["shard"]: {replica["node"] for replica in item["replicas"]}
-            for item in stage.cluster.shards(names=asked)
-            if not item.get("movingTo") and all(replica.get("condition") in (None, "intact") for replica in item["replicas"])}
-
-
-def probe(stage, dice, kept, side, who="a side"):
-    """Nodes that hear of no others refuse writes without a majority of copies; if they are most nodes, they take the rest."""
-    node = dice.choice(side)
-    lost = sorted(shard for shard, nodes in kept.items() if len(nodes & set(side)) * 2 < len(nodes))
-    broken, refused = stage.registers.refusals(dice.sample(lost, min(PROBED, len(lost))), node)
-    stage.tally.add(f"refused by {who} without a majority", refused)
-    if len(side) * 2 > len(stage.cluster.names):
-        held = sorted(shard for shard, nodes in kept.items() if len(nodes & set(side)) * 2 > len(nodes))
-        unserved, taken = stage.registers.services(dice.sample(held, min(PROBED, len(held))), node)
-        stage.tally.add(f"taken by {who} with a majority", taken)
-        broken += unserved
-    for text in broken:
-        stage.tally.broke(text)
 
 
 def kill(stage, dice):
@@ -224,6 +202,8 @@ def bridge(stage, dice):
 def sever(stage, dice):
     """Two nodes lose each other, and nothing else; while that lasts, both must come to take writes to every shard."""
     ends = dice.sample(stage.cluster.names, 2)
+    # In a mix a node may still be starting, and say nothing of its replicas.
+    stage.cluster.wait_ready(stage.cluster.names)
     shards = sorted(keepers(stage, stage.cluster.names))
     stage.tally.note(" from ".join(ends))
 
