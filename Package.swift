@@ -34,6 +34,27 @@ let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "sw
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 
+/// A library in `Sources/<group>/<name>`.
+func library(
+    _ group: String, _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []
+) -> Target {
+    .target(
+        name: name, dependencies: dependencies, path: "Sources/\(group)/\(name)", exclude: ["README.md"] + exclude,
+        swiftSettings: strict)
+}
+
+/// A program in `Sources/<group>/<name>`.
+func program(_ group: String, _ name: String, _ dependencies: [Target.Dependency]) -> Target {
+    .executableTarget(
+        name: name, dependencies: dependencies, path: "Sources/\(group)/\(name)", exclude: ["README.md"],
+        swiftSettings: strict, linkerSettings: standalone)
+}
+
+/// A C library of the system, installed by a Debian package.
+func system(_ group: String, _ name: String, pkgConfig: String, apt: String) -> Target {
+    .systemLibrary(name: name, path: "Sources/\(group)/\(name)", pkgConfig: pkgConfig, providers: [.apt([apt])])
+}
+
 let package = Package(
     name: "tandem",
     dependencies: [
@@ -47,87 +68,62 @@ let package = Package(
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
     ],
     targets: [
-        // base
-        .target(name: "Primitives", exclude: ["README.md"], swiftSettings: strict),
-        .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
-        .target(name: "CShims", exclude: ["README.md"]),
-        // pure
-        .target(name: "Consensus", dependencies: ["Primitives"], exclude: ["README.md"], swiftSettings: strict),
-        .target(name: "NodeLog", dependencies: ["CLZ4", "CShims"], exclude: ["README.md"], swiftSettings: strict),
-        .target(name: "Routing", dependencies: ["Primitives"], exclude: ["README.md"], swiftSettings: strict),
-        .target(name: "Membership", dependencies: ["Primitives"], exclude: ["README.md"], swiftSettings: strict),
-        .target(name: "Linearizability", exclude: ["README.md"], swiftSettings: strict),
-        .target(name: "JSONDocuments", exclude: ["README.md"], swiftSettings: strict),
-        // application
-        .target(
-            name: "Cluster", dependencies: ["Primitives", "Consensus", "Membership", "NodeLog"], exclude: ["README.md"],
-            swiftSettings: strict),
-        .target(
-            name: "ContactCentre", dependencies: ["Primitives", "NodeLog", "Routing", "Cluster"],
-            exclude: ["README.md"],
-            swiftSettings: strict),
-        .target(
-            name: "RuleDocuments", dependencies: ["Primitives", "Routing", "JSONDocuments"], exclude: ["README.md"],
-            swiftSettings: strict),
-        .target(
-            name: "Scenarios", dependencies: ["Primitives", "Routing", "JSONDocuments", "RuleDocuments"],
-            exclude: ["README.md"],
-            swiftSettings: strict),
-        // transport
-        .target(
-            name: "SecureTransport", dependencies: ["Primitives", "Cluster", "COpenSSL", nio, nioPosix, logging],
-            exclude: ["README.md"], swiftSettings: strict),
-        // adapters
-        .target(
-            name: "NodeIO", dependencies: ["Primitives", "Cluster", "NodeLog", nio, yams],
-            exclude: ["README.md", "Configuration/README.md"], swiftSettings: strict),
-        .target(
-            name: "HTTPAPI",
-            dependencies: [
+        library("Base", "Primitives"),
+        library("Base", "JSONDocuments"),
+        system("Base", "COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
+        system("Base", "CLZ4", pkgConfig: "liblz4", apt: "liblz4-dev"),
+        .target(name: "CShims", path: "Sources/Base/CShims", exclude: ["README.md"]),
+
+        library("Platform", "Consensus", ["Primitives"]),
+        library("Platform", "NodeLog", ["CLZ4", "CShims"]),
+        library("Platform", "Membership", ["Primitives"]),
+        library("Platform", "Cluster", ["Primitives", "Consensus", "Membership", "NodeLog"]),
+        library("Platform", "SecureTransport", ["Primitives", "Cluster", "COpenSSL", nio, nioPosix, logging]),
+
+        library("Domain", "Routing", ["Primitives"]),
+        library("Domain", "ContactCentre", ["Primitives", "NodeLog", "Routing", "Cluster"]),
+        library("Domain", "RuleDocuments", ["Primitives", "Routing", "JSONDocuments"]),
+
+        library(
+            "Node", "NodeIO", ["Primitives", "Cluster", "NodeLog", nio, yams], exclude: ["Configuration/README.md"]),
+        library(
+            "Node", "HTTPAPI",
+            [
                 "Primitives", "JSONDocuments", "RuleDocuments", "Membership", "NodeLog", "Routing", "Cluster",
-                "ContactCentre", "SecureTransport",
-                hummingbirdCore, httpTypes, lifecycle, nio, nioPosix, nioHTTP1, logging,
-            ], exclude: ["README.md"], swiftSettings: strict),
-        .target(
-            name: "Simulation",
-            dependencies: [
-                "Primitives", "Consensus", "Membership", "NodeLog", "Routing", "Linearizability", "Cluster",
-                "ContactCentre",
-            ], exclude: ["README.md"], swiftSettings: strict),
-        .target(
-            name: "NodeAssembly",
-            dependencies: [
+                "ContactCentre", "SecureTransport", hummingbirdCore, httpTypes, lifecycle, nio, nioPosix, nioHTTP1,
+                logging,
+            ]),
+        library(
+            "Node", "NodeAssembly",
+            [
                 "Primitives", "Membership", "NodeLog", "Routing", "Cluster", "ContactCentre", "SecureTransport",
                 "NodeIO", "HTTPAPI", nio, nioPosix, logging, lifecycle, signals,
-            ], exclude: ["README.md"], swiftSettings: strict),
-        // clients of the API
-        .target(
-            name: "APIClient", dependencies: ["SecureTransport", nio, nioPosix, nioHTTP1], exclude: ["README.md"],
-            swiftSettings: strict),
-        .target(
-            name: "OperatorCommands",
-            dependencies: [
-                "APIClient", "Primitives", "NodeLog", "NodeIO", "SecureTransport", nioPosix, arguments, yams,
-            ],
-            exclude: ["README.md"], swiftSettings: strict),
-        .target(
-            name: "History", dependencies: ["Linearizability", "Primitives", "Routing"], exclude: ["README.md"],
-            swiftSettings: strict),
-        // executables
-        .executableTarget(
-            name: "tandem-node", dependencies: ["Primitives", "NodeIO", "NodeAssembly", logging, arguments],
-            exclude: ["README.md"], swiftSettings: strict, linkerSettings: standalone),
-        .executableTarget(
-            name: "tandemctl", dependencies: ["OperatorCommands"], exclude: ["README.md"], swiftSettings: strict,
-            linkerSettings: standalone),
-        .executableTarget(
-            name: "tandem-lab",
-            dependencies: [
+            ]),
+        program("Node", "tandem-node", ["Primitives", "NodeIO", "NodeAssembly", logging, arguments]),
+
+        library("Client", "APIClient", ["SecureTransport", nio, nioPosix, nioHTTP1]),
+        library(
+            "Client", "OperatorCommands",
+            ["APIClient", "Primitives", "NodeLog", "NodeIO", "SecureTransport", nioPosix, arguments, yams]),
+        program("Client", "tandemctl", ["OperatorCommands"]),
+
+        library("Lab", "Linearizability"),
+        library("Lab", "Scenarios", ["Primitives", "Routing", "JSONDocuments", "RuleDocuments"]),
+        library("Lab", "History", ["Linearizability", "Primitives", "Routing"]),
+        library(
+            "Lab", "Simulation",
+            [
+                "Primitives", "Consensus", "Membership", "NodeLog", "Routing", "Linearizability", "Cluster",
+                "ContactCentre",
+            ]),
+        program(
+            "Lab", "tandem-lab",
+            [
                 "Simulation", "Scenarios", "JSONDocuments", "APIClient", "History", "Linearizability", "Primitives",
                 "Cluster", "NodeIO", "NodeLog", "Routing", nio, nioPosix, arguments,
-            ],
-            exclude: ["README.md"], swiftSettings: strict, linkerSettings: standalone),
+            ]),
+
+        // benchmarks
         .executableTarget(
             name: "bench-calls-node",
             dependencies: ["Primitives", "Cluster", "SecureTransport", "NodeIO", nio, nioPosix, logging, arguments],
@@ -226,7 +222,7 @@ if Context.environment["TANDEM_BRIEF"] != nil {
         "Primitives", "Consensus", "Membership", "NodeLog", "Routing", "Scenario", "Simulation", "Lab", "Fuzz",
     ]
     package.targets.removeAll { target in
-        let isBenchmarkOrFixture = target.path != nil
+        let isBenchmarkOrFixture = target.path?.hasPrefix("Sources/") == false
         return isBenchmarkOrFixture || computing.contains { target.name == $0 + "Tests" }
     }
 }

@@ -5,8 +5,8 @@ import Testing
     private static let project = Project.shared
 
     @Test func `every target has a README that says something`() {
-        let missing = Self.project.targets.filter {
-            !DocumentRules.isReadme(Self.project.file("Sources/\($0)/README.md"))
+        let missing = Self.project.targetFolders.filter {
+            !DocumentRules.isReadme(Self.project.file("\($0)/README.md"))
         }
         #expect(missing == [])
         #expect(!DocumentRules.isReadme(ProjectFile("Sources/A/README.md", "# A\n")))

@@ -29,17 +29,17 @@ import Testing
         "import struct Foundation.Date", "@_spi(Testing) internal import ContactCentre",
     ])
     func `a planted import in Routing is found`(line: String) {
-        let file = ProjectFile("Sources/Routing/Planted.swift", "// import Primitives\n\(line)\n")
+        let file = ProjectFile("Sources/Domain/Routing/Planted.swift", "// import Primitives\n\(line)\n")
         #expect(ImportTable.violations(in: file).map(\.line) == [2])
     }
 
     @Test func `comments, strings and allowed imports are no findings`() {
         let text = "import Primitives\n// import Foundation\n/* import NIO */ let text = \"import Foundation\"\n"
-        #expect(ImportTable.violations(in: ProjectFile("Sources/Routing/Fine.swift", text)).isEmpty)
+        #expect(ImportTable.violations(in: ProjectFile("Sources/Domain/Routing/Fine.swift", text)).isEmpty)
     }
 
     @Test func `a planted target without a row is found`() {
-        #expect(ImportTable.violations(in: ProjectFile("Sources/Rules/New.swift", "")).count == 1)
+        #expect(ImportTable.violations(in: ProjectFile("Sources/Domain/Rules/New.swift", "")).count == 1)
     }
 
     @Test func `a planted product import in an acceptance test is found`() {

@@ -51,11 +51,12 @@ struct Project: Sendable, CustomTestStringConvertible {
     var sources: [ProjectFile] { swift.filter { $0.path.hasPrefix("Sources/") } }
     var markdown: [ProjectFile] { files.filter { $0.path.hasSuffix(".md") } }
 
-    /// The names of the folders in Sources.
-    var targets: [String] {
-        paths.filter { $0.hasPrefix("Sources/") && $0.split(separator: "/").count == 2 }
-            .map { String($0.dropFirst("Sources/".count)) }.sorted()
+    /// The folders of the targets: `Sources/<group>/<target>`.
+    var targetFolders: [String] {
+        paths.filter { $0.hasPrefix("Sources/") && $0.split(separator: "/").count == 3 }.sorted()
     }
+
+    var targets: [String] { targetFolders.compactMap { $0.split(separator: "/").last.map(String.init) }.sorted() }
 
     func file(_ path: String) -> ProjectFile? { files.first { $0.path == path } }
 }

@@ -18,10 +18,10 @@ struct ProjectFile: Sendable, CustomTestStringConvertible {
     var lines: [Substring] { text.split(separator: "\n", omittingEmptySubsequences: false) }
     var codeLines: [Substring] { code.split(separator: "\n", omittingEmptySubsequences: false) }
 
-    /// `Cluster` for `Sources/Cluster/Actors/Shard.swift`; nil outside Sources.
+    /// `Cluster` for `Sources/Platform/Cluster/Actors/Shard.swift`; nil outside Sources.
     var target: String? {
         let parts = path.split(separator: "/")
-        return parts.count > 2 && parts[0] == "Sources" ? String(parts[1]) : nil
+        return parts.count > 3 && parts[0] == "Sources" ? String(parts[2]) : nil
     }
 
     /// The folder that holds this file; empty for the root.
