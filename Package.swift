@@ -73,12 +73,15 @@ let package = Package(
         system("Base", "COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
         system("Base", "CLZ4", pkgConfig: "liblz4", apt: "liblz4-dev"),
         .target(name: "CShims", path: "Sources/Base/CShims", exclude: ["README.md"]),
+        library("Base", "Cryptography", ["Primitives", "COpenSSL", nio]),
 
         library("Platform", "Consensus", ["Primitives"]),
         library("Platform", "NodeLog", ["CLZ4", "CShims"]),
         library("Platform", "Membership", ["Primitives"]),
         library("Platform", "Cluster", ["Primitives", "Consensus", "Membership", "NodeLog"]),
-        library("Platform", "SecureTransport", ["Primitives", "Cluster", "COpenSSL", nio, nioPosix, logging]),
+        library(
+            "Platform", "SecureTransport",
+            ["Primitives", "Cryptography", "Cluster", "COpenSSL", nio, nioPosix, logging]),
 
         library("Domain", "Routing", ["Primitives"]),
         library("Domain", "ContactCentre", ["Primitives", "NodeLog", "Routing", "Cluster"]),
@@ -90,21 +93,26 @@ let package = Package(
             "Node", "HTTPAPI",
             [
                 "Primitives", "JSONDocuments", "RuleDocuments", "Membership", "NodeLog", "Routing", "Cluster",
-                "ContactCentre", "SecureTransport", hummingbirdCore, httpTypes, lifecycle, nio, nioPosix, nioHTTP1,
+                "ContactCentre", "Cryptography", "SecureTransport", hummingbirdCore, httpTypes, lifecycle, nio,
+                nioPosix, nioHTTP1,
                 logging,
             ]),
         library(
             "Node", "NodeAssembly",
             [
-                "Primitives", "Membership", "NodeLog", "Routing", "Cluster", "ContactCentre", "SecureTransport",
+                "Primitives", "Membership", "NodeLog", "Routing", "Cluster", "ContactCentre", "Cryptography",
+                "SecureTransport",
                 "NodeIO", "HTTPAPI", nio, nioPosix, logging, lifecycle, signals,
             ]),
         program("Node", "tandem-node", ["Primitives", "NodeIO", "NodeAssembly", logging, arguments]),
 
-        library("Client", "APIClient", ["SecureTransport", nio, nioPosix, nioHTTP1]),
+        library("Client", "APIClient", ["Cryptography", nio, nioPosix, nioHTTP1]),
         library(
             "Client", "OperatorCommands",
-            ["APIClient", "Primitives", "NodeLog", "NodeIO", "SecureTransport", nioPosix, arguments, yams]),
+            [
+                "APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", "SecureTransport", nioPosix, arguments,
+                yams,
+            ]),
         program("Client", "tandemctl", ["OperatorCommands"]),
 
         library("Lab", "Linearizability"),
@@ -126,18 +134,22 @@ let package = Package(
         // benchmarks
         .executableTarget(
             name: "bench-calls-node",
-            dependencies: ["Primitives", "Cluster", "SecureTransport", "NodeIO", nio, nioPosix, logging, arguments],
+            dependencies: [
+                "Primitives", "Cluster", "Cryptography", "SecureTransport", "NodeIO", nio, nioPosix, logging, arguments,
+            ],
             path: "Benchmarks/Calls", swiftSettings: strict, linkerSettings: standalone),
         .executableTarget(
             name: "bench-log-node",
             dependencies: [
-                "Primitives", "NodeLog", "CLZ4", "Routing", "Cluster", "SecureTransport", "NodeIO", nio, nioPosix,
+                "Primitives", "NodeLog", "CLZ4", "Routing", "Cluster", "Cryptography", "SecureTransport", "NodeIO", nio,
+                nioPosix,
                 logging, arguments,
             ], path: "Benchmarks/Log", swiftSettings: strict, linkerSettings: standalone),
         .executableTarget(
             name: "bench-membership-node",
             dependencies: [
-                "Primitives", "Membership", "Cluster", "SecureTransport", "NodeIO", nio, nioPosix, logging, arguments,
+                "Primitives", "Membership", "Cluster", "Cryptography", "SecureTransport", "NodeIO", nio, nioPosix,
+                logging, arguments,
             ], path: "Benchmarks/Membership", swiftSettings: strict, linkerSettings: standalone),
         .executableTarget(
             name: "bench-match", dependencies: ["Primitives", "Routing", arguments], path: "Benchmarks/Match",
@@ -149,7 +161,7 @@ let package = Package(
             name: "bench-journey-driver",
             dependencies: [
                 "DrivenNode", "Primitives", "NodeLog", "NodeIO", "Routing", "Cluster", "ContactCentre",
-                "SecureTransport", arguments,
+                "Cryptography", "SecureTransport", arguments,
             ], path: "Benchmarks/Journey", swiftSettings: strict, linkerSettings: standalone),
         .executableTarget(
             name: "bench-route-driver",
@@ -162,7 +174,7 @@ let package = Package(
             name: "FuzzTargets",
             dependencies: [
                 "Primitives", "NodeLog", "Routing", "Membership", "Cluster", "JSONDocuments", "RuleDocuments", "NodeIO",
-                "SecureTransport", "OperatorCommands", "ContactCentre", "HTTPAPI",
+                "Cryptography", "SecureTransport", "OperatorCommands", "ContactCentre", "HTTPAPI",
             ], path: "Tests/Fuzz/Targets", swiftSettings: strict),
         .testTarget(name: "FuzzTests", dependencies: ["FuzzTargets", "Primitives"], swiftSettings: tests),
         .testTarget(name: "SimulationTests", dependencies: ["Simulation", "Primitives"], swiftSettings: tests),
@@ -186,13 +198,16 @@ let package = Package(
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "SecureTransportTests",
-            dependencies: ["SecureTransport", "Primitives", "Cluster", "COpenSSL", nio, nioPosix, nioHTTP1, logging],
+            dependencies: [
+                "Cryptography", "SecureTransport", "Primitives", "Cluster", "COpenSSL", nio, nioPosix, nioHTTP1,
+                logging,
+            ],
             swiftSettings: tests),
         .testTarget(
             name: "HTTPAPITests",
             dependencies: [
                 "HTTPAPI", "JSONDocuments", "Primitives", "Membership", "Routing", "Cluster", "ContactCentre",
-                "SecureTransport",
+                "Cryptography", "SecureTransport",
                 "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes,
             ], swiftSettings: tests),
         .testTarget(
@@ -201,7 +216,7 @@ let package = Package(
         ),
         .testTarget(name: "NodeConfigurationTests", dependencies: ["NodeIO", "Primitives"], swiftSettings: tests),
         .testTarget(
-            name: "APIClientTests", dependencies: ["APIClient", "SecureTransport", "Primitives", nio, nioPosix],
+            name: "APIClientTests", dependencies: ["APIClient", "Cryptography", "Primitives", nio, nioPosix],
             swiftSettings: tests),
         .testTarget(name: "AcceptanceTests", dependencies: ["APIClient", nioPosix], swiftSettings: tests),
         // No tests of its own, so that it is optimized like what it is held against.

@@ -7,6 +7,7 @@ import NIOPosix
 import NodeIO
 import Primitives
 import SecureTransport
+import Cryptography
 
 /// Measures remote calls between two node processes over mutual TLS, and the short cut inside one process.
 ///

@@ -4,7 +4,7 @@ import NodeIO
 import NodeLog
 import Primitives
 import Routing
-import SecureTransport
+import Cryptography
 
 /// What happened with many customers, on one node's disk: written, merged, and read again.
 struct Disk: ParsableCommand {

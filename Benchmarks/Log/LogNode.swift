@@ -7,6 +7,7 @@ import NodeIO
 import NodeLog
 import Primitives
 import SecureTransport
+import Cryptography
 
 /// A node as `tandem-node` assembles it, without the API.
 struct LogNode {

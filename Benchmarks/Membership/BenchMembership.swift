@@ -7,6 +7,7 @@ import NIOPosix
 import NodeIO
 import Primitives
 import SecureTransport
+import Cryptography
 
 /// One member of a cluster in which nothing happens but membership; the script `Benchmarks/bench-membership` runs many
 /// of them beside the peer's. Reports each change of its view and, now and then, the bytes of gossip that it has sent

@@ -1,6 +1,6 @@
 import NIOCore
 import NIOPosix
-import SecureTransport
+import Cryptography
 import Synchronization
 
 /// A TCP server on loopback that reads HTTP requests and answers each with exactly the bytes that a test wants.

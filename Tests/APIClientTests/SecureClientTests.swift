@@ -3,7 +3,7 @@ import Foundation
 import NIOCore
 import NIOPosix
 import Primitives
-import SecureTransport
+import Cryptography
 import Testing
 
 @Suite(.timeLimit(.minutes(5))) final class SecureClientTests {

@@ -6,7 +6,7 @@ import HummingbirdCore
 import Logging
 import NIOCore
 import NIOPosix
-import SecureTransport
+import Cryptography
 import Synchronization
 import Testing
 

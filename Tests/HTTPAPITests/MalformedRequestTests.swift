@@ -2,7 +2,7 @@ import HTTPAPI
 import JSONDocuments
 import NodeIO
 import Primitives
-import SecureTransport
+import Cryptography
 import Testing
 
 /// Requests that must be refused, each with its documented answer. None of them may change anything.

@@ -1,7 +1,7 @@
 import Foundation
 import NodeIO
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// A certificate authority and a server's certificate in a temporary folder.
 final class TestAuthority: Sendable {

@@ -4,7 +4,7 @@ import JSONDocuments
 import NIOCore
 import NIOHTTP1
 import NIOPosix
-import SecureTransport
+import Cryptography
 import Testing
 
 /// The answer to one request.

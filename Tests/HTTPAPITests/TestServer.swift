@@ -7,7 +7,7 @@ import NIOPosix
 import NodeIO
 import Primitives
 import Routing
-import SecureTransport
+import Cryptography
 import ServiceLifecycle
 import Synchronization
 

@@ -3,7 +3,7 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 import Primitives
-import SecureTransport
+import Cryptography
 import Synchronization
 import Testing
 

@@ -2,7 +2,7 @@ import Cluster
 import NIOCore
 import NIOPosix
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// A node that has more to say behind each welcome, and writes both at once.
 struct HastyServer: Sendable {

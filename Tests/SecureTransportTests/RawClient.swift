@@ -2,7 +2,7 @@ import Cluster
 import NIOCore
 import NIOPosix
 import Primitives
-import SecureTransport
+import Cryptography
 import Synchronization
 
 /// A connection that says whatever a test wants, and remembers what it hears.

@@ -2,6 +2,7 @@ import Cluster
 import NIOCore
 import Primitives
 import SecureTransport
+import Cryptography
 import Testing
 
 /// What a node must not talk to: the connection is closed, the reason counted and logged once, and the node goes on.

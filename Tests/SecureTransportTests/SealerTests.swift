@@ -1,4 +1,4 @@
-import SecureTransport
+import Cryptography
 import Testing
 
 /// What is sealed with the key of a customer.

@@ -1,5 +1,5 @@
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// Makes client handlers with any certificate, also one that names no node.
 struct TLSClient: Sendable {

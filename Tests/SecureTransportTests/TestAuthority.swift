@@ -1,6 +1,6 @@
 import Foundation
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// A certificate authority in a temporary folder, removed with the last reference.
 final class TestAuthority: Sendable {

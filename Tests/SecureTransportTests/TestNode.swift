@@ -4,6 +4,7 @@ import NIOCore
 import NIOPosix
 import Primitives
 import SecureTransport
+import Cryptography
 import Synchronization
 import Testing
 

@@ -1,6 +1,6 @@
 import Foundation
 import Primitives
-import SecureTransport
+import Cryptography
 import Testing
 
 @Suite struct TokenTests {

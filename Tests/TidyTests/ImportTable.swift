@@ -19,6 +19,7 @@ enum ImportTable {
         "COpenSSL": Row(0, ""),
         "CLZ4": Row(0, ""),
         "CShims": Row(0, ""),
+        "Cryptography": Row(1, "Primitives COpenSSL NIOCore Foundation Glibc Synchronization"),
         "Routing": Row(1, "Primitives"),
         "Consensus": Row(1, "Primitives"),
         "NodeLog": Row(1, "CLZ4 CShims"),
@@ -30,26 +31,26 @@ enum ImportTable {
         "Cluster": Row(2, "Primitives Consensus Membership NodeLog Synchronization Distributed"),
         "ContactCentre": Row(2, "Primitives NodeLog Routing Cluster Synchronization Distributed"),
         "SecureTransport": Row(
-            3, "Primitives Cluster COpenSSL NIOCore NIOPosix Logging Foundation Glibc Synchronization"),
+            3, "Primitives Cluster Cryptography COpenSSL NIOCore NIOPosix Logging Foundation Glibc Synchronization"),
         "NodeIO": Row(4, "Primitives NodeLog Cluster NIOCore Yams Dispatch Foundation Glibc Synchronization"),
         "HTTPAPI": Row(
             4,
-            "Primitives JSONDocuments RuleDocuments Membership NodeLog Routing Cluster ContactCentre SecureTransport HTTPTypes "
+            "Primitives JSONDocuments RuleDocuments Membership NodeLog Routing Cluster ContactCentre Cryptography SecureTransport HTTPTypes "
                 + "HummingbirdCore ServiceLifecycle NIOCore NIOPosix NIOHTTP1 Logging Synchronization"),
         "Simulation": Row(
             4,
             "Primitives Consensus Membership NodeLog Routing Linearizability Cluster ContactCentre Synchronization Glibc"
         ),
-        "APIClient": Row(4, "SecureTransport NIOCore NIOPosix NIOHTTP1 Synchronization Glibc"),
+        "APIClient": Row(4, "Cryptography NIOCore NIOPosix NIOHTTP1 Synchronization Glibc"),
         "History": Row(4, "Primitives Routing Linearizability Foundation"),
         "NodeAssembly": Row(
             5,
-            "Primitives Membership NodeLog Routing Cluster ContactCentre SecureTransport NodeIO HTTPAPI NIOCore NIOPosix Logging "
+            "Primitives Membership NodeLog Routing Cluster ContactCentre Cryptography SecureTransport NodeIO HTTPAPI NIOCore NIOPosix Logging "
                 + "ServiceLifecycle UnixSignals Foundation Glibc"),
         "tandem-node": Row(6, "Primitives NodeIO NodeAssembly Logging ArgumentParser Foundation Glibc"),
         "OperatorCommands": Row(
             5,
-            "Primitives NodeLog NodeIO SecureTransport APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc"),
+            "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc"),
         "tandemctl": Row(6, "OperatorCommands"),
         "tandem-lab": Row(
             6,

@@ -1,5 +1,5 @@
 import NIOCore
-import SecureTransport
+import Cryptography
 
 /// How the connections of one client are protected: TLS for `https` addresses, nothing for `http` ones.
 struct ConnectionSecurity: Sendable {

@@ -11,6 +11,7 @@ import NodeLog
 import Primitives
 import Routing
 import SecureTransport
+import Cryptography
 public import ServiceLifecycle
 import UnixSignals
 

@@ -4,7 +4,7 @@
 import Foundation
 public import NodeIO
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// The files that the configuration names, opened and checked.
 public struct Credentials: Sendable {

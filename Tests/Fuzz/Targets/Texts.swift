@@ -1,7 +1,7 @@
 import Cluster
 import Primitives
 import Routing
-import SecureTransport
+import Cryptography
 
 /// Short texts that clients send: ids that we gave them, positions, tokens.
 enum Texts {

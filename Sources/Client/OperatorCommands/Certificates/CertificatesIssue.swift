@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// `tandemctl certs issue`.
 struct CertificatesIssue: ParsableCommand {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// `tandemctl certs show`.
 struct CertificatesShow: ParsableCommand {

@@ -2,7 +2,7 @@ import Cluster
 import HummingbirdCore
 internal import JSONDocuments
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// A request that has passed its checks: who asks, for what, with which body.
 struct APIRequest: Sendable {

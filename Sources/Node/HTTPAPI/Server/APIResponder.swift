@@ -6,7 +6,7 @@ import Logging
 import NIOCore
 import NIOHTTP1
 import Primitives
-import SecureTransport
+import Cryptography
 
 /// Takes a request through its checks to its route, and makes a response of whatever comes back.
 ///

@@ -4,7 +4,7 @@ import HummingbirdCore
 public import Logging
 public import NIOCore
 public import Primitives
-public import SecureTransport
+public import Cryptography
 public import ServiceLifecycle
 import Synchronization
 

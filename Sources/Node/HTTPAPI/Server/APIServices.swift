@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Logging
 import Primitives
 import Routing
-import SecureTransport
+import Cryptography
 
 /// What the routes work with.
 struct APIServices: Sendable {

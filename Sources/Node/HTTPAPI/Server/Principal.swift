@@ -1,6 +1,6 @@
 import Primitives
 import Routing
-import SecureTransport
+import Cryptography
 
 /// Who asks: the checked claims of a token.
 struct Principal: Sendable {

@@ -1,3 +1,4 @@
+import Cryptography
 import Cluster
 import Primitives
 

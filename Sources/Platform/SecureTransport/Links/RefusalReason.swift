@@ -1,3 +1,4 @@
+import Cryptography
 import Cluster
 
 /// Why a link or a connection was refused or given up; the raw value is the name in figures and logs.

@@ -1,3 +1,5 @@
+import Cryptography
+
 /// Carries a TLS session from one loop to another.
 // Proof: the sender has released the session and closed its channel before the receiver opens the parcel, so only one
 // loop ever uses it at a time, and the promise between them orders their memory.

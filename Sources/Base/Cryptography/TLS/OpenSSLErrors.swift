@@ -2,7 +2,7 @@ import COpenSSL
 
 /// Reads this thread's OpenSSL error queue. One loop thread serves many connections, so the queue is emptied before
 /// each call and read straight after it.
-enum OpenSSLErrors {
+package enum OpenSSLErrors {
     struct Entry {
         var reason: Int32
         var isTLS: Bool
@@ -21,7 +21,7 @@ enum OpenSSLErrors {
         }
     }
 
-    static func drainText() -> String {
+    package static func drainText() -> String {
         let entries = drain()
         return entries.isEmpty ? "no reason given" : entries.map(\.text).joined(separator: ", ")
     }

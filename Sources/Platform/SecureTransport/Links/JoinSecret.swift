@@ -1,5 +1,5 @@
+public import Cryptography
 import COpenSSL
-import Cluster
 
 /// The secret of a join token, which only its holder has.
 public enum JoinSecret {

@@ -3,7 +3,7 @@ import NIOCore
 
 /// One TLS connection between memory: ciphertext goes in and comes out by `feed` and `drain`, plain text by `read` and
 /// `write`. Not thread-safe: used on one loop at a time.
-final class TLSSession {
+package final class TLSSession {
     enum Side {
         case accepting
         case connecting

@@ -60,7 +60,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     }
 
     /// Goes on with a session whose handshake was done on another channel.
-    init(continuing session: TLSSession) {
+    package init(continuing session: TLSSession) {
         self.session = session
         timeout = Self.handshakeTimeout
         state = .up
@@ -70,7 +70,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     public var peer: NodeIdentity? { session.peer }
 
     /// Gives the session away. This handler's channel must then be closed; no notice is sent on it.
-    func release() -> TLSSession {
+    package func release() -> TLSSession {
         state = .released
         return session
     }
