@@ -14,6 +14,7 @@ extension Schema {
     private func check(_ value: JSONValue, at pointer: String, _ problems: inout [FieldProblem]) {
         switch self {
         case .anything: break
+        case .named(_, let schema): schema.check(value, at: pointer, &problems)
         case .flag: expect(value.flag != nil, "must be true or false", pointer, &problems)
         case .time: expect(value.text != nil, "must be a time", pointer, &problems)
         case .integer(let range):

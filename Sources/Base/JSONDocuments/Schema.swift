@@ -1,6 +1,6 @@
 /// The shape of a JSON value: it checks what comes from outside, and becomes the OpenAPI document, so that the two
 /// cannot differ.
-package indirect enum Schema: Sendable {
+package indirect enum Schema: Sendable, Equatable {
     case flag
     case integer(ClosedRange<Int64>)
     /// - `step`: the value is a multiple of it.
@@ -17,9 +17,11 @@ package indirect enum Schema: Sendable {
     /// RFC 3339, written only.
     case time
     case anything
+    /// A schema with a public name. It checks the same values, and OpenAPI refers to it as a component.
+    case named(String, Schema)
 
     /// What a text may be.
-    package struct TextRule: Sendable {
+    package struct TextRule: Sendable, Equatable {
         package var length: ClosedRange<Int>
         package var isIdentifier = false
         /// What its reader takes besides, as a regular expression: written only.
@@ -36,8 +38,8 @@ package indirect enum Schema: Sendable {
     }
 
     /// A member of an object.
-    package struct Field: Sendable {
-        package enum Support: Sendable {
+    package struct Field: Sendable, Equatable {
+        package enum Support: Sendable, Equatable {
             case full
             /// Part of the API, but not of this version: only these values, which change nothing, are accepted.
             case later(neutral: [JSONValue])

@@ -1,12 +1,13 @@
-package import JSONDocuments
-
 extension Schema {
     /// The same shape in JSON Schema 2020-12, as OpenAPI 3.1 uses it.
+    ///
+    /// A named schema becomes a `$ref`, so the document must list `namedSchemas` under `components/schemas`.
     package var openAPI: JSONValue {
         switch self {
         case .flag: ["type": "boolean"]
         case .time: ["type": "string", "format": "date-time"]
         case .anything: [:]
+        case .named(let name, _): ["$ref": .text("#/components/schemas/\(name)")]
         case .integer(let range):
             ["type": "integer", "minimum": .integer(range.lowerBound), "maximum": .integer(range.upperBound)]
         case .number(let range, let step):
@@ -53,7 +54,7 @@ extension Schema.TextRule {
 
 extension Schema.Field {
     /// Nil for fields of later versions that have no neutral value.
-    var openAPI: JSONValue.Member? {
+    package var openAPI: JSONValue.Member? {
         switch support {
         case .later(let neutral):
             guard !neutral.isEmpty else { return nil }
@@ -69,7 +70,7 @@ extension Schema.Field {
 
 extension String {
     /// Whether all of it is as a pattern of the OpenAPI document says. The pattern is compiled each time.
-    func fits(pattern: String) -> Bool {
+    package func fits(pattern: String) -> Bool {
         (try? Regex(pattern).matchingSemantics(.unicodeScalar).wholeMatch(in: self)) != nil
     }
 }
@@ -77,6 +78,7 @@ extension String {
 extension JSONValue {
     /// A schema that takes null, too, which stands for absence.
     fileprivate var orNull: JSONValue {
+        if self["$ref"] != nil { return ["anyOf": [self, ["type": "null"]]] }
         guard case .object(let members) = self else { return self }
         return .object(
             members.map { member in
