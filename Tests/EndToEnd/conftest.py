@@ -1,0 +1,83 @@
+"""Fixtures of all end-to-end tests. docs/contributor/end-to-end-tests.md explains them."""
+
+import re
+
+import pytest
+
+from support.browser import People, chromium
+from support.centre import Centre
+from support.processes import ROOT
+from support.site import Site
+from support.stack import Stack
+
+FAILURES = ROOT / ".build/end-to-end"
+
+
+@pytest.fixture(scope="session")
+def shared_stack():
+    with Stack() as stack:
+        yield stack
+
+
+@pytest.fixture(scope="module")
+def stack(shared_stack):
+    """The stack of the test. A module replaces it with `stack = own_stack(...)`."""
+    return shared_stack
+
+
+@pytest.fixture(scope="session")
+def site():
+    with Site() as site:
+        yield site
+
+
+@pytest.fixture(scope="session")
+def browser():
+    with chromium() as browser:
+        yield browser
+
+
+@pytest.fixture
+def centre(stack, site):
+    """The test's own division."""
+    with Centre(stack, site.origin) as centre:
+        yield centre
+
+
+@pytest.fixture
+def other_centre(stack, site):
+    """A second division, which must not see the first."""
+    with Centre(stack, site.origin) as centre:
+        yield centre
+
+
+@pytest.fixture
+def people(browser, stack, site):
+    with People(browser, stack.url, site) as people:
+        yield people
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item):
+    """Fails a test whose pages had an uncaught error or violated a Content-Security-Policy."""
+    result = yield
+    if people := item.funcargs.get("people"):
+        assert not people.errors, "\n".join(people.errors)
+    return result
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    """Adds screenshots, page errors and the ends of the servers' logs to the report of a failure."""
+    report = yield
+    if not report.failed or report.when == "teardown":
+        return report
+    fixtures = getattr(item, "funcargs", {})
+    if people := fixtures.get("people"):
+        paths = people.save_screenshots(FAILURES / re.sub(r"\W+", "-", item.nodeid))
+        report.sections.append(("Screenshots", "\n".join(map(str, paths))))
+        report.sections.append(("Page errors", "\n".join(people.errors) or "none"))
+    for fixture in fixtures.values():
+        if hasattr(fixture, "log_tails"):
+            report.sections.extend((f"End of {name}", tail) for name, tail in fixture.log_tails().items())
+    return report

@@ -1,0 +1,105 @@
+"""Chromium, with a separate browser context for each person."""
+
+import contextlib
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, Self
+
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Error, Page, expect, sync_playwright
+
+from support.site import Site
+from support.users import COOKIE, User
+from support.waiting import TIMEOUT_SECONDS
+
+DESKTOP = {"width": 1440, "height": 900}
+PHONE = {"width": 390, "height": 844}
+WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
+
+
+@contextlib.contextmanager
+def chromium() -> Iterator[Browser]:
+    """Runs Debian's Chromium. HEADED=1 shows its windows."""
+    path = shutil.which("chromium")
+    if path is None:
+        raise FileNotFoundError("chromium is not installed; run `Scripts/setup test`")
+    expect.set_options(timeout=TIMEOUT_SECONDS * 1000)
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(
+            executable_path=path,
+            headless=not os.environ.get("HEADED"),
+            args=["--disable-background-networking", "--no-proxy-server"],
+        )
+        with contextlib.closing(browser):
+            yield browser
+
+
+def assert_accessible(page: Page) -> None:
+    """Fails if axe finds a violation of WCAG 2.2 AA in the page as it is now, open shadow roots included."""
+    options = {"runOnly": {"type": "tag", "values": WCAG_22_AA}, "resultTypes": ["violations"]}
+    results = Axe().run(page, options=options)
+    assert results.violations_count == 0, results.generate_report()
+
+
+class People:
+    """Opens pages, and collects their uncaught errors and Content-Security-Policy violations in `errors`.
+
+    `options` are those of Playwright's `new_context`, such as `color_scheme="dark"` or `viewport=PHONE`.
+    """
+
+    def __init__(self, browser: Browser, url: str, site: Site) -> None:
+        self.errors: list[str] = []
+        self._browser = browser
+        self._url = url
+        self._site = site
+        self._contexts: list[BrowserContext] = []
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for context in self._contexts:
+            context.close()
+
+    def anonymous(self, **options: Any) -> Page:
+        """Returns a blank page of a new person. Relative URLs lead to the applications."""
+        defaults = {"viewport": DESKTOP, "locale": "en-GB", "timezone_id": "UTC", "reduced_motion": "reduce"}
+        context = self._browser.new_context(**{"base_url": self._url, **defaults, **options})
+        self._contexts.append(context)
+        context.set_default_timeout(TIMEOUT_SECONDS * 1000)
+        context.on("weberror", lambda event: self.errors.append(f"Uncaught: {event.error.stack or event.error}"))
+        context.on("console", self._check_console)
+        return context.new_page()
+
+    def signed_in(self, user: User, path: str = "/desktop", **options: Any) -> Page:
+        """Returns a page of the web app in the user's session."""
+        page = self.anonymous(**options)
+        context = page.context
+
+        def set_cookie() -> None:
+            context.add_cookies([{"name": COOKIE, "value": user.cookie, "url": user.url, "httpOnly": True}])
+
+        set_cookie()
+        user.on_renewal.append(set_cookie)
+        page.goto(path)
+        return page
+
+    def visitor(self, deployment: str, via: str | None = None, **options: Any) -> Page:
+        """Returns a page of the test's site with the widget. `via` is another address of the applications."""
+        page = self.anonymous(**options)
+        page.goto(self._site.add_page(via or self._url, deployment))
+        return page
+
+    def save_screenshots(self, folder: Path) -> list[Path]:
+        pages = [page for context in self._contexts for page in context.pages]
+        paths = [folder / f"page-{number}.png" for number in range(1, len(pages) + 1)]
+        for page, path in zip(pages, paths, strict=True):
+            with contextlib.suppress(Error):
+                page.screenshot(path=path, timeout=10_000)
+        return paths
+
+    def _check_console(self, message: ConsoleMessage) -> None:
+        if "Content Security Policy" in message.text:
+            self.errors.append(message.text)

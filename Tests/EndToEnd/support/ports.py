@@ -1,0 +1,49 @@
+"""Loopback ports and client addresses that parallel test runs do not share."""
+
+import fcntl
+import itertools
+import os
+import random
+import socket
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+
+# Below Linux's ephemeral range, so that no outgoing connection takes the port of a server that is restarting.
+PORTS = range(20000, 30000)
+
+_LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
+_addresses = itertools.count()
+
+
+def _reserve(port: int) -> int | None:
+    """Returns the descriptor of the port's lock, or None if the port is reserved or in use."""
+    lock = os.open(_LOCKS / str(port), os.O_CREAT | os.O_RDWR, 0o600)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", port))
+    except OSError:
+        os.close(lock)
+        return None
+    return lock
+
+
+def reserve_port(offsets: Sequence[int] = (0,)) -> int:
+    """Returns a port P and reserves P + offset for every offset until this process ends."""
+    _LOCKS.mkdir(exist_ok=True)
+    for _ in range(200):
+        port = random.SystemRandom().randrange(PORTS.start - min(offsets), PORTS.stop - max(offsets))
+        locks = [_reserve(port + offset) for offset in offsets]
+        if None not in locks:
+            return port
+        for lock in locks:
+            if lock is not None:
+                os.close(lock)
+    raise RuntimeError(f"No free ports between {PORTS.start} and {PORTS.stop - 1}")
+
+
+def new_client_address() -> str:
+    """Returns an unused loopback source address, so that each client has rate limits of its own."""
+    number = next(_addresses)
+    return f"127.0.{1 + number // 250 % 250}.{1 + number % 250}"

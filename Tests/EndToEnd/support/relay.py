@@ -1,0 +1,75 @@
+"""A TCP relay that a test can cut, to take the network away from one client."""
+
+import contextlib
+import socket
+import threading
+from typing import Self
+
+from support.ports import new_client_address, reserve_port
+
+
+class Relay:
+    """Forwards connections from `url` to a port on loopback."""
+
+    def __init__(self, target_port: int) -> None:
+        self.port = reserve_port()
+        self.url = f"http://127.0.0.1:{self.port}"
+        self._target = ("127.0.0.1", target_port)
+        self._source = (new_client_address(), 0)
+        self._listener = socket.create_server(("127.0.0.1", self.port))
+        self._lock = threading.Lock()
+        self._connections: set[socket.socket] = set()
+        self._is_cut = False
+
+    def __enter__(self) -> Self:
+        threading.Thread(target=self._accept, daemon=True).start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.cut()
+        self._listener.shutdown(socket.SHUT_RDWR)
+        self._listener.close()
+
+    def cut(self) -> None:
+        """Closes all connections, and closes new ones at once until `restore` is called."""
+        with self._lock:
+            self._is_cut = True
+            for connection in self._connections:
+                _shut_down(connection)
+
+    def restore(self) -> None:
+        with self._lock:
+            self._is_cut = False
+
+    def _accept(self) -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                client, _ = self._listener.accept()
+                threading.Thread(target=self._serve, args=(client,), daemon=True).start()
+
+    def _serve(self, client: socket.socket) -> None:
+        with client, contextlib.suppress(OSError), socket.create_connection(self._target, None, self._source) as server:
+            with self._lock:
+                if self._is_cut:
+                    return
+                self._connections.add(client)
+            responses = threading.Thread(target=_copy, args=(server, client), daemon=True)
+            responses.start()
+            _copy(client, server)
+            responses.join()
+            with self._lock:
+                self._connections.remove(client)
+
+
+def _copy(source: socket.socket, sink: socket.socket) -> None:
+    with contextlib.suppress(OSError):
+        sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        while data := source.recv(65536):
+            sink.sendall(data)
+    _shut_down(source)
+    _shut_down(sink)
+
+
+def _shut_down(connection: socket.socket) -> None:
+    with contextlib.suppress(OSError):
+        connection.shutdown(socket.SHUT_RDWR)

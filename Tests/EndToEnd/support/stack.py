@@ -1,0 +1,106 @@
+"""A whole installation (nodes, applications, PostgreSQL), run by `tandemctl dev`."""
+
+import json
+import shutil
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Self
+
+import psutil
+
+from support.api import Api, is_ready
+from support.ports import reserve_port
+from support.processes import WEB, Child, is_running, log_tail, program
+from support.tokens import sign_token
+from support.users import User
+from support.waiting import until
+
+START_SECONDS = 180
+# `tandemctl dev --port P` gives node i the API port P + i and the cluster port P + LINK_OFFSET + i.
+LINK_OFFSET = -980
+
+
+class Stack:
+    """Runs while it is entered as a context manager, in a temporary folder and on ports of its own."""
+
+    def __init__(self, nodes: int = 1, test_clock: bool = False, sample: bool = False) -> None:
+        numbers = range(1, nodes + 1)
+        self.port = reserve_port([0, *numbers, *(LINK_OFFSET + number for number in numbers)])
+        self.url = f"http://127.0.0.1:{self.port}"
+        self.node_urls = {f"n{number}": f"http://127.0.0.1:{self.port + number}" for number in numbers}
+        self.directory = Path(tempfile.mkdtemp(prefix="tandem-stack-"))
+        # The users of the running test, whose sessions `advance` renews.
+        self.users: list[User] = []
+        self._options = ["--nodes", str(nodes), *["--test-clock"] * test_clock, *["--sample"] * sample]
+
+    def __enter__(self) -> Self:
+        try:
+            self.start()
+        except BaseException:
+            self.__exit__()
+            raise
+        self.admin = self.api("admin")
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        try:
+            self.stop()
+        finally:
+            shutil.rmtree(self.directory)
+
+    def start(self) -> None:
+        log = self.directory / "dev.log"
+        log.unlink(missing_ok=True)
+        location = ["--dir", str(self.directory), "--port", str(self.port), "--web", str(WEB)]
+        self._dev = Child([program("tandemctl"), "dev", *location, *self._options], log)
+
+        def has_started() -> bool:
+            self._dev.check_running()
+            return "Tandem is ready" in log.read_text()
+
+        until(has_started, "tandemctl dev to be ready", START_SECONDS)
+
+    def stop(self) -> None:
+        if hasattr(self, "_dev"):
+            self._dev.stop()
+
+    def token(self, *roles: str, subject: str = "test", divisions: Sequence[str] = ("*",)) -> str:
+        return sign_token(self.directory / "certs", subject, roles, divisions)
+
+    def api(self, *roles: str, subject: str = "test", divisions: Sequence[str] = ("*",)) -> Api:
+        """Returns a client with a bearer token for these roles of the cluster."""
+        return Api(self.url, self.token(*roles, subject=subject, divisions=divisions))
+
+    def sample_user(self, name: str) -> User:
+        """Returns one of the sample's users. Needs `sample=True`."""
+        login = json.loads((self.directory / "logins.json").read_text())[name]
+        user = Api(self.url).post("/session", login)["user"]
+        return User(self.url, user["id"], user["name"], **login)
+
+    def advance(self, seconds: float = 0, minutes: float = 0, hours: float = 0, renew: bool = True) -> None:
+        """Moves the clock of nodes and applications. After an hour or more, signs the test's users in again."""
+        total = seconds + 60 * minutes + 3600 * hours
+        response = self.admin.request("POST", "/cluster/test-clock", {"advanceSeconds": total})
+        assert response.is_success, f"{response.text} (does the stack have test_clock=True?)"
+        if renew and total >= 3600:
+            for user in self.users:
+                user.renew_session()
+
+    def process(self, name: str) -> psutil.Process:
+        """Returns the process `apps`, `n1`, `n2`, ..."""
+        return psutil.Process(int((self.directory / f"{name}.pid").read_text()))
+
+    def kill(self, name: str) -> None:
+        """Sends SIGKILL to a process. `tandemctl dev` starts it again after two seconds."""
+        self._dev.track_descendants()
+        process = self.process(name)
+        process.kill()
+        until(lambda: not is_running(process), f"{name} to end")
+
+    def wait_until_ready(self) -> None:
+        urls = [*self.node_urls.values(), self.url]
+        until(lambda: all(map(is_ready, urls)), "nodes and applications to be ready", START_SECONDS)
+
+    def log_tails(self) -> dict[str, str]:
+        return {log.name: log_tail(log) for log in sorted(self.directory.glob("*.log"))}
