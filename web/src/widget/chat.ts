@@ -1,0 +1,223 @@
+import { type Api, ApiError, reasonOf } from "./api";
+import { lengthRefusal, outboxRefusal } from "./logic/limits";
+import { acknowledge, newEntry, nextToSend, notInThread, type Outgoing } from "./logic/outbox";
+import { newStatus, type Screen, screen } from "./logic/screen";
+import { type Row, rows, unread } from "./logic/thread";
+import type { Message, Settings, Status, Visitor } from "./protocol";
+import { RetryingTask } from "./retryingTask";
+import type { Draft, SavedState } from "./savedState";
+import { Session } from "./session";
+
+/** Returns 128 random bits. `crypto.randomUUID` is missing on sites without HTTPS. */
+function randomId(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/** The state of the widget and the visitor's actions on it. The views render it after each `onChange`. */
+export class Chat {
+  session?: Session;
+  /** Details for the next session, from the form or from the site. */
+  visitor: Visitor = {};
+  attributes: Record<string, string> = {};
+  private hasExpired = false;
+  private starting?: Promise<Session>;
+  private readonly sender = new RetryingTask(
+    () => this.sendOutbox(),
+    () => this.changed(),
+  );
+
+  constructor(
+    public settings: Settings,
+    private readonly deploymentPath: string,
+    private readonly api: Api,
+    private readonly saved: SavedState,
+    private readonly onChange: () => void,
+  ) {
+    this.adoptSavedSession();
+    this.sender.run();
+  }
+
+  get status(): Status {
+    return this.session?.status ?? newStatus;
+  }
+
+  get rows(): Row[] {
+    return this.sessionState === "loading" ? [] : rows(this.messages, this.saved.outbox, this.status);
+  }
+
+  get unread(): Message[] {
+    return this.session?.isLoaded ? unread(this.messages, this.status, this.saved.readId) : [];
+  }
+
+  get screen(): Screen {
+    return screen({
+      settings: this.settings,
+      session: this.sessionState,
+      status: this.status,
+      hasMessages: this.messages.length + this.saved.outbox.length > 0,
+      isReconnecting: this.sender.isFailing || this.session?.isReconnecting === true,
+      hasExpired: this.hasExpired,
+    });
+  }
+
+  get draft(): Draft {
+    return this.saved.draft;
+  }
+
+  editDraft(change: Partial<Draft>): void {
+    this.saved.draft = { ...this.saved.draft, ...change };
+    this.changed();
+  }
+
+  /** Returns the session, and creates it first if there is none. */
+  start(): Promise<Session> {
+    if (this.session) return Promise.resolve(this.session);
+    this.starting ??= this.createSession().finally(() => {
+      this.starting = undefined;
+    });
+    return this.starting;
+  }
+
+  /** Moves the draft to the outbox, or returns the reason why it has to stay. */
+  sendDraft(): string | undefined {
+    const text = this.draft.text.trim();
+    const { files } = this.draft;
+    if (!text && files.length === 0) return undefined;
+    const refusal = lengthRefusal(text, this.settings.maxMessageLength) ?? outboxRefusal(this.saved.outbox.length);
+    if (refusal) return refusal;
+    this.enqueue({ text, files });
+    this.editDraft({ text: "", files: [] });
+    return undefined;
+  }
+
+  /** Sends a refused message again, as a new message at the end. */
+  retry(clientId: string): void {
+    const entry = this.outgoing(clientId);
+    if (entry) this.enqueue(entry);
+    this.discard(clientId);
+  }
+
+  discard(clientId: string): void {
+    this.saved.removeOutgoing(clientId);
+    this.changed();
+  }
+
+  markRead(): void {
+    if (this.unread.length === 0) return;
+    this.session?.markRead();
+    this.changed();
+  }
+
+  /** Leaves the session. Text that was never sent returns to the draft. */
+  restart(): void {
+    const unsent = notInThread(this.saved.outbox, this.messages).filter((entry) => !entry.id);
+    const text = [...unsent, this.draft].map((content) => content.text).filter(Boolean);
+    this.saved.clear();
+    this.saved.draft = { text: text.join("\n"), files: [] };
+    this.adoptSavedSession();
+  }
+
+  /** Removes everything that this browser knows of the visitor. */
+  forget(): void {
+    this.saved.clear();
+    this.visitor = {};
+    this.attributes = {};
+    this.hasExpired = false;
+    this.adoptSavedSession();
+  }
+
+  /** Catches up after the tab or the network has been away. */
+  refresh(): void {
+    this.session?.refresh();
+    this.sender.run();
+  }
+
+  /** Follows the saved session, which another tab may have created or left. */
+  adoptSavedSession(): void {
+    const key = this.saved.session?.key;
+    if (key !== this.session?.key) {
+      this.session?.close();
+      this.session = undefined;
+      if (key) this.openSession(key, false);
+    }
+    this.changed();
+  }
+
+  /** Stops all network activity, for good. */
+  close(): void {
+    this.sender.stop();
+    this.session?.close();
+  }
+
+  private get messages(): Message[] {
+    return this.session?.messages ?? [];
+  }
+
+  private get sessionState(): "none" | "loading" | "loaded" {
+    if (!this.session) return "none";
+    return this.session.isLoaded ? "loaded" : "loading";
+  }
+
+  private outgoing(clientId: string): Outgoing | undefined {
+    return this.saved.outbox.find((entry) => entry.clientId === clientId);
+  }
+
+  private changed(): void {
+    for (const { id, clientId } of this.saved.outbox) {
+      if (id && this.messages.some((message) => message.id === id)) this.saved.removeOutgoing(clientId);
+    }
+    this.onChange();
+  }
+
+  private async createSession(): Promise<Session> {
+    // The query and the fragment are left out because they often hold secrets.
+    const json = { ...this.visitor, page: location.origin + location.pathname, attributes: this.attributes };
+    const { token } = await this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, {
+      method: "POST",
+      json,
+    });
+    // Another tab may have created a session in the meantime.
+    if (this.session) return this.session;
+    const key = randomId();
+    this.saved.session = { key, token };
+    return this.openSession(key, true);
+  }
+
+  private openSession(key: string, isNew: boolean): Session {
+    const listener = {
+      onChange: () => this.changed(),
+      onConnected: () => this.sender.run(),
+      onExpired: (session: Session) => {
+        if (session !== this.session) return;
+        this.hasExpired = true;
+        this.restart();
+      },
+    };
+    const isLiveChat = this.settings.mode === "chat";
+    this.session = new Session(key, this.api, this.saved, listener, { isNew, isLiveChat });
+    this.hasExpired = false;
+    this.changed();
+    return this.session;
+  }
+
+  private enqueue({ text, files }: Draft): void {
+    const content = { clientId: randomId(), text, files };
+    this.saved.putOutgoing(newEntry(content, this.saved.outbox, this.messages, Date.now()));
+    this.sender.run();
+  }
+
+  /** Sends one message at a time. Tabs need no lock: each sends only the oldest entry, under the same clientId. */
+  private async sendOutbox(): Promise<void> {
+    for (let entry = nextToSend(this.saved.outbox); entry; entry = nextToSend(this.saved.outbox)) {
+      try {
+        const id = await (await this.start()).post(entry);
+        for (const changed of acknowledge(this.saved.outbox, entry.clientId, id)) this.saved.putOutgoing(changed);
+      } catch (error) {
+        if (error instanceof ApiError && error.isTemporary) throw error;
+        if (this.outgoing(entry.clientId)) this.saved.putOutgoing({ ...entry, failure: reasonOf(error) });
+      }
+      this.changed();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import { backoffMs } from "./logic/backoff";
+
+/** The server pings every 10 s, so this much silence means that the connection is dead. */
+const silenceLimitMs = 25_000;
+/** A connection that is back within this time shows no notice. */
+const noticeDelayMs = 1500;
+
+export interface SocketListener {
+  token(): string;
+  /** Receives the type of each frame other than a ping. */
+  onFrame(type: string): void;
+  /** The server closed the socket with a code that stands for an HTTP refusal. */
+  onRefused(): void;
+  /** `isDown` has changed. */
+  onChange(): void;
+}
+
+function frameType(data: unknown): string {
+  try {
+    return String(JSON.parse(String(data)).type);
+  } catch {
+    return "";
+  }
+}
+
+/** The session's WebSocket. It reconnects with back-off until it is closed. */
+export class EventSocket {
+  isDown = false;
+  private socket?: WebSocket;
+  private isReady = false;
+  private isClosed = false;
+  private failures = 0;
+  /** The silence limit while there is a socket, and the next attempt while there is none. */
+  private timer?: number;
+  private noticeTimer?: number;
+
+  constructor(
+    private readonly url: string,
+    private readonly listener: SocketListener,
+  ) {
+    this.connect();
+  }
+
+  send(type: "pong" | "typing"): void {
+    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify({ type }));
+  }
+
+  /** Skips the rest of the back-off, for when the network or the tab has come back. */
+  retryNow(): void {
+    if (!this.socket && !this.isClosed) this.connect();
+  }
+
+  /** Gives up the current connection and schedules the next attempt. */
+  drop(): void {
+    if (this.isClosed) return;
+    this.disconnect();
+    this.failures += 1;
+    this.schedule(() => this.connect(), backoffMs(this.failures, Math.random()));
+    this.noticeTimer ??= window.setTimeout(() => this.setDown(true), noticeDelayMs);
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.isDown = false;
+    this.disconnect();
+    clearTimeout(this.timer);
+    clearTimeout(this.noticeTimer);
+  }
+
+  private connect(): void {
+    const socket = new WebSocket(this.url);
+    this.socket = socket;
+    this.schedule(() => this.drop(), silenceLimitMs);
+    socket.onopen = () => socket.send(JSON.stringify({ type: "hello", token: this.listener.token() }));
+    socket.onmessage = (event) => this.receive(frameType(event.data));
+    socket.onclose = (event) => {
+      this.drop();
+      if (event.code >= 4400) this.listener.onRefused();
+    };
+  }
+
+  private receive(type: string): void {
+    this.schedule(() => this.drop(), silenceLimitMs);
+    if (type === "ping") {
+      // The back-off is reset here and not at `ready`, so a server that accepts and closes at once is not flooded.
+      if (this.isReady) this.failures = 0;
+      this.send("pong");
+      return;
+    }
+    if (type === "ready") {
+      this.isReady = true;
+      clearTimeout(this.noticeTimer);
+      this.noticeTimer = undefined;
+      this.setDown(false);
+    }
+    this.listener.onFrame(type);
+  }
+
+  private disconnect(): void {
+    const { socket } = this;
+    this.socket = undefined;
+    this.isReady = false;
+    if (!socket) return;
+    socket.onopen = null;
+    socket.onmessage = null;
+    socket.onclose = null;
+    socket.close();
+  }
+
+  private schedule(action: () => void, delayMs: number): void {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(action, delayMs);
+  }
+
+  private setDown(isDown: boolean): void {
+    this.isDown = isDown;
+    this.listener.onChange();
+  }
+}

@@ -1,0 +1,76 @@
+import type { Settings, Status } from "../protocol";
+import { texts } from "../texts";
+
+export const newStatus: Status = { state: "new", agentRead: 0, customerRead: 0 };
+
+export interface Situation {
+  settings: Settings;
+  session: "none" | "loading" | "loaded";
+  status: Status;
+  /** Whether the thread or the outbox has a message. */
+  hasMessages: boolean;
+  isReconnecting: boolean;
+  hasExpired: boolean;
+}
+
+/** The parts of the panel that depend on the state of the chat. */
+export interface Screen {
+  stage: "form" | "loading" | "compose" | "ended" | "closed";
+  statusLines: string[];
+  notice: string;
+  /** Whether the visitor can write now, which is when the launcher is offered. */
+  isAvailable: boolean;
+  canEnd: boolean;
+  canChangeDetails: boolean;
+}
+
+function waitText(seconds: number): string {
+  if (seconds < 60) return texts.waitUnderMinute;
+  return seconds < 5400 ? texts.waitMinutes(Math.round(seconds / 60)) : texts.waitHours(Math.round(seconds / 3600));
+}
+
+function statusLines(settings: Settings, status: Status): string[] {
+  const isChat = settings.mode === "chat";
+  const agent = status.agentName ?? texts.agent;
+  switch (status.state) {
+    case "new":
+      return [settings.open ? texts.available : texts.away];
+    case "waiting":
+      if (!status.position || (!isChat && !settings.open)) return [isChat ? texts.findingAgent : texts.willReply];
+      return [texts.position(status.position), ...(status.waitSeconds == null ? [] : [waitText(status.waitSeconds)])];
+    case "connected":
+      return [texts.connected(agent)];
+    case "held":
+      return [isChat ? texts.held(agent) : texts.willReply];
+    case "ended":
+      return [isChat ? texts.chatEnded : texts.conversationEnded];
+  }
+}
+
+export function screen({ settings, session, status, hasMessages, isReconnecting, hasExpired }: Situation): Screen {
+  const isChat = settings.mode === "chat";
+  const isInProgress = status.state !== "new" && status.state !== "ended";
+  const hasForm = settings.askName || settings.askEmail || settings.topics.length > 1;
+  const isAvailable = settings.open || !isChat || isInProgress;
+
+  let stage: Screen["stage"] = "compose";
+  if (session === "loading") stage = "loading";
+  else if (isChat && status.state === "ended") stage = "ended";
+  else if (!isAvailable) stage = "closed";
+  else if (session === "none" && hasForm) stage = "form";
+
+  const showsClosed = !settings.open && (isChat ? !isInProgress : status.state !== "connected");
+  let notice = "";
+  if (isReconnecting) notice = texts.reconnecting;
+  else if (showsClosed) notice = settings.closedMessage || (isChat ? texts.closedChat : texts.closedMessaging);
+  else if (hasExpired) notice = texts.expired;
+
+  return {
+    stage,
+    statusLines: stage === "loading" ? [texts.loading] : statusLines(settings, status),
+    notice,
+    isAvailable,
+    canEnd: isInProgress,
+    canChangeDetails: stage === "compose" && hasForm && status.state === "new" && !hasMessages,
+  };
+}

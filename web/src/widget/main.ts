@@ -1,0 +1,61 @@
+import { Api, ApiError, report } from "./api";
+import type { Settings } from "./protocol";
+import { RetryingTask } from "./retryingTask";
+import { publish } from "./siteApi";
+import { Widget } from "./widget";
+
+/** How often a visible page checks the opening hours and renews its token. */
+const refreshIntervalMs = 5 * 60_000;
+
+/** Loads the deployment's settings, shows the widget, and keeps both up to date. */
+function start(scriptUrl: string, deployment: string): void {
+  const api = new Api(new URL("api/v1/widget", scriptUrl).href);
+  const deploymentPath = `/deployments/${encodeURIComponent(deployment)}`;
+  const storagePrefix = `tandem-chat:${new URL(scriptUrl).host}:${deployment}:`;
+  let widget: Widget | undefined;
+
+  const settingsTask = new RetryingTask(loadSettings, () => {
+    if (!widget && settingsTask.isFailing) report(`${new URL(scriptUrl).origin} does not respond. Trying again.`);
+  });
+
+  async function loadSettings(): Promise<void> {
+    const settings = await api.call<Settings>(deploymentPath).catch((error: unknown) => {
+      if (error instanceof ApiError && !error.isTemporary) {
+        settingsTask.stop();
+        widget?.remove();
+        widget = undefined;
+      }
+      throw error;
+    });
+    if (widget) return widget.applySettings(settings);
+    widget = new Widget({ api, settings, deploymentPath, storagePrefix, onOpen: () => settingsTask.run() });
+    publish(widget.siteApi);
+  }
+
+  function refresh(): void {
+    if (document.hidden) return;
+    settingsTask.run();
+    widget?.chat.refresh();
+  }
+
+  settingsTask.run();
+  setInterval(refresh, refreshIntervalMs);
+  document.addEventListener("visibilitychange", refresh);
+  window.addEventListener("online", () => widget?.chat.refresh());
+  window.addEventListener("offline", () => widget?.chat.session?.networkLost());
+}
+
+const script = document.currentScript;
+const loaded = Symbol.for("tandem-chat");
+if (!(script instanceof HTMLScriptElement) || !script.dataset.deployment) {
+  report('load widget.js with a classic script tag that has a data-deployment="…" attribute.');
+} else if (loaded in window) {
+  report("widget.js is already loaded on this page.");
+} else if (!("adoptedStyleSheets" in document)) {
+  report("this browser is too old: it has no constructed stylesheets.");
+} else {
+  Reflect.set(window, loaded, true);
+  const run = start.bind(null, script.src, script.dataset.deployment);
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", run);
+  else run();
+}

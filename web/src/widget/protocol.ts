@@ -1,0 +1,66 @@
+/** The documents of the widget's HTTP routes, as described in docs/integrator/widget.md. */
+
+export interface Settings {
+  mode: "chat" | "messaging";
+  title?: string;
+  welcomeMessage?: string;
+  color?: string;
+  position?: "left" | "right";
+  askName: boolean;
+  askEmail: boolean;
+  topics: { id: string; label: string }[];
+  open: boolean;
+  closedMessage?: string;
+  allowFiles: boolean;
+  maxMessageLength: number;
+  maxFileBytes: number;
+  fileExtensions: string[];
+}
+
+export interface Visitor {
+  name?: string;
+  email?: string;
+  topic?: string;
+}
+
+export interface SessionRequest extends Visitor {
+  page: string;
+  attributes: Record<string, string>;
+}
+
+export interface Attachment {
+  name: string;
+  contentType: string;
+  /** The id of a file that Tandem stores. */
+  file?: string;
+  /** A link to a file on another server. */
+  url?: string;
+}
+
+export interface StoredFile {
+  id: string;
+  name: string;
+  contentType: string;
+}
+
+export interface Message {
+  id: string;
+  conversation: string;
+  number: number;
+  from: "customer" | "agent" | "system";
+  agentName?: string;
+  text: string;
+  time: string;
+  attachments: Attachment[];
+}
+
+export interface Status {
+  state: "new" | "waiting" | "connected" | "held" | "ended";
+  conversation?: string;
+  position?: number;
+  waitSeconds?: number;
+  agentName?: string;
+  /** The highest message number in `conversation` that the agent has read. */
+  agentRead: number;
+  customerRead: number;
+}

@@ -1,0 +1,66 @@
+import { ApiError, report } from "./api";
+import { backoffMs } from "./logic/backoff";
+
+/**
+ * Runs idempotent work, never twice at once, and repeats it with back-off after a temporary failure.
+ *
+ * Calls of `run` during a run cause one more run. Retries continue until the task is stopped or the page is closed.
+ */
+export class RetryingTask {
+  private isRunning = false;
+  private isRequested = false;
+  private isStopped = false;
+  private isRateLimited = false;
+  private failures = 0;
+  private timer?: number;
+
+  constructor(
+    private readonly work: () => Promise<void>,
+    private readonly onSettled: () => void,
+  ) {}
+
+  /** True from the second failure in a row, so that a single lost request shows no notice. */
+  get isFailing(): boolean {
+    return this.failures > 1 && !this.isRateLimited;
+  }
+
+  run(): void {
+    this.isRequested = true;
+    if (!this.isRunning && !this.isRateLimited) void this.drain();
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    clearTimeout(this.timer);
+  }
+
+  private async drain(): Promise<void> {
+    clearTimeout(this.timer);
+    this.isRunning = true;
+    this.isRateLimited = false;
+    while (this.isRequested && !this.isStopped) {
+      this.isRequested = false;
+      try {
+        await this.work();
+        this.failures = 0;
+      } catch (error) {
+        if (error instanceof ApiError && error.isTemporary) {
+          this.retryLater(error);
+          break;
+        }
+        this.failures = 0;
+        report(error);
+      }
+    }
+    this.isRunning = false;
+    if (!this.isStopped) this.onSettled();
+  }
+
+  private retryLater(error: ApiError): void {
+    this.failures += 1;
+    this.isRequested = true;
+    this.isRateLimited = error.status === 429;
+    const delay = Math.max(error.retryAfterMs, backoffMs(this.failures, Math.random()));
+    this.timer = window.setTimeout(() => void this.drain(), delay);
+  }
+}

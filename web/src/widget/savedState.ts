@@ -1,0 +1,79 @@
+import type { BrowserStorage } from "./browserStorage";
+import { inOrder, type Outgoing } from "./logic/outbox";
+import type { StoredFile } from "./protocol";
+
+const outboxPrefix = "outbox:";
+
+export interface SavedSession {
+  /** Identifies the session in this browser. The token cannot, because the server renews it. */
+  key: string;
+  token: string;
+}
+
+export interface Draft {
+  text: string;
+  files: StoredFile[];
+}
+
+/** Checks the outline of a stored value, which other scripts of the site could have overwritten. */
+function hasFields<Value>(value: unknown, types: Partial<Record<keyof Value, string>>): value is Value {
+  const fields = new Map(Object.entries(value ?? {}));
+  return Object.entries(types).every(([name, type]) =>
+    type === "array" ? Array.isArray(fields.get(name)) : typeof fields.get(name) === type,
+  );
+}
+
+function isOutgoing(value: unknown): value is Outgoing {
+  return hasFields<Outgoing>(value, { clientId: "string", text: "string", files: "array", time: "number" });
+}
+
+/** The state that survives a reload and that the tabs of a site share. The transcript is never stored. */
+export class SavedState {
+  constructor(private readonly storage: BrowserStorage) {}
+
+  get session(): SavedSession | undefined {
+    const value = this.storage.get("session");
+    return hasFields<SavedSession>(value, { key: "string", token: "string" }) ? value : undefined;
+  }
+
+  set session(session: SavedSession | undefined) {
+    this.storage.set("session", session);
+  }
+
+  get draft(): Draft {
+    const value = this.storage.get("draft");
+    return hasFields<Draft>(value, { text: "string", files: "array" }) ? value : { text: "", files: [] };
+  }
+
+  set draft(draft: Draft) {
+    this.storage.set("draft", draft.text || draft.files.length > 0 ? draft : undefined);
+  }
+
+  /** The id of the last message that the visitor has seen. */
+  get readId(): string | undefined {
+    const value = this.storage.get("read");
+    return typeof value === "string" ? value : undefined;
+  }
+
+  set readId(id: string | undefined) {
+    this.storage.set("read", id);
+  }
+
+  /** Each entry has its own key, so that two tabs that write at once cannot overwrite each other's messages. */
+  get outbox(): Outgoing[] {
+    const keys = this.storage.keys().filter((key) => key.startsWith(outboxPrefix));
+    return inOrder(keys.map((key) => this.storage.get(key)).filter(isOutgoing));
+  }
+
+  putOutgoing(entry: Outgoing): void {
+    this.storage.set(outboxPrefix + entry.clientId, entry);
+  }
+
+  removeOutgoing(clientId: string): void {
+    this.storage.set(outboxPrefix + clientId, undefined);
+  }
+
+  clear(): void {
+    for (const key of this.storage.keys()) this.storage.set(key, undefined);
+  }
+}

@@ -1,0 +1,181 @@
+import { type Api, ApiError, type Request } from "./api";
+import { EventSocket } from "./eventSocket";
+import type { Outgoing } from "./logic/outbox";
+import { newStatus } from "./logic/screen";
+import { append } from "./logic/thread";
+import type { Message, Status, StoredFile } from "./protocol";
+import { RetryingTask } from "./retryingTask";
+import type { SavedState } from "./savedState";
+
+const waitingPollMs = 5000;
+const typingShownMs = 5000;
+const typingIntervalMs = 2000;
+
+export interface SessionListener {
+  onChange(): void;
+  onConnected(): void;
+  onExpired(session: Session): void;
+}
+
+/** One visitor session: its thread and status, kept up to date through the socket. */
+export class Session {
+  messages: Message[] = [];
+  status: Status = newStatus;
+  isAgentTyping = false;
+  private hasMessages: boolean;
+  private hasStatus: boolean;
+  private typingSentAt = 0;
+  private typingTimer?: number;
+  private pollTimer?: number;
+  private readonly socket: EventSocket;
+  private readonly messagesTask = this.task(() => this.loadMessages());
+  private readonly statusTask = this.task(() => this.loadStatus());
+  private readonly readTask = this.task(() => this.sendReadMark());
+
+  /** `isNew`: this tab has just created the session, so there is nothing to load. */
+  constructor(
+    readonly key: string,
+    private readonly api: Api,
+    private readonly saved: SavedState,
+    private readonly listener: SessionListener,
+    private readonly options: { isNew: boolean; isLiveChat: boolean },
+  ) {
+    this.hasMessages = options.isNew;
+    this.hasStatus = options.isNew;
+    this.socket = new EventSocket(api.socketUrl, {
+      token: () => this.token,
+      onFrame: (type) => this.receive(type),
+      onRefused: () => this.statusTask.run(),
+      onChange: () => listener.onChange(),
+    });
+    if (!options.isNew) this.refresh();
+  }
+
+  get isLoaded(): boolean {
+    return this.hasMessages && this.hasStatus;
+  }
+
+  get isReconnecting(): boolean {
+    return this.socket.isDown || this.messagesTask.isFailing || this.statusTask.isFailing;
+  }
+
+  refresh(): void {
+    this.socket.retryNow();
+    this.messagesTask.run();
+    this.statusTask.run();
+  }
+
+  networkLost(): void {
+    this.socket.drop();
+  }
+
+  /** Sends a message and returns its id. Repeating the call is safe. */
+  async post({ clientId, text, files }: Outgoing): Promise<string> {
+    const json = { clientId, text, files: files.map((file) => file.id) };
+    try {
+      const { id } = await this.call<{ id: string }>("/messages", { method: "POST", json });
+      if (!this.messages.some((message) => message.id === id)) this.messagesTask.run();
+      if (this.status.state === "new" || this.status.state === "ended") this.statusTask.run();
+      return id;
+    } catch (error) {
+      if (error instanceof ApiError && error.status === 409) this.statusTask.run();
+      throw error;
+    }
+  }
+
+  upload(file: File): Promise<StoredFile> {
+    return this.call(`/files?name=${encodeURIComponent(file.name)}`, { method: "POST", file });
+  }
+
+  download(id: string): Promise<Blob> {
+    return this.api.download(`/files/${encodeURIComponent(id)}`, this.token);
+  }
+
+  async end(): Promise<void> {
+    await this.call("/end", { method: "POST" });
+    this.statusTask.run();
+  }
+
+  markRead(): void {
+    this.saved.readId = this.messages[this.messages.length - 1]?.id;
+    this.readTask.run();
+  }
+
+  signalTyping(): void {
+    if (this.status.state !== "connected" || Date.now() - this.typingSentAt < typingIntervalMs) return;
+    this.typingSentAt = Date.now();
+    this.socket.send("typing");
+  }
+
+  close(): void {
+    this.socket.close();
+    for (const task of [this.messagesTask, this.statusTask, this.readTask]) task.stop();
+    clearTimeout(this.pollTimer);
+    clearTimeout(this.typingTimer);
+  }
+
+  /** The current token. It is empty once the session has been replaced, so a late call cannot act on its successor. */
+  private get token(): string {
+    const { session } = this.saved;
+    return session?.key === this.key ? session.token : "";
+  }
+
+  private task(work: () => Promise<void>): RetryingTask {
+    return new RetryingTask(work, () => this.listener.onChange());
+  }
+
+  private async call<Result>(path: string, request: Request = {}): Promise<Result> {
+    try {
+      return await this.api.call<Result>(path, { ...request, token: this.token });
+    } catch (error) {
+      if (error instanceof ApiError && error.endsSession) this.listener.onExpired(this);
+      throw error;
+    }
+  }
+
+  private receive(type: string): void {
+    if (type === "ready") {
+      this.refresh();
+      this.listener.onConnected();
+    }
+    if (type === "messages") this.messagesTask.run();
+    if (type === "status") this.statusTask.run();
+    if (type === "typing") this.showTyping(true);
+  }
+
+  private showTyping(isTyping: boolean): void {
+    clearTimeout(this.typingTimer);
+    if (isTyping) this.typingTimer = window.setTimeout(() => this.showTyping(false), typingShownMs);
+    this.isAgentTyping = isTyping;
+    this.listener.onChange();
+  }
+
+  private async loadMessages(): Promise<void> {
+    const last = this.messages[this.messages.length - 1];
+    const query = last ? `?after=${encodeURIComponent(last.id)}` : "";
+    const { items } = await this.call<{ items: Message[] }>(`/messages${query}`);
+    this.messages = append(this.messages, items);
+    this.hasMessages = true;
+    if (items.some((message) => message.from === "agent")) this.isAgentTyping = false;
+    this.listener.onChange();
+  }
+
+  private async loadStatus(): Promise<void> {
+    const { token, ...status } = await this.call<Status & { token: string }>("/status");
+    if (!this.token) return;
+    this.saved.session = { key: this.key, token };
+    const hasJustEnded = status.state === "ended" && this.status.state !== "ended";
+    this.status = status;
+    this.hasStatus = true;
+    clearTimeout(this.pollTimer);
+    if (status.state === "waiting") this.pollTimer = window.setTimeout(() => this.statusTask.run(), waitingPollMs);
+    if (hasJustEnded && this.options.isLiveChat) {
+      this.socket.close();
+      this.messagesTask.run();
+    }
+  }
+
+  private async sendReadMark(): Promise<void> {
+    await this.call("/read-mark", { method: "PUT", json: { message: this.saved.readId } });
+  }
+}

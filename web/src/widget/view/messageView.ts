@@ -1,0 +1,60 @@
+import type { Chat } from "../chat";
+import { isSameDay, type Row } from "../logic/thread";
+import { texts } from "../texts";
+import type { Attachments } from "./attachments";
+import { button, element, initial, setText, textWithLinks } from "./dom";
+
+function dayLabel(time: number): string {
+  const day = new Date();
+  if (isSameDay(time, day.getTime())) return texts.today;
+  if (isSameDay(time, day.setDate(day.getDate() - 1))) return texts.yesterday;
+  return new Date(time).toLocaleDateString(undefined, { weekday: "long", month: "long", day: "numeric" });
+}
+
+/** One message of the thread. Its content never changes; its heading and its receipt do. */
+export class MessageView {
+  readonly element: HTMLElement;
+  private readonly day = element("p", { class: "day" });
+  private readonly message: HTMLElement;
+  private readonly footer = element("p");
+
+  constructor(
+    row: Row,
+    private readonly chat: Chat,
+    attachments: Attachments,
+  ) {
+    const sender = row.from === "customer" ? texts.you : (row.agentName ?? texts.agent);
+    const date = new Date(row.time);
+    const clock = date.toLocaleTimeString(undefined, { hour: "numeric", minute: "2-digit" });
+    const time = element("time", { datetime: date.toISOString() }, clock);
+    this.message = element("div", { class: "message", "data-from": row.from });
+    if (row.from === "agent") {
+      this.message.append(element("span", { class: "avatar", "aria-hidden": "true" }, initial(sender)));
+    }
+    if (row.from !== "system") {
+      this.message.append(element("p", { class: "sender" }, element("bdi", {}, sender), " ", time));
+    }
+    if (row.text) this.message.append(element("p", { class: "text", dir: "auto" }, ...textWithLinks(row.text)));
+    this.message.append(...row.attachments.map((attachment) => attachments.view(attachment)), this.footer);
+    this.element = element("div", {}, this.day, this.message);
+    // A screen reader need not read the visitor's own words back.
+    if (row.from === "customer") this.element.setAttribute("aria-live", "off");
+  }
+
+  render(row: Row): void {
+    setText(this.day, row.startsDay ? dayLabel(row.time) : "");
+    this.message.classList.toggle("first", row.startsGroup);
+    this.message.dataset.state = row.state;
+    if (row.state !== "failed") {
+      this.footer.className = row.showsReceipt ? "receipt" : "";
+      setText(this.footer, row.showsReceipt ? texts[row.state] : "");
+    } else if (this.footer.className !== "failure") {
+      this.footer.className = "failure";
+      this.footer.replaceChildren(
+        element("span", { role: "alert" }, texts.notSent(row.failure ?? "")),
+        button("link", () => this.chat.retry(row.key), texts.retry),
+        button("link", () => this.chat.discard(row.key), texts.discard),
+      );
+    }
+  }
+}

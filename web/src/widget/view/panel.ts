@@ -1,0 +1,145 @@
+import type { Chat } from "../chat";
+import { texts } from "../texts";
+import { Composer } from "./composer";
+import { button, element, icon, iconButton, initial, setText } from "./dom";
+import { EndDialog } from "./endDialog";
+import { StartForm } from "./startForm";
+import { ThreadView } from "./threadView";
+
+/** On screens this small the panel covers the page and is modal. */
+const smallScreen = "(max-width: 480px), (max-height: 480px)";
+
+/** The chat window. */
+export class Panel {
+  readonly element = element("dialog", { class: "panel", "aria-labelledby": "title" });
+  private readonly avatar = element("span", { class: "avatar", "aria-hidden": "true" });
+  private readonly title = element("h2", { id: "title", dir: "auto" });
+  private readonly status = element("p", { class: "status", role: "status" });
+  private readonly notice = element("p", { class: "notice", role: "status" });
+  private readonly endButton = iconButton("close", texts.end, () => this.endDialog.open());
+  private readonly changeButton = button("link change", () => this.chat.restart(), texts.changeDetails);
+  private readonly newChatButton = button("primary", () => this.chat.restart(), texts.newChat);
+  private readonly ended = element("div", { class: "ended" }, element("p", {}, texts.thanks), this.newChatButton);
+  private readonly dropHint = element("div", { class: "drop-hint", hidden: "" }, texts.dropFiles);
+  private readonly smallScreen = matchMedia(smallScreen);
+  private readonly form: StartForm;
+  private readonly thread: ThreadView;
+  private readonly composer: Composer;
+  private readonly endDialog: EndDialog;
+
+  constructor(
+    private readonly chat: Chat,
+    minimise: () => void,
+  ) {
+    this.form = new StartForm(chat);
+    this.thread = new ThreadView(chat, this.form.element, this.changeButton);
+    this.composer = new Composer(chat, () => this.thread.follow());
+    const header = element(
+      "div",
+      { class: "header" },
+      this.avatar,
+      element("div", { class: "heading" }, this.title, this.status),
+      iconButton("down", texts.minimise, minimise),
+      this.endButton,
+    );
+    const parts = [header, this.notice, this.thread.element, this.composer.element, this.ended];
+    const layout = element("div", { class: "layout" }, ...parts);
+    this.endDialog = new EndDialog(chat, layout, () => this.focus());
+    this.element.append(layout, this.endDialog.element, this.dropHint);
+
+    const dismiss = (event: Event): void => {
+      event.preventDefault();
+      if (this.endDialog.isOpen) this.endDialog.close();
+      else minimise();
+    };
+    this.element.addEventListener("keydown", (event) => {
+      if (event.key === "Escape" && !event.isComposing) dismiss(event);
+    });
+    // A phone's back gesture cancels the dialog. The file picker's own cancel event bubbles up to here too.
+    this.element.addEventListener("cancel", (event) => {
+      if (event.target === this.element) dismiss(event);
+    });
+    this.smallScreen.addEventListener("change", () => {
+      if (!this.isOpen) return;
+      this.element.close();
+      this.show();
+    });
+    this.acceptDrops();
+    this.fitAboveKeyboard();
+  }
+
+  get isOpen(): boolean {
+    return this.element.open;
+  }
+
+  /** Shows the panel. Beside a page, it leaves the focus where it is. */
+  show(): void {
+    this.element.classList.toggle("full-screen", this.smallScreen.matches);
+    if (this.smallScreen.matches) this.element.showModal();
+    else this.element.open = true;
+    this.thread.follow();
+  }
+
+  hide(): void {
+    this.endDialog.close();
+    this.element.close();
+  }
+
+  /** Moves the focus to where the visitor continues. */
+  focus(): void {
+    const { stage } = this.chat.screen;
+    // On a touch screen, a focused field would bring up the keyboard and hide what there is to read.
+    const canType = !matchMedia("(pointer: coarse)").matches;
+    if (stage === "form" && canType) this.form.focus();
+    else if (stage === "compose" && canType) this.composer.focus();
+    else this.thread.focus();
+  }
+
+  render(): void {
+    const { settings, status, screen } = this.chat;
+    const focused = this.element.querySelector<HTMLElement>(":focus");
+    setText(this.title, settings.title || texts.defaultTitle);
+    setText(this.status, screen.statusLines.join("\n"));
+    setText(this.notice, screen.notice);
+    const letter = status.state === "connected" || status.state === "held" ? initial(status.agentName ?? "") : "";
+    if (letter) setText(this.avatar, letter);
+    else if (!this.avatar.firstElementChild) this.avatar.replaceChildren(icon("chat"));
+
+    this.endButton.hidden = !screen.canEnd;
+    this.changeButton.hidden = !screen.canChangeDetails;
+    this.form.element.hidden = screen.stage !== "form";
+    this.composer.element.hidden = screen.stage !== "compose";
+    this.ended.hidden = screen.stage !== "ended";
+    this.newChatButton.hidden = !screen.isAvailable;
+    if (!screen.canEnd) this.endDialog.close();
+    this.form.render();
+    this.composer.render();
+    this.thread.render();
+    if (focused && focused.getClientRects().length === 0) this.focus();
+  }
+
+  private acceptDrops(): void {
+    const onDrag = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes("Files")) return;
+      event.preventDefault();
+      event.stopPropagation();
+      const accepts = this.chat.screen.stage === "compose";
+      this.dropHint.hidden = event.type !== "dragover" || !accepts || !this.chat.settings.allowFiles;
+      if (event.type === "drop" && accepts) this.composer.attach(event.dataTransfer.files);
+    };
+    for (const type of ["dragover", "dragleave", "drop"] as const) this.element.addEventListener(type, onDrag);
+  }
+
+  /** A phone's keyboard covers part of the layout viewport, so the full-screen panel follows the visual one. */
+  private fitAboveKeyboard(): void {
+    const viewport = window.visualViewport;
+    if (!viewport) return;
+    const fit = (): void => {
+      const isZoomed = viewport.scale > 1.01;
+      this.element.style.setProperty("--visible-height", isZoomed ? "" : `${viewport.height}px`);
+      this.element.style.setProperty("--visible-top", isZoomed ? "" : `${viewport.offsetTop}px`);
+    };
+    viewport.addEventListener("resize", fit);
+    viewport.addEventListener("scroll", fit);
+  }
+}

@@ -1,0 +1,107 @@
+import type { Chat } from "../chat";
+import { texts } from "../texts";
+import { Attachments } from "./attachments";
+import { button, element, icon, setChildren, setText, textWithLinks } from "./dom";
+import { MessageView } from "./messageView";
+
+/** Within this distance of the end, the thread follows new messages. */
+const followDistancePx = 40;
+
+/** The scrolling part of the panel: the welcome text, the start form and the messages. */
+export class ThreadView {
+  readonly element: HTMLElement;
+  private readonly scroller: HTMLElement;
+  private readonly welcome = element("p", { class: "welcome", dir: "auto" });
+  private readonly log = element("div", { role: "log", "aria-label": texts.conversation });
+  private readonly typingText = element("span");
+  private readonly typing = element(
+    "p",
+    { class: "typing" },
+    element("span", { class: "dots" }, element("i"), element("i"), element("i")),
+    this.typingText,
+  );
+  private readonly jumpButton = button(
+    "jump",
+    () => {
+      this.follow();
+      this.focus();
+    },
+    texts.newMessages,
+    icon("down"),
+  );
+  private views = new Map<string, MessageView>();
+  private attachments = new Attachments(undefined);
+  private isFollowing = true;
+  private scrollTop = 0;
+
+  /** `extras` are shown between the welcome text and the messages. */
+  constructor(
+    private readonly chat: Chat,
+    ...extras: HTMLElement[]
+  ) {
+    const content = element("div", { class: "content" }, this.welcome, ...extras, this.log, this.typing);
+    this.scroller = element("div", { class: "scroller", tabindex: "0" }, content);
+    this.element = element("div", { class: "thread" }, this.scroller, this.jumpButton);
+    this.scroller.addEventListener("scroll", () => {
+      const { scrollHeight, scrollTop, clientHeight } = this.scroller;
+      // Content that grows also moves the end away, so only scrolling upwards stops the following.
+      if (scrollHeight - scrollTop - clientHeight < followDistancePx) this.isFollowing = true;
+      else if (scrollTop < this.scrollTop) this.isFollowing = false;
+      this.scrollTop = scrollTop;
+      this.updateReading();
+    });
+    const observer = new ResizeObserver(() => this.keepAtEnd());
+    observer.observe(content);
+    observer.observe(this.scroller);
+  }
+
+  focus(): void {
+    this.scroller.focus();
+  }
+
+  /** Scrolls to the newest message and stays there. */
+  follow(): void {
+    this.isFollowing = true;
+    this.keepAtEnd();
+    this.updateReading();
+  }
+
+  render(): void {
+    const { session, settings, status, rows } = this.chat;
+    if (session !== this.attachments.session) {
+      this.attachments.release();
+      this.attachments = new Attachments(session);
+      this.views.clear();
+      this.isFollowing = true;
+    }
+    const welcome = settings.welcomeMessage ?? "";
+    if (this.welcome.textContent !== welcome) this.welcome.replaceChildren(...textWithLinks(welcome));
+
+    // The history that arrives with the first load is not news to announce.
+    this.log.setAttribute("aria-live", this.views.size > 0 ? "polite" : "off");
+    const previous = this.views;
+    this.views = new Map();
+    for (const row of rows) {
+      const view = previous.get(row.key) ?? new MessageView(row, this.chat, this.attachments);
+      view.render(row);
+      this.views.set(row.key, view);
+    }
+    const elements = [...this.views.values()].map((view) => view.element);
+    setChildren(this.log, elements);
+
+    this.typing.hidden = !session?.isAgentTyping || status.state === "ended";
+    setText(this.typingText, texts.typing(status.agentName ?? texts.agent));
+    this.keepAtEnd();
+    this.updateReading();
+  }
+
+  private keepAtEnd(): void {
+    if (this.isFollowing && this.views.size > 0) this.scroller.scrollTop = this.scroller.scrollHeight;
+  }
+
+  /** Messages count as read when the end of the thread is on the screen. */
+  private updateReading(): void {
+    if (this.isFollowing && !document.hidden && this.scroller.clientHeight > 0) this.chat.markRead();
+    this.jumpButton.hidden = this.isFollowing || this.chat.unread.length === 0;
+  }
+}
