@@ -1,70 +1,122 @@
-# Every target works from a fresh clone and says what it does. Scripts/ holds what is longer than a line.
+# Every target works from a fresh clone and installs what it needs. Anything longer than a line is in Scripts/.
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help setup build run stop test test-planted fuzz soak bench-calls bench-log bench-failover bench-membership bench-match bench-route bench-replay bench-journey test-theory chaos lint clean
+.NOTPARALLEL:
+.PHONY: help run stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
+	test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
+	bench-journey bench-route bench-replay clean
 
 help:
-	@echo 'make run           set up, build, start three nodes on this machine, play the demo, leave the nodes running'
-	@echo 'make stop          stop these nodes'
-	@echo 'make test          all tests, debug and optimized, the protocol model and three minutes of simulation'
-	@echo 'make test-planted  show that the checkers catch the planted bugs'
-	@echo 'make fuzz          feed every reader of bytes from outside with garbage for a minute (SECONDS=600: for ten)'
-	@echo 'make soak          simulation and chaos for an hour (HOURS=8: for eight; root)'
-	@echo 'make test-theory   hold the routing engine against queueing theory, 60 replications of each case'
-	@echo 'make bench-calls   calls between two nodes, beside Erlang (JSON=1: figures only)'
-	@echo 'make bench-log     the replicated log on three nodes, beside etcd and RabbitMQ'
-	@echo 'make bench-failover  gaps when a node fails beside etcd and RabbitMQ, elections under ten minutes of full load (root)'
-	@echo 'make bench-membership  detection, false positives and idle traffic of membership, beside memberlist (root)'
-	@echo 'make bench-match   what it costs to find who goes with whom, in processor time'
-	@echo 'make bench-journey  ten million events of a million customers, on one disk and on three nodes (root)'
-	@echo 'make bench-route   from a customer to an agent on three nodes, beside PostgreSQL and Redis (root)'
-	@echo 'make bench-replay  a day of 500,000 calls and 2,000 agents through tandem-lab replay'
-	@echo 'make chaos         kill all nodes 50 times under load, one at a time, then any nemesis on five nodes (root)'
-	@echo 'make build         optimized build'
-	@echo 'make lint          check the style of all Swift files'
-	@echo 'make clean         stop the nodes, remove .build* and .run'
+	@echo 'Run'
+	@echo '  make run               start the sample centre on three nodes, at http://127.0.0.1:8080'
+	@echo '  make stop              stop it and keep its data'
+	@echo '  make reset             stop it and delete its data'
+	@echo 'Test'
+	@echo '  make test              what CI runs: lint, unit and acceptance tests, simulation, a short chaos run'
+	@echo '  make test-full         the same, plus the long suites and the debug build (root)'
+	@echo '  make test-unit         Swift unit tests (FILTER=RoutingTests: those that match)'
+	@echo '  make acceptance        acceptance checks (CASES="CE18 CE34": of these use cases; CHECK=3: one check)'
+	@echo '  make lint              style and types of Swift, TypeScript and Python'
+	@echo '  make test-planted      show that the checkers catch the planted bugs'
+	@echo '  make test-theory       compare the routing engine with queueing theory, 60 replications of each case'
+	@echo '  make fuzz              fuzz every parser of outside input for a minute (SECONDS=600: for ten)'
+	@echo '  make chaos             kill nodes 50 times under load, then run random faults on five nodes (root)'
+	@echo '  make soak              simulation and chaos for an hour (HOURS=8: for eight; root)'
+	@echo 'Measure (JSON=1: results only)'
+	@echo '  make bench-apps        the applications (PARTS=chat: one part)'
+	@echo '  make bench-calls       calls between two nodes, compared with Erlang'
+	@echo '  make bench-log         the replicated log on three nodes, compared with etcd and RabbitMQ'
+	@echo '  make bench-failover    outage after a node fails, and elections under ten minutes of full load (root)'
+	@echo '  make bench-membership  failure detection and idle traffic, compared with memberlist (root)'
+	@echo '  make bench-match       processor time of matching work to agents'
+	@echo '  make bench-journey     ten million events of a million customers, on one disk and on three nodes (root)'
+	@echo '  make bench-route       from a customer to an agent on three nodes, compared with PostgreSQL and Redis (root)'
+	@echo '  make bench-replay      a day of 500,000 calls and 2,000 agents through tandem-lab replay'
+	@echo 'Other'
+	@echo '  make build             optimized build of all programs, the benchmarks and the web app'
+	@echo '  make screenshots       renew the pictures in docs/images'
+	@echo '  make clean             stop the sample centre, and delete its data and everything that was built'
 
 setup:
 	@Scripts/setup
 
 build: setup
-	@echo '== Building optimized (the first time takes ten minutes or more)' >&2
-	@swift build -c release >&2
-	@echo '== Built: .build/release/{tandem-node,tandemctl,tandem-lab}' >&2
+	@Scripts/build all
 
-run: build
+programs: setup
+	@Scripts/build programs
+
+run: programs
+	@Scripts/build web
 	@Scripts/run
 
 stop:
 	@Scripts/stop
 
-test: setup
+reset: stop
+	@echo '== Deleting .run'
+	@rm -rf .run
+
+clean: reset
+	@echo '== Deleting .build* and web/dist'
+	@rm -rf .build* web/dist
+
+lint:
+	@Scripts/setup test
+	@Scripts/lint
+
+test:
+	@Scripts/setup test
 	@Scripts/test
 
-test-planted: setup
-	@echo '== Building optimized'
-	@swift build -c release --build-tests
-	@echo '== Planting each bug in whole nodes and looking whether it is caught within 300 seeds'
+test-full:
+	@Scripts/setup test chaos
+	@Scripts/test --full
+
+test-unit: setup
+	@Scripts/test --unit="$${FILTER:-}"
+
+acceptance:
+	@Scripts/setup test
+	@Scripts/acceptance --cases="$${CASES:-}" --checks="$${CHECK:-}"
+
+screenshots:
+	@Scripts/setup test
+	@Scripts/build programs web
+	@.build/venv/bin/python Tests/EndToEnd/screenshots.py
+
+test-planted: programs
+	@echo '== Planting each bug in whole nodes: each must be caught within 300 seeds'
 	@.build/release/tandem-lab planted
 	@echo '== The same for faults of Raft alone, within 400 seeds, and of the log on disk'
-	@swift test -c release --skip-build --disable-xctest --filter '(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
+	@Scripts/test --unit='(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
+
+test-theory: setup
+	@Scripts/build tandem-lab
+	@Scripts/queueing-theory
 
 fuzz: setup
 	@Scripts/fuzz $(or $(SECONDS),60)
 
-soak: build
+chaos: programs
+	@Scripts/setup chaos
+	@chaos/kill-all
+	@chaos/kill-all --one
+	@chaos/kill-all --rolling
+	@chaos/nemesis mix --minutes 3
+
+soak: programs
 	@Scripts/setup chaos
 	@Scripts/soak $(or $(HOURS),1)
 
-test-theory: setup
-	@echo '== Building optimized' >&2
-	@swift build -c release --product tandem-lab >&2
-	@Scripts/queueing-theory
+bench-apps:
+	@Scripts/setup test
+	@Scripts/build programs web
+	@.build/venv/bin/python Benchmarks/Apps/main.py
 
-bench-calls:
+bench-calls: build
 	@Scripts/setup bench
-	@$(MAKE) --no-print-directory build
 	@Benchmarks/bench-calls
 
 bench-log: build
@@ -77,32 +129,14 @@ bench-membership: build
 	@Benchmarks/bench-membership
 
 bench-match: setup
-	@echo '== Building optimized' >&2
-	@swift build -c release --product bench-match >&2
+	@Scripts/build bench-match
 	@.build/release/bench-match
 
 bench-journey: build
 	@Benchmarks/bench-journey
 
-bench-replay: build
-	@Benchmarks/bench-replay
-
 bench-route: build
 	@Benchmarks/bench-route
 
-chaos:
-	@Scripts/setup chaos
-	@$(MAKE) --no-print-directory build
-	@chaos/kill-all
-	@chaos/kill-all --one
-	@chaos/kill-all --rolling
-	@chaos/nemesis mix --minutes 3
-
-lint:
-	@echo '== Checking the style of Package.swift, Sources and Tests'
-	@swift format lint --strict -r -p Package.swift Sources Tests
-	@echo '== Style: nothing found'
-
-clean: stop
-	@echo '== Removing .build* and .run'
-	@rm -rf .build* .run
+bench-replay: build
+	@Benchmarks/bench-replay

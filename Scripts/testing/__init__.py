@@ -1,0 +1,1 @@
+"""The test runner behind Scripts/test and Scripts/acceptance."""

@@ -1,0 +1,38 @@
+"""Counts of tests, read from the JUnit XML reports that Swift Testing and pytest write."""
+
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+
+
+@dataclass(frozen=True)
+class Result:
+    passed: int = 0
+    skipped: int = 0
+    failures: tuple[str, ...] = ()
+
+    def __add__(self, other: "Result") -> "Result":
+        return Result(self.passed + other.passed, self.skipped + other.skipped, self.failures + other.failures)
+
+    def __str__(self) -> str:
+        return f"{self.passed} passed, {len(self.failures)} failed, {self.skipped} skipped"
+
+
+def read_report(path: Path, status: int) -> Result:
+    """Counts the tests of a run. A crash, an unexplained exit status or a run without tests counts as one failure."""
+    try:
+        cases = list(ElementTree.parse(path).iter("testcase"))
+    except (OSError, ElementTree.ParseError):
+        return Result(failures=(f"ended with status {status} and no readable report",))
+    result = sum(map(read_case, cases), Result())
+    if status != 0 and not result.failures:
+        return result + Result(failures=(f"ended with status {status}",))
+    if not result.passed and not result.failures:
+        return result + Result(failures=("ran no test",))
+    return result
+
+
+def read_case(case: ElementTree.Element) -> Result:
+    if case.find("failure") is not None or case.find("error") is not None:
+        return Result(failures=(f"{case.get('classname', '')} {case.get('name', '')}".strip(),))
+    return Result(skipped=1) if case.find("skipped") is not None else Result(passed=1)

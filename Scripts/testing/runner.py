@@ -1,0 +1,134 @@
+"""Runs steps as child processes, keeps their output in log files, and adds up their results."""
+
+import contextlib
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from testing.results import Result, read_report
+
+ROOT = Path(__file__).resolve().parents[2]
+STOP_GRACE_SECONDS = 30
+
+
+@dataclass(frozen=True)
+class Step:
+    name: str
+    command: list[str]
+    environment: dict[str, str] = field(default_factory=dict)
+    # The option that makes the command write a JUnit report. Without one, the whole step counts as one test.
+    report_option: str | None = None
+    # A build counts only when it fails.
+    is_build: bool = False
+    # Ends a step that hangs. Several times what the slowest step needs.
+    limit_seconds: float = 30 * 60
+
+
+class RunningStep:
+    """A step's process. It leads a process group, so that stopping it also stops its children."""
+
+    def __init__(self, step: Step, logs: Path) -> None:
+        self.step = step
+        self.log = logs / f"{re.sub(r'[^a-z0-9]+', '-', step.name.lower()).strip('-')}.log"
+        self.report = self.log.with_suffix(".xml")
+        self.began = time.monotonic()
+        self.seconds = 0.0
+        command = step.command + ([step.report_option, str(self.report)] if step.report_option else [])
+        with self.log.open("wb") as log:
+            self.process = subprocess.Popen(
+                command,
+                cwd=ROOT,
+                env={**os.environ, "PYTHONUNBUFFERED": "1", **step.environment},
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=subprocess.STDOUT,
+                process_group=0,
+            )
+
+    def wait(self) -> Result:
+        try:
+            status = self.process.wait(self.step.limit_seconds)
+        except subprocess.TimeoutExpired:
+            self.stop()
+            return Result(failures=(f"stopped at its limit of {self.step.limit_seconds:g} s",))
+        finally:
+            self.seconds = time.monotonic() - self.began
+        if self.step.report_option:
+            return read_report(self.report, status)
+        if status != 0:
+            return Result(failures=(f"ended with status {status}",))
+        return Result(passed=0 if self.step.is_build else 1)
+
+    def show_output(self) -> None:
+        """Copies the log to standard output until the process has ended."""
+        print(f"== {self.step.name}", flush=True)
+        with self.log.open("rb") as log:
+            while True:
+                has_ended = self.process.returncode is not None
+                shutil.copyfileobj(log, sys.stdout.buffer)
+                sys.stdout.flush()
+                if has_ended:
+                    return
+                time.sleep(0.1)
+
+    def stop(self) -> None:
+        """Interrupts the step so that it can clean up, then kills what is left of it."""
+        if self.process.returncode is not None:
+            return
+        with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
+            os.killpg(self.process.pid, signal.SIGINT)
+            self.process.wait(STOP_GRACE_SECONDS)
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
+
+
+class Runner:
+    """One run of tests. A failed step does not prevent later steps."""
+
+    def __init__(self, logs: Path) -> None:
+        self.logs = logs
+        self.began = time.monotonic()
+        self.finished: list[tuple[RunningStep, Result]] = []
+        shutil.rmtree(logs, ignore_errors=True)
+        logs.mkdir(parents=True)
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            signal.signal(number, lambda received, _frame: sys.exit(128 + received))
+
+    def run(self, *steps: Step) -> bool:
+        """Runs the steps at the same time, and shows their output in order. Returns whether the first one passed."""
+        running: list[RunningStep] = []
+        with ThreadPoolExecutor(len(steps)) as pool:
+            try:
+                running.extend(RunningStep(step, self.logs) for step in steps)
+                pending = [pool.submit(step.wait) for step in running]
+                for step in running:
+                    step.show_output()
+            finally:
+                for step in running:
+                    step.stop()
+        results = [future.result() for future in pending]
+        self.finished.extend(zip(running, results, strict=True))
+        return not results[0].failures
+
+    def summarize(self) -> int:
+        """Prints a line for each step and then the totals. Returns the exit status of the run."""
+        print(f"== Summary after {time.monotonic() - self.began:.0f} s")
+        for running, result in self.finished:
+            verdict = "FAILED" if result.failures else "ok"
+            counts = result if running.step.report_option else ""
+            print(f"{running.step.name:<44} {verdict:<6} {running.seconds:5.0f} s  {counts}".rstrip())
+            for failure in result.failures:
+                print(f"    {failure}")
+            if result.failures:
+                print(f"    output: {os.path.relpath(running.log, ROOT)}")
+        total = sum((result for _, result in self.finished), Result())
+        print(total)
+        return 1 if total.failures else 0

@@ -1,0 +1,62 @@
+"""The test runner must never report a failed or empty run as passed."""
+
+import signal
+
+import pytest
+
+from testing.runner import Runner, Step
+
+PASSED = '<testcase classname="A" name="good"/>'
+FAILED = '<testcase classname="A" name="bad"><failure/><failure/></testcase>'
+BROKEN = '<testcase classname="A" name="fixture"><error/></testcase>'
+SKIPPED = '<testcase classname="A" name="absent"><skipped/></testcase>'
+
+
+@pytest.fixture
+def runner(tmp_path):
+    handlers = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
+    yield Runner(tmp_path / "logs")
+    for number, handler in handlers.items():
+        signal.signal(number, handler)
+
+
+def reporting(xml, status):
+    """A step that writes `xml` as its report and exits with `status`."""
+    return Step(
+        "Tests", ["sh", "-c", f'printf %s "$XML" > "$1"; exit {status}'], {"XML": xml}, report_option="--report"
+    )
+
+
+@pytest.mark.parametrize(
+    ("xml", "status", "counts"),
+    [
+        (f"<testsuite>{PASSED}{PASSED}{SKIPPED}</testsuite>", 0, [2, 0, 1]),
+        (f"<testsuite>{PASSED}{FAILED}{BROKEN}</testsuite>", 1, [1, 2, 0]),
+        (f"<testsuite>{FAILED}</testsuite>", 0, [0, 1, 0]),
+        (f"<testsuite>{PASSED}</testsuite>", 3, [1, 1, 0]),
+        (f"<testsuite>{SKIPPED}</testsuite>", 0, [0, 1, 1]),
+        ("<testsuite/>", 0, [0, 1, 0]),
+        (f"<testsuite>{PASSED}", 0, [0, 1, 0]),
+    ],
+    ids=["passed", "failed", "failed with status 0", "bad status", "only skipped", "no test", "truncated report"],
+)
+def test_the_last_line_and_the_exit_status_follow_the_report(runner, capfd, xml, status, counts):
+    passed, failed, skipped = counts
+    assert runner.run(reporting(xml, status)) == (failed == 0)
+    assert runner.summarize() == (1 if failed else 0)
+    assert capfd.readouterr().out.splitlines()[-1] == f"{passed} passed, {failed} failed, {skipped} skipped"
+
+
+def test_a_step_that_fails_beside_a_build_fails_the_run(runner, capfd):
+    assert runner.run(Step("Build", ["true"], is_build=True), Step("Lint", ["sh", "-c", "echo untidy; exit 1"]))
+    assert runner.run(Step("Seeds", ["true"]))
+    assert runner.summarize() == 1
+    lines = capfd.readouterr().out.splitlines()
+    assert "untidy" in lines
+    assert lines[-1] == "1 passed, 1 failed, 0 skipped"
+
+
+def test_a_step_that_hangs_is_stopped_and_fails(runner, capfd):
+    assert not runner.run(Step("Hang", ["sleep", "600"], limit_seconds=0.05))
+    assert runner.summarize() == 1
+    assert "stopped at its limit" in capfd.readouterr().out
