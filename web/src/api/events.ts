@@ -1,0 +1,151 @@
+import { useEffect } from "react";
+import { Store, useLatest } from "../state";
+import { basePath } from "./request";
+import { refreshSession } from "./session";
+import { expireSession } from "./sessionState";
+
+export interface CloudEvent {
+  id: string;
+  type: string;
+  source: string;
+  subject?: string;
+  time?: string;
+  data?: Record<string, unknown>;
+}
+
+/** A frame from the server. After `ready` and `reset`, load everything again; treat the others as hints. */
+export type ServerEvent =
+  | { type: "ready" | "reset" | "offline" }
+  | { type: "event"; event: CloudEvent }
+  | { type: "watching"; conversations: string[] }
+  | { type: "typing"; conversation: string; from: "customer" | "agent"; agent?: string }
+  | { type: "read" | "note"; conversation: string };
+
+/** `reconnecting`: the socket is lost. `offline`: the socket is open, but the server reaches no routing node. */
+export type ConnectionState = "connecting" | "live" | "reconnecting" | "offline";
+
+export const connectionState = new Store<ConnectionState>("connecting");
+
+/** The server pings every 10 s, so this much silence means that the connection is dead. */
+const silenceLimitMs = 25_000;
+const firstDelayMs = 250;
+const maxDelayMs = 5000;
+const typingIntervalMs = 2000;
+const maxWatched = 100;
+const signInAgainCode = 4401;
+
+/** The tab's WebSocket. The shell starts and stops it; it reconnects by itself. */
+class EventStream {
+  private readonly listeners = new Set<(event: ServerEvent) => void>();
+  private socket: WebSocket | undefined;
+  /** The silence timer while there is a socket, and the reconnection timer otherwise. */
+  private timer: number | undefined;
+  private failures = 0;
+  private watched: string[] = [];
+  private lastTypingAt = 0;
+
+  start(): void {
+    window.addEventListener("online", this.reconnectNow);
+    this.connect();
+  }
+
+  stop(): void {
+    window.removeEventListener("online", this.reconnectNow);
+    this.disconnect();
+    this.failures = 0;
+    connectionState.set("connecting");
+  }
+
+  /** Skips the rest of the back-off delay. */
+  readonly reconnectNow = (): void => {
+    if (connectionState.get() === "reconnecting") this.connect();
+  };
+
+  /** Calls `listener` with every frame until the returned function is called. */
+  subscribe(listener: (event: ServerEvent) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Replaces the set of conversations whose events this tab receives. The set survives reconnections. */
+  watch(conversations: readonly string[]): void {
+    const next = [...new Set(conversations)].slice(0, maxWatched).sort();
+    if (next.join() === this.watched.join()) return;
+    this.watched = next;
+    this.send({ type: "watch", conversations: next });
+  }
+
+  /** Reports that the user is typing. It may be called for every key: it sends at most one frame in 2 s. */
+  typing(conversation: string): void {
+    if (Date.now() - this.lastTypingAt < typingIntervalMs) return;
+    this.lastTypingAt = Date.now();
+    this.send({ type: "typing", conversation });
+  }
+
+  private connect(): void {
+    this.disconnect();
+    const socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}${basePath}/session/events`);
+    socket.onopen = () => {
+      if (this.watched.length > 0) this.send({ type: "watch", conversations: this.watched });
+    };
+    socket.onmessage = (message: MessageEvent<string>) => this.receive(JSON.parse(message.data));
+    socket.onclose = ({ code }) => (code === signInAgainCode ? expireSession() : this.scheduleReconnection());
+    this.socket = socket;
+    this.expectFrame();
+  }
+
+  private disconnect(): void {
+    clearTimeout(this.timer);
+    if (!this.socket) return;
+    this.socket.onopen = this.socket.onmessage = this.socket.onclose = null;
+    this.socket.close();
+    this.socket = undefined;
+  }
+
+  private receive(frame: ServerEvent | { type: "ping" }): void {
+    this.expectFrame();
+    if (frame.type === "ping") {
+      this.send({ type: "pong" });
+      return;
+    }
+    if (frame.type === "offline") connectionState.set("offline");
+    if (frame.type === "ready") {
+      if (this.failures > 0) checkSession();
+      this.failures = 0;
+      connectionState.set("live");
+    }
+    for (const listener of [...this.listeners]) listener(frame);
+  }
+
+  private send(frame: object): void {
+    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify(frame));
+  }
+
+  private expectFrame(): void {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => this.scheduleReconnection(), silenceLimitMs);
+  }
+
+  private scheduleReconnection(): void {
+    this.disconnect();
+    connectionState.set("reconnecting");
+    const delay = Math.min(firstDelayMs * 2 ** this.failures, maxDelayMs);
+    this.failures++;
+    // A browser hides the status of a refused handshake, so an ended session looks like a lost connection.
+    if (this.failures % 4 === 2) checkSession();
+    this.timer = window.setTimeout(() => this.connect(), delay * (0.5 + Math.random() / 2));
+  }
+}
+
+/** A failure needs no handling here: the connection banner already reports it. */
+function checkSession(): void {
+  refreshSession().catch(() => undefined);
+}
+
+export const events = new EventStream();
+
+/** Calls `listener` with every frame while the component is mounted. */
+export function useServerEvents(listener: (event: ServerEvent) => void): void {
+  const latest = useLatest(listener);
+  useEffect(() => events.subscribe(latest), [latest]);
+}

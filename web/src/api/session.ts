@@ -1,0 +1,40 @@
+import { useStore } from "../state";
+import { api } from "./client";
+import { synchronizeClock } from "./clock";
+import { hasStatus } from "./error";
+import type { Session } from "./generated";
+import { sessionState } from "./sessionState";
+
+/** Adopts a session that the server has just returned. */
+export function beginSession(session: Session): void {
+  synchronizeClock(session.now);
+  sessionState.set({ status: "signedIn", session });
+}
+
+/** Reads the session again, which also renews the permissions and the clock offset. */
+export async function refreshSession(): Promise<void> {
+  const before = sessionState.get();
+  try {
+    const session = await api.get("/session");
+    if (sessionState.get() === before) beginSession(session);
+  } catch (error) {
+    if (!hasStatus(error, 401)) throw error;
+    if (sessionState.get().status === "unknown") sessionState.set({ status: "signedOut" });
+  }
+}
+
+export async function signOut(): Promise<void> {
+  try {
+    await api.delete("/session");
+  } catch (error) {
+    if (!hasStatus(error, 401)) throw error;
+  }
+  sessionState.set({ status: "signedOut" });
+}
+
+/** Returns the signed-in user's session. Only components inside the shell may call it. */
+export function useSession(): Session {
+  const { session } = useStore(sessionState);
+  if (!session) throw new Error("useSession needs a signed-in user");
+  return session;
+}

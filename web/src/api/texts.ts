@@ -1,0 +1,7 @@
+import { defineTexts } from "../text";
+
+export const t = defineTexts({
+  unreachable: "The server cannot be reached. Check your connection and try again.",
+  unexpectedStatus: "The server responded with status {status}. Try again in a moment.",
+  unexpected: "Something went wrong. Try again, or reload the page.",
+} as const);

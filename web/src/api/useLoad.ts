@@ -1,0 +1,69 @@
+import { useCallback, useEffect, useState } from "react";
+import { useLatest, useStore } from "../state";
+import { connectionState } from "./events";
+
+export interface Loaded<T> {
+  /** The last result for the present key. It stays while a reload runs or fails. */
+  data: T | undefined;
+  error: unknown;
+  loading: boolean;
+  reload: () => void;
+}
+
+interface Outcome<T> {
+  key?: string;
+  round?: number;
+  data?: T;
+  error?: unknown;
+}
+
+/**
+ * Loads data, and again whenever a value in `key` changes. A superseded load is aborted and its result ignored.
+ * A failed load is repeated when the connection or the session returns.
+ *
+ * @param keepPrevious Retain the previous key's data until the new data arrives, as a search result should.
+ */
+export function useLoad<T>(
+  load: (signal: AbortSignal) => Promise<T>,
+  key: readonly unknown[],
+  { keepPrevious = false } = {},
+): Loaded<T> {
+  const currentKey = JSON.stringify(key);
+  const latestLoad = useLatest(load);
+  const [round, setRound] = useState(0);
+  const [outcome, setOutcome] = useState<Outcome<T>>({});
+  const reload = useCallback(() => setRound((count) => count + 1), []);
+
+  useEffect(() => {
+    const controller = new AbortController();
+    const settle = (result: Outcome<T>) => {
+      if (controller.signal.aborted) return;
+      setOutcome((last) => ({
+        key: currentKey,
+        round,
+        data: last.key === currentKey ? last.data : undefined,
+        ...result,
+      }));
+    };
+    latestLoad(controller.signal).then(
+      (data) => settle({ data }),
+      (error: unknown) => settle({ error }),
+    );
+    return () => controller.abort();
+  }, [currentKey, round, latestLoad]);
+
+  const isLive = useStore(connectionState) === "live";
+  const reloadIfFailed = useLatest(() => outcome.error !== undefined && reload());
+  useEffect(() => {
+    if (isLive) reloadIfFailed();
+  }, [isLive, reloadIfFailed]);
+
+  const isCurrent = outcome.key === currentKey;
+  const loading = !isCurrent || outcome.round !== round;
+  return {
+    data: isCurrent || keepPrevious ? outcome.data : undefined,
+    error: loading ? undefined : outcome.error,
+    loading,
+    reload,
+  };
+}

@@ -1,0 +1,4 @@
+import type { Area } from "./shell";
+
+/** Every feature's area, in the order of the rail. A user starts in the first one that they may use. */
+export const areas: readonly Area[] = [];

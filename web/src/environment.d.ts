@@ -1,0 +1,12 @@
+/** A Bootstrap icon, bundled as Base64. Pass it to `Icon` or to a component's `icon` property. */
+declare module "icons/*.svg" {
+  const icon: string;
+  export default icon;
+}
+
+// Browser features that are newer than the types of TypeScript 4.8.
+interface HTMLElement {
+  popover: string | null;
+  showPopover(): void;
+  hidePopover(): void;
+}

@@ -1,0 +1,30 @@
+import { useQueryParameter } from "../router";
+import { Page, Tabs } from "../ui";
+import { Content } from "./Content";
+import { Controls } from "./Controls";
+import { Feedback } from "./Feedback";
+import { Foundations } from "./Foundations";
+import "./GalleryPage.css";
+
+// The gallery is a reference for contributors, so its sample texts are not in a catalogue.
+const tabs = [
+  { id: "controls", label: "Controls", View: Controls },
+  { id: "content", label: "Content", View: Content },
+  { id: "feedback", label: "Feedback", View: Feedback },
+  { id: "foundations", label: "Foundations", View: Foundations },
+] as const;
+
+/** Shows every component of the design system. */
+export function GalleryPage() {
+  const [tabId, setTabId] = useQueryParameter("tab");
+  const { id, View } = tabs.find((tab) => tab.id === tabId) ?? tabs[0];
+  return (
+    <Page title="Component gallery">
+      <Tabs label="Kinds of component" tabs={tabs} selected={id} onSelect={setTabId}>
+        <div className="gallery">
+          <View />
+        </div>
+      </Tabs>
+    </Page>
+  );
+}

@@ -1,0 +1,71 @@
+import { useEffect } from "react";
+import { Store, useLatest, useStore } from "../state";
+
+const current = () => location.pathname + location.search;
+const url = new Store(current());
+
+/** Decides whether the page may be left. It calls `leave` if so, at once or after asking the user. */
+type Guard = (leave: () => void) => void;
+let guard: Guard | undefined;
+
+window.addEventListener("popstate", () => {
+  const target = current();
+  if (!guard || pathOf(target) === pathOf(url.get())) {
+    url.set(target);
+    return;
+  }
+  // The browser has already moved. Return to the guarded page until the user has decided.
+  history.pushState(null, "", url.get());
+  navigate(target);
+});
+
+function pathOf(address: string): string {
+  return address.split("?")[0] ?? "";
+}
+
+/**
+ * Shows another view without loading the page again.
+ *
+ * @param force Skip the question about unsaved changes, because they have just been saved.
+ */
+export function navigate(to: string, { replace = false, force = false } = {}): void {
+  const leave = () => {
+    if (replace || to === current()) history.replaceState(null, "", to);
+    else history.pushState(null, "", to);
+    url.set(current());
+  };
+  if (guard && !force && pathOf(to) !== pathOf(url.get())) guard(leave);
+  else leave();
+}
+
+/** While `active`, routes every attempt to leave the page through `ask`, and lets the browser ask before a reload. */
+export function useLeaveGuard(active: boolean, ask: Guard): void {
+  const latestAsk = useLatest(ask);
+  useEffect(() => {
+    if (!active) return;
+    const warn = (event: BeforeUnloadEvent) => event.preventDefault();
+    guard = latestAsk;
+    window.addEventListener("beforeunload", warn);
+    return () => {
+      guard = undefined;
+      window.removeEventListener("beforeunload", warn);
+    };
+  }, [active, latestAsk]);
+}
+
+/** Returns the path of the present URL, without its query. */
+export function usePath(): string {
+  return pathOf(useStore(url));
+}
+
+/** Returns a query parameter ("" if absent) and a setter, so that a view's filters are part of its URL. */
+export function useQueryParameter(name: string): [string, (value: string) => void] {
+  const value = new URL(useStore(url), location.origin).searchParams.get(name) ?? "";
+  const setValue = (next: string) => {
+    const target = new URL(location.href);
+    if (next) target.searchParams.set(name, next);
+    else target.searchParams.delete(name);
+    navigate(target.pathname + target.search, { replace: true });
+  };
+  return [value, setValue];
+}

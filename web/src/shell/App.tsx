@@ -1,0 +1,65 @@
+import { useEffect } from "react";
+import { refreshSession, sessionState, useLoad } from "../api";
+import { Redirect, usePath, useQueryParameter } from "../router";
+import { useStore } from "../state";
+import { ErrorState, Spinner, Toasts } from "../ui";
+import type { Area } from "./area";
+import { CrashBoundary } from "./CrashBoundary";
+import { SetupPage } from "./SetupPage";
+import { Shell } from "./Shell";
+import { SignInAgain, SignInPage } from "./SignIn";
+import "./App.css";
+
+export function App({ areas }: { areas: readonly Area[] }) {
+  return (
+    <div className="shell-window">
+      <CrashBoundary>
+        <Screen areas={areas} />
+      </CrashBoundary>
+      <Toasts />
+    </div>
+  );
+}
+
+/** Chooses between the pages for signing in and the shell. */
+function Screen({ areas }: { areas: readonly Area[] }) {
+  const { status, session } = useStore(sessionState);
+  const path = usePath();
+  const [next] = useQueryParameter("next");
+  const firstLoad = useLoad(refreshSession, []);
+  useEffect(() => {
+    // Another tab may have signed in or out. If this check fails, the next request finds out.
+    const check = () => refreshSession().catch(() => undefined);
+    window.addEventListener("focus", check);
+    return () => window.removeEventListener("focus", check);
+  }, []);
+
+  if (status === "unknown") {
+    return (
+      <main className="shell-centered">
+        {firstLoad.error === undefined ? (
+          <Spinner />
+        ) : (
+          <ErrorState error={firstLoad.error} onRetry={firstLoad.reload} />
+        )}
+      </main>
+    );
+  }
+  if (!session) {
+    if (path === "/setup") return <SetupPage />;
+    if (path === "/sign-in") return <SignInPage />;
+    return <Redirect to={path === "/" ? "/sign-in" : `/sign-in?next=${encodeURIComponent(path + location.search)}`} />;
+  }
+  if (path === "/sign-in" || path === "/setup") return <Redirect to={isLocalPath(next) ? next : "/"} />;
+  return (
+    <>
+      <Shell key={session.user.id} areas={areas.filter((area) => area.allows(session))} allAreas={areas} />
+      {status === "expired" && <SignInAgain username={session.user.username} />}
+    </>
+  );
+}
+
+/** Browsers read `//host` and `/\host` as another site, and drop white space before they do. */
+function isLocalPath(address: string): boolean {
+  return /^\/[\w-]/.test(address);
+}

@@ -1,0 +1,41 @@
+import commandIcon from "icons/search.svg";
+import { isWithin, Link, usePath } from "../router";
+import { Icon, openCommandPalette, paletteShortcut, Tooltip } from "../ui";
+import type { Area } from "./area";
+import { Logo } from "./Logo";
+import { RailButton } from "./RailButton";
+import { t } from "./texts";
+import { UserMenu } from "./UserMenu";
+import "./Rail.css";
+
+/** The navigation at the left edge, which becomes a bottom bar at phone width. */
+export function Rail({ areas }: { areas: readonly Area[] }) {
+  const path = usePath();
+  return (
+    <nav className="shell-rail" aria-label={t("mainNavigation")}>
+      <Logo size={28} />
+      {areas.map((area) => (
+        <Link
+          key={area.path}
+          to={area.path}
+          className="shell-rail-item"
+          aria-current={isWithin(area.path, path) ? "page" : undefined}
+        >
+          <span className="shell-rail-icon">
+            <Icon icon={area.icon} />
+          </span>
+          <span className="shell-rail-label truncate">{area.shortLabel ?? area.label}</span>
+          <span className="shell-rail-badge">{area.RailBadge && <area.RailBadge />}</span>
+        </Link>
+      ))}
+      <span className="shell-rail-space" />
+      <Tooltip text={t("commands")} shortcut={paletteShortcut} side="right">
+        <RailButton label={t("commands")} onClick={openCommandPalette}>
+          <Icon icon={commandIcon} />
+        </RailButton>
+      </Tooltip>
+      {areas.map(({ path, RailControl }) => RailControl && <RailControl key={path} />)}
+      <UserMenu />
+    </nav>
+  );
+}

@@ -1,0 +1,72 @@
+import { type ReactNode, useEffect } from "react";
+import { events, sessionState } from "../api";
+import { GalleryPage } from "../gallery/GalleryPage";
+import { isWithin, navigate, Redirect, usePath } from "../router";
+import { useStore } from "../state";
+import { CommandPalette, useCommands } from "../ui";
+import type { Area } from "./area";
+import { ConnectionBanner } from "./ConnectionBanner";
+import { CrashBoundary } from "./CrashBoundary";
+import { NoAccessPage, NoAreasPage, NotFoundPage } from "./MessagePages";
+import { Rail } from "./Rail";
+import { t } from "./texts";
+import "./Shell.css";
+
+interface ShellProps {
+  /** The areas that the user may use. */
+  areas: readonly Area[];
+  allAreas: readonly Area[];
+}
+
+/** The frame around every page of a signed-in user. It holds the tab's event stream. */
+export function Shell({ areas, allAreas }: ShellProps) {
+  const isSignedIn = useStore(sessionState).status === "signedIn";
+  useEffect(() => {
+    if (!isSignedIn) return;
+    events.start();
+    return () => events.stop();
+  }, [isSignedIn]);
+
+  const frame = (
+    <div className="shell">
+      <button type="button" className="shell-skip" onClick={() => document.querySelector("main")?.focus()}>
+        {t("skipToContent")}
+      </button>
+      <Rail areas={areas} />
+      <main className="shell-content" tabIndex={-1}>
+        <ConnectionBanner />
+        <CurrentPage areas={areas} allAreas={allAreas} />
+      </main>
+      <CommandPalette />
+    </div>
+  );
+  const withProviders = areas.reduceRight<ReactNode>(
+    (children, { path, Provider }) => (Provider ? <Provider key={path}>{children}</Provider> : children),
+    frame,
+  );
+  return <>{withProviders}</>;
+}
+
+function CurrentPage({ areas, allAreas }: ShellProps) {
+  const path = usePath();
+  useCommands(
+    areas.map(({ path, label, icon }) => ({
+      id: `shell.go${path}`,
+      label: t("goTo", { area: label }),
+      group: t("navigationGroup"),
+      icon,
+      run: () => navigate(path),
+    })),
+  );
+
+  if (path === "/") return areas[0] ? <Redirect to={areas[0].path} /> : <NoAreasPage />;
+  if (path === "/gallery") return <GalleryPage />;
+  const area = allAreas.find((each) => isWithin(each.path, path));
+  if (!area) return <NotFoundPage />;
+  if (!areas.includes(area)) return <NoAccessPage />;
+  return (
+    <CrashBoundary key={area.path}>
+      <area.Page />
+    </CrashBoundary>
+  );
+}

@@ -1,0 +1,80 @@
+import signOutIcon from "icons/box-arrow-right.svg";
+import systemIcon from "icons/circle-half.svg";
+import keyIcon from "icons/key.svg";
+import darkIcon from "icons/moon.svg";
+import lightIcon from "icons/sun.svg";
+import { useState } from "react";
+import { signOut, useSession } from "../api";
+import { navigate } from "../router";
+import { useStore } from "../state";
+import { Avatar, chooseTheme, Menu, MenuGroup, MenuItem, theme, themes, toastError, useCommands } from "../ui";
+import { PasswordDialog } from "./PasswordDialog";
+import { RailButton } from "./RailButton";
+import { t } from "./texts";
+import "./UserMenu.css";
+
+const themeIcons = { system: systemIcon, light: lightIcon, dark: darkIcon };
+
+function leave(): void {
+  signOut().then(() => navigate("/sign-in", { replace: true, force: true }), toastError);
+}
+
+export function UserMenu() {
+  const { user } = useSession();
+  const currentTheme = useStore(theme);
+  const [isChangingPassword, setChangingPassword] = useState(false);
+  const group = t("accountGroup");
+  const accountCommands = [
+    { id: "shell.password", label: t("changePassword"), group, icon: keyIcon, run: () => setChangingPassword(true) },
+    { id: "shell.signOut", label: t("signOut"), group, icon: signOutIcon, run: leave },
+  ];
+  useCommands([
+    ...themes.map((name) => ({
+      id: `shell.theme.${name}`,
+      label: t("useTheme", { name: t(`theme.${name}`) }),
+      group,
+      icon: themeIcons[name],
+      run: () => chooseTheme(name),
+    })),
+    ...accountCommands,
+  ]);
+
+  return (
+    <>
+      <Menu
+        label={group}
+        side="right"
+        trigger={(attributes) => (
+          <RailButton aria-label={t("userMenu", { name: user.name })} {...attributes}>
+            <Avatar name={user.name} />
+          </RailButton>
+        )}
+      >
+        <div className="shell-user">
+          <strong className="truncate">{user.name}</strong>
+          <span className="truncate muted">{user.username}</span>
+        </div>
+        <MenuGroup label={t("theme")}>
+          {themes.map((name) => (
+            <MenuItem
+              key={name}
+              icon={themeIcons[name]}
+              checked={name === currentTheme}
+              onSelect={() => chooseTheme(name)}
+            >
+              {t(`theme.${name}`)}
+            </MenuItem>
+          ))}
+        </MenuGroup>
+        <MenuGroup>
+          {accountCommands.map(({ id, label, icon, run }) => (
+            <MenuItem key={id} icon={icon} onSelect={run}>
+              {label}
+            </MenuItem>
+          ))}
+        </MenuGroup>
+      </Menu>
+      {isChangingPassword && <PasswordDialog onClose={() => setChangingPassword(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,22 @@
+import type { ComponentType, ReactNode } from "react";
+import type { Session } from "../api/generated";
+
+/** A feature's part of the app. List it in `areas.ts`. */
+export interface Area {
+  /** The area owns this path and everything below it, such as `/desktop`. */
+  path: string;
+  label: string;
+  /** A label of about eight letters for the rail, if `label` is longer. */
+  shortLabel?: string;
+  icon: string;
+  /** Users for whom this is false see nothing of the area. */
+  allows: (session: Session) => boolean;
+  /** Fills the content pane, a flex column of fixed height. It picks its view with `usePath` and `matchPath`. */
+  Page: ComponentType;
+  /** Wraps the whole shell and stays mounted on every page: for shared state, commands and overlays such as offers. */
+  Provider?: ComponentType<{ children: ReactNode }>;
+  /** Drawn on the area's icon in the rail, such as a count of unread messages. */
+  RailBadge?: ComponentType;
+  /** Drawn in the rail above the user menu, such as the presence control. Build it from `RailButton`. */
+  RailControl?: ComponentType;
+}

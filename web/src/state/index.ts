@@ -1,0 +1,4 @@
+export { Store, useStore } from "./store";
+export { useDebounced } from "./useDebounced";
+export { useFields } from "./useFields";
+export { useLatest } from "./useLatest";

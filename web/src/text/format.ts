@@ -1,0 +1,55 @@
+// Dates and numbers follow the browser's locale and time zone. Relative times and lists contain words, so they
+// follow the language of the catalogues.
+
+/** An RFC 3339 time, or milliseconds since 1970. */
+type Time = string | number;
+
+const numbers = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
+const times = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
+const dates = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
+const dateTimes = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
+const relativeTimes = new Intl.RelativeTimeFormat("en", { numeric: "auto" });
+const lists = new Intl.ListFormat("en");
+
+export function formatNumber(value: number): string {
+  return numbers.format(value);
+}
+
+export function formatTime(time: Time): string {
+  return times.format(new Date(time));
+}
+
+export function formatDate(time: Time): string {
+  return dates.format(new Date(time));
+}
+
+export function formatDateTime(time: Time): string {
+  return dateTimes.format(new Date(time));
+}
+
+/** Returns "now", "5 minutes ago" or "yesterday", and the date for anything more than a week away. */
+export function formatRelative(time: Time, now: number): string {
+  const minutes = Math.trunc((new Date(time).getTime() - now) / 60_000);
+  if (minutes === 0) return relativeTimes.format(0, "second");
+  if (Math.abs(minutes) < 60) return relativeTimes.format(minutes, "minute");
+  if (Math.abs(minutes) < 24 * 60) return relativeTimes.format(Math.trunc(minutes / 60), "hour");
+  const days = Math.round((startOfDay(time) - startOfDay(now)) / 86_400_000);
+  return Math.abs(days) <= 7 ? relativeTimes.format(days, "day") : formatDate(time);
+}
+
+function startOfDay(time: Time): number {
+  return new Date(time).setHours(0, 0, 0, 0);
+}
+
+/** Returns a duration as a stopwatch shows it: "0:07", "12:30" or "1:02:03". */
+export function formatDuration(seconds: number): string {
+  const total = Math.max(0, Math.floor(seconds));
+  const pad = (value: number) => String(value).padStart(2, "0");
+  const minutes = Math.floor(total / 60);
+  return `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${pad(minutes % 60)}`}:${pad(total % 60)}`;
+}
+
+/** Returns "A, B, and C". */
+export function formatList(items: readonly string[]): string {
+  return lists.format(items);
+}

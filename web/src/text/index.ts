@@ -1,0 +1,2 @@
+export { defineTexts } from "./catalogue";
+export * from "./format";

@@ -1,0 +1,36 @@
+import { useId } from "react";
+import "./Choice.css";
+
+interface ChoiceProps {
+  label: string;
+  hint?: string;
+  checked: boolean;
+  onChange: (checked: boolean) => void;
+  disabled?: boolean;
+}
+
+export function Checkbox(props: ChoiceProps) {
+  return <Choice {...props} />;
+}
+
+/** A checkbox for something that is on or off. */
+export function Switch(props: ChoiceProps) {
+  return <Choice role="switch" {...props} />;
+}
+
+function Choice({ label, hint, onChange, ...rest }: ChoiceProps & { role?: "switch" }) {
+  const id = useId();
+  return (
+    <div className="ui-choice">
+      <input
+        id={id}
+        type="checkbox"
+        aria-describedby={hint ? `${id}-hint` : undefined}
+        onChange={(event) => onChange(event.target.checked)}
+        {...rest}
+      />
+      <label htmlFor={id}>{label}</label>
+      {hint && <p id={`${id}-hint`}>{hint}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { type FormEvent, type ReactNode, useEffect, useRef } from "react";
+import { ApiError, errorMessage } from "../api";
+import { Banner } from "./Banner";
+import { t } from "./texts";
+
+interface FormProps {
+  /** Lets a submit button outside the form, such as in a dialog's footer, name it with `form={id}`. */
+  id?: string;
+  onSubmit: () => void;
+  /** The failure of the last submission. */
+  error?: unknown;
+  children: ReactNode;
+}
+
+/** A column of fields. After a failure it shows the message and moves the focus to the first invalid field. */
+export function Form({ id, onSubmit, error, children }: FormProps) {
+  const ref = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (error === undefined) return;
+    const invalid = ref.current?.querySelector<HTMLElement>(
+      '[aria-invalid="true"], [data-invalid="true"] :is(input, select, button)',
+    );
+    (invalid ?? ref.current?.firstElementChild)?.scrollIntoView({ block: "center" });
+    invalid?.focus();
+  }, [error]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    onSubmit();
+  };
+  return (
+    <form ref={ref} id={id} className="stack" noValidate onSubmit={submit}>
+      {error !== undefined && <Banner tone="danger">{errorMessage(error)}</Banner>}
+      {children}
+    </form>
+  );
+}
+
+/** Throws the messages that are set as an `ApiError`, so that a form's own checks appear like the server's. */
+export function rejectFields(messages: Record<string, string | false | undefined>): void {
+  const errors = Object.entries(messages).flatMap(([pointer, detail]) => (detail ? [{ pointer, detail }] : []));
+  if (errors.length > 0) throw new ApiError(422, { detail: t("checkFields"), errors });
+}

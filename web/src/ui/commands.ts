@@ -1,0 +1,64 @@
+import { useEffect, useId } from "react";
+import { Store } from "../state";
+import { matchesShortcut } from "./shortcuts";
+
+export interface Command {
+  /** Unique in the whole app, such as `desktop.transfer`. */
+  id: string;
+  label: string;
+  group: string;
+  icon?: string;
+  /** Runs the command from anywhere, also from a text field, so it needs `mod` or `alt`: "alt+t". */
+  shortcut?: string;
+  /** Further words that find the command. */
+  keywords?: string;
+  run: () => void;
+}
+
+/** The commands of each mounted component. */
+const sources = new Map<string, readonly Command[]>();
+
+export const commands = new Store<readonly Command[]>([]);
+
+function publish(): void {
+  commands.set([...sources.values()].flat());
+}
+
+/** Adds commands to the palette, and binds their shortcuts, while the component is mounted. */
+export function useCommands(list: readonly Command[]): void {
+  const id = useId();
+  useEffect(() => {
+    sources.set(id, list);
+    publish();
+  });
+  useEffect(
+    () => () => {
+      sources.delete(id);
+      publish();
+    },
+    [id],
+  );
+}
+
+/** Runs the command that a key press stands for. Shortcuts rest while a dialog is open. */
+export function runShortcut(event: KeyboardEvent): void {
+  if (event.defaultPrevented || event.repeat || document.querySelector("dialog[open]")) return;
+  const command = commands.get().find(({ shortcut }) => shortcut && matchesShortcut(event, shortcut));
+  if (!command) return;
+  event.preventDefault();
+  command.run();
+}
+
+/** Returns the commands that contain every word of `query`, by group, with matches at the start of a label first. */
+export function searchCommands(all: readonly Command[], query: string): Command[] {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const rank = ({ label }: Command) => (label.toLowerCase().startsWith(words[0] ?? "") ? 0 : 1);
+  const found = all
+    .filter(({ label, group, keywords = "" }) => {
+      const text = `${label} ${group} ${keywords}`.toLowerCase();
+      return words.every((word) => text.includes(word));
+    })
+    .sort((a, b) => rank(a) - rank(b));
+  const groups = [...new Set(found.map((command) => command.group))];
+  return groups.flatMap((group) => found.filter((command) => command.group === group));
+}

@@ -1,0 +1,26 @@
+import "./tokens.css";
+import "./base.css";
+
+export { Avatar } from "./Avatar";
+export { Badge, StatusDot, type Tone } from "./Badge";
+export { Banner } from "./Banner";
+export { Button, IconButton, LinkButton } from "./Button";
+export { Checkbox, Switch } from "./Choice";
+export { CommandPalette, openCommandPalette, paletteShortcut } from "./CommandPalette";
+export { type Command, useCommands } from "./commands";
+export { ConfirmDialog, Dialog, Modal } from "./Dialog";
+export { Field, FieldGroup } from "./Field";
+export { Form, rejectFields } from "./Form";
+export { Icon } from "./Icon";
+export { Input, SearchInput, Select, TextArea } from "./Input";
+export { KeyHint } from "./KeyHint";
+export { Skeleton, Spinner } from "./Loading";
+export { Menu, MenuGroup, MenuItem } from "./Menu";
+export { Page, Section } from "./Page";
+export { type PickItem, PickList } from "./PickList";
+export { EmptyState, ErrorState, WhenLoaded } from "./States";
+export { type Column, Table } from "./Table";
+export { Tabs } from "./Tabs";
+export { Toasts, toast, toastError } from "./Toast";
+export { Tooltip } from "./Tooltip";
+export { chooseTheme, restoreTheme, theme, themes } from "./theme";

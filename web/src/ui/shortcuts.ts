@@ -1,0 +1,33 @@
+// A shortcut is written as "mod+k", "alt+shift+a" or "mod+enter". `mod` is Command on Apple's systems, else Control.
+
+const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
+
+const keyLabels: Record<string, string> = {
+  mod: isApple ? "⌘" : "Ctrl",
+  alt: isApple ? "⌥" : "Alt",
+  shift: isApple ? "⇧" : "Shift",
+  enter: "↵",
+  escape: "Esc",
+  arrowup: "↑",
+  arrowdown: "↓",
+};
+
+export function shortcutLabels(shortcut: string): string[] {
+  return shortcut.split("+").map((key) => keyLabels[key] ?? key.toUpperCase());
+}
+
+type KeyPress = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
+
+export function matchesShortcut(event: KeyPress, shortcut: string): boolean {
+  const parts = shortcut.split("+");
+  // Option on a Mac, and layouts without Latin letters, report another character; use the physical key then.
+  const physical = /^(?:Key|Digit)(.)$/.exec(event.code)?.[1];
+  const key = (/^[a-z0-9]+$/i.test(event.key) ? event.key : (physical ?? event.key)).toLowerCase();
+  return (
+    key === parts.at(-1) &&
+    (isApple ? event.metaKey : event.ctrlKey) === parts.includes("mod") &&
+    !(isApple ? event.ctrlKey : event.metaKey) &&
+    event.altKey === parts.includes("alt") &&
+    event.shiftKey === parts.includes("shift")
+  );
+}
