@@ -23,12 +23,22 @@ let standalone: [LinkerSetting] = [
         ], .when(configuration: .release)),
 ]
 
+// The applications use Foundation and Hummingbird in nearly every file, and export nothing outside this package.
+let applications: [SwiftSetting] = [
+    .treatAllWarnings(as: .error),
+    .treatWarning("DeprecatedDeclaration", as: .warning),
+    .enableUpcomingFeature("ExistentialAny"),
+]
+
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let hummingbirdCore = Target.Dependency.product(name: "HummingbirdCore", package: "hummingbird")
+let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
+let nioWebSocket = Target.Dependency.product(name: "NIOWebSocket", package: "swift-nio")
+let nioHTTPTypes = Target.Dependency.product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras")
 let httpTypes = Target.Dependency.product(name: "HTTPTypes", package: "swift-http-types")
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
@@ -40,14 +50,14 @@ func library(
 ) -> Target {
     .target(
         name: name, dependencies: dependencies, path: "Sources/\(group)/\(name)", exclude: ["README.md"] + exclude,
-        swiftSettings: strict)
+        swiftSettings: group == "Apps" ? applications : strict)
 }
 
 /// A program in `Sources/<group>/<name>`.
 func program(_ group: String, _ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
         name: name, dependencies: dependencies, path: "Sources/\(group)/\(name)", exclude: ["README.md"],
-        swiftSettings: strict, linkerSettings: standalone)
+        swiftSettings: group == "Apps" ? applications : strict, linkerSettings: standalone)
 }
 
 /// A C library of the system, installed by a Debian package.
@@ -57,8 +67,10 @@ func system(_ group: String, _ name: String, pkgConfig: String, apt: String) -> 
 
 let package = Package(
     name: "tandem",
+    products: [.library(name: "TandemSDK", targets: ["TandemSDK"])],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
+        .package(url: "https://github.com/apple/swift-nio-extras", exact: "1.35.2"),
         .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
         .package(
@@ -109,10 +121,8 @@ let package = Package(
         library("Client", "APIClient", ["Cryptography", nio, nioPosix, nioHTTP1]),
         library(
             "Client", "OperatorCommands",
-            [
-                "APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", "SecureTransport", nioPosix, arguments,
-                yams,
-            ]),
+            ["APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", nio, nioPosix, arguments, yams]),
+        library("Client", "TandemSDK", ["APIClient", nio, nioPosix]),
         program("Client", "tandemctl", ["OperatorCommands"]),
 
         library("Lab", "Linearizability"),
@@ -211,9 +221,10 @@ let package = Package(
                 "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes,
             ], swiftSettings: tests),
         .testTarget(
-            name: "TandemctlTests", dependencies: ["OperatorCommands", "APIClient", "NodeLog", "NodeIO"],
-            swiftSettings: tests
-        ),
+            name: "TandemctlTests",
+            dependencies: [
+                "OperatorCommands", "APIClient", "Cryptography", "NodeLog", "NodeIO", "Primitives", nio, nioPosix, yams,
+            ], swiftSettings: tests),
         .testTarget(name: "NodeConfigurationTests", dependencies: ["NodeIO", "Primitives"], swiftSettings: tests),
         .testTarget(
             name: "APIClientTests", dependencies: ["APIClient", "Cryptography", "Primitives", nio, nioPosix],
@@ -230,17 +241,6 @@ let package = Package(
         .testTarget(name: "LabTests", dependencies: ["History", "Linearizability", yams], swiftSettings: tests),
     ]
 )
-
-// The debug build of `.ci/run` (docs/testing.md): what only computes is tested in the optimized build alone.
-if Context.environment["TANDEM_BRIEF"] != nil {
-    let computing = [
-        "Primitives", "Consensus", "Membership", "NodeLog", "Routing", "Scenario", "Simulation", "Lab", "Fuzz",
-    ]
-    package.targets.removeAll { target in
-        let isBenchmarkOrFixture = target.path?.hasPrefix("Sources/") == false
-        return isBenchmarkOrFixture || computing.contains { target.name == $0 + "Tests" }
-    }
-}
 
 // libFuzzer brings the main function of this program: it is built by `make fuzz` alone, with --sanitize=fuzzer.
 if Context.environment["TANDEM_FUZZ"] != nil {

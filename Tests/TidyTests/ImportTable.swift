@@ -50,7 +50,8 @@ enum ImportTable {
         "tandem-node": Row(6, "Primitives NodeIO NodeAssembly Logging ArgumentParser Foundation Glibc"),
         "OperatorCommands": Row(
             5,
-            "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc"),
+            "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc "
+                + "Synchronization"),
         "tandemctl": Row(6, "OperatorCommands"),
         "tandem-lab": Row(
             6,

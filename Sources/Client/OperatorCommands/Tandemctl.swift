@@ -7,7 +7,7 @@ public struct Tandemctl: AsyncParsableCommand {
         commandName: "tandemctl",
         abstract: "Look at and change a Tandem cluster.",
         discussion: """
-            Talks to the HTTP API of any node; certs and log work on files alone.
+            Talks to the HTTP API of any node; certs and log work on files alone, and dev runs Tandem on this machine.
 
             Exit codes: 0 done; 1 refused or failed; 2 wrong usage; 3 no node could be reached; \
             4 timed out while the operation may go on.
@@ -15,7 +15,7 @@ public struct Tandemctl: AsyncParsableCommand {
         subcommands: [
             Status.self, Watch.self, Doctor.self, Cluster.self, Shards.self, NodeCommands.self, Operations.self,
             JoinTokens.self, VersionFloor.self, Apply.self, Conversation.self, Journey.self, Backup.self,
-            Certificates.self, Log.self, Version.self,
+            Certificates.self, Log.self, Dev.self, Version.self,
         ])
 
     public init() {}

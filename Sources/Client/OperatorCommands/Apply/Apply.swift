@@ -7,7 +7,8 @@ struct Apply: AsyncParsableCommand {
         abstract: "Make the cluster's configuration what a file says.",
         discussion: """
             The YAML file has the lists \(CentreFile.Kind.names); field names are those of the HTTP API. Members are \
-            written as {queue: ID, agents: [ID, …]} and replace the whole list of that queue.
+            written as {queue: ID, agents: [ID, …]} and replace the whole list of that queue. The last three lists belong to the \
+            applications: for them, --server must name tandem-apps, which forwards the others to the cluster.
 
             Each entry is compared with the cluster field by field, and only what differs is written, in the order of these lists. \
             A second run says “unchanged”. Fields that the file leaves out are not compared; an entry that is \

@@ -76,6 +76,9 @@ package struct ApplyRun: Sendable {
         var headers: [(String, String)] = []
         if entry.kind != .members, let tag = present.header("ETag") { headers.append(("If-Match", tag)) }
         let answer = try await send("PUT", path, body: try body.json(), headers: headers)
+        if answer.status == 404, entry.kind.belongsToApplications {
+            return .refused(["this server has no \(entry.kind); name the address of tandem-apps with --server"])
+        }
         guard (200..<300).contains(answer.status) else { return .refused(Self.reasons(answer)) }
         warnings = ((try? Self.json(answer))?["warnings"]?.items ?? []).map { found in
             "\(found["pointer"]?.text ?? ""): \(found["detail"]?.text ?? "")"
@@ -127,10 +130,13 @@ package struct ApplyRun: Sendable {
 
     package static func path(of entry: CentreFile.Entry) -> String {
         switch entry.kind {
-        case .skills, .agents, .groups, .queues, .schedules, .treatments: "/api/v1/\(entry.kind)/\(escaped(entry.id))"
+        case .skills, .agents, .groups, .queues, .schedules, .treatments, .roles:
+            "/api/v1/\(entry.kind)/\(escaped(entry.id))"
         case .serviceLines: "/api/v1/service-lines/\(escaped(entry.id))"
         case .wrapUpCodes: "/api/v1/wrap-up-codes/\(escaped(entry.id))"
         case .eventTypes: "/api/v1/event-types/\(escaped(entry.id))"
+        case .standardResponses: "/api/v1/standard-responses/\(escaped(entry.id))"
+        case .webDeployments: "/api/v1/web-deployments/\(escaped(entry.id))"
         case .members: "/api/v1/queues/\(escaped(entry.id))/members"
         }
     }

@@ -1,13 +1,18 @@
 import Yams
 
 /// A contact centre as an operator writes it down: skills, agents, queues and who serves them, hours, service lines,
-/// treatments of customers, and why events of a type are kept.
+/// treatments of customers, and why events of a type are kept. The applications add roles, standard responses
+/// and web deployments.
 ///
 /// Field names are those of the API; an entry's `id` (for members: its `queue`) is part of the path there, not of the body.
 package struct CentreFile: Sendable {
     /// The lists of the file, in the order in which they depend on each other.
     package enum Kind: String, Sendable, CaseIterable {
         case skills, agents, groups, schedules, wrapUpCodes, queues, members, serviceLines, treatments, eventTypes
+        case roles, standardResponses, webDeployments
+
+        /// Whether `tandem-apps` stores this kind. A node does not know it.
+        var belongsToApplications: Bool { [.roles, .standardResponses, .webDeployments].contains(self) }
 
         static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
     }

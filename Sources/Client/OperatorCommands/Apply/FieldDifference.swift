@@ -8,6 +8,8 @@ package struct FieldDifference: Sendable, Equatable {
 
     /// Lists whose order has no meaning.
     private static let unordered: Set<String> = ["mediaTypes", "groups"]
+    /// Lists whose order has a meaning although their elements have names.
+    private static let ordered: Set<String> = ["topics"]
     /// Fields that name an element of a list, which is then compared by name.
     private static let names = ["skill", "agent", "label"]
 
@@ -34,7 +36,7 @@ package struct FieldDifference: Sendable, Equatable {
 
     private static func between(lists wanted: [JSONValue], _ actual: [JSONValue], _ field: String) -> [FieldDifference]
     {
-        if let wantedByName = byName(wanted), let actualByName = byName(actual) {
+        if !ordered.contains(field), let wantedByName = byName(wanted), let actualByName = byName(actual) {
             return Set(wantedByName.keys).union(actualByName.keys).sorted().flatMap { name in
                 let place = "\(field)[\(name)]"
                 guard let after = wantedByName[name] else {

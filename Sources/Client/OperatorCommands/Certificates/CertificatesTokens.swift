@@ -48,14 +48,7 @@ struct CertificatesTokens: ParsableCommand {
         let plan = TokenPlan(centre)
         do {
             let key = try TokenKey(file: CertificateFolder(path: dir).tokenKey)
-            let expires = Instant.present + .seconds(Int64(days) * 86_400)
-            var tokens: [String: JSONValue] = [:]
-            for entry in plan.entries {
-                let claims = TokenClaims(
-                    subject: entry.subject, roles: entry.roles, divisions: entry.divisions, expires: expires)
-                tokens[entry.name] = .string(try key.sign(claims))
-            }
-            try PrivateFile.replace(out, with: try JSONValue.object(tokens).json(pretty: true))
+            try plan.write(to: out, key: key, expires: Instant.present + .seconds(Int64(days) * 86_400))
         } catch {
             throw CommandFailure(
                 .failed,

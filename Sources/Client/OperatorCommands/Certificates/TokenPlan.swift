@@ -1,3 +1,6 @@
+import Cryptography
+import Primitives
+
 /// Which tokens a contact centre gets: a name each, and what the token says.
 package struct TokenPlan: Sendable, Equatable {
     /// One token to be.
@@ -8,22 +11,45 @@ package struct TokenPlan: Sendable, Equatable {
         package let divisions: [String]
     }
 
+    /// The division name that stands for every division.
+    static let allDivisions = "*"
+
     package let entries: [Entry]
 
     /// A token for each role over all divisions, one for a supervisor of each division, one for each agent.
     package init(_ centre: CentreFile) {
-        let divisions = Set(centre.entries.compactMap { $0.body["division"]?.text }).sorted()
+        self.init(centre.entries, roleDivisions: nil)
+    }
+
+    /// The same for `tandemctl dev`, where the roles' tokens also cover divisions that are created later.
+    package init(development centre: CentreFile?) {
+        self.init(centre?.entries ?? [], roleDivisions: [Self.allDivisions])
+    }
+
+    private init(_ centre: [CentreFile.Entry], roleDivisions: [String]?) {
+        let divisions = Set(centre.compactMap { $0.body["division"]?.text }).sorted()
         var entries = ["admin", "supervisor", "integration", "reporting", "compliance"].map {
-            Entry(name: $0, subject: $0, roles: [$0], divisions: divisions)
+            Entry(name: $0, subject: $0, roles: [$0], divisions: roleDivisions ?? divisions)
         }
         for division in divisions {
             let name = "supervisor:\(division)"
             entries.append(Entry(name: name, subject: name, roles: ["supervisor"], divisions: [division]))
         }
-        for agent in centre.entries where agent.kind == .agents {
+        for agent in centre where agent.kind == .agents {
             let own = agent.body["division"].map { [$0.text] } ?? []
             entries.append(Entry(name: "agent:\(agent.id)", subject: agent.id, roles: ["agent"], divisions: own))
         }
         self.entries = entries
+    }
+
+    /// Signs the tokens and replaces `file` with a JSON object from names to tokens.
+    func write(to file: String, key: TokenKey, expires: Instant) throws {
+        var tokens: [String: JSONValue] = [:]
+        for entry in entries {
+            let claims = TokenClaims(
+                subject: entry.subject, roles: entry.roles, divisions: entry.divisions, expires: expires)
+            tokens[entry.name] = .string(try key.sign(claims))
+        }
+        try PrivateFile.replace(file, with: try JSONValue.object(tokens).json(pretty: true))
     }
 }

@@ -1,0 +1,62 @@
+import ArgumentParser
+
+/// `tandemctl dev`.
+struct Dev: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Run nodes, applications and PostgreSQL on this machine.",
+        discussion: """
+            Creates what is missing in the folder, runs everything in the foreground on 127.0.0.1, and restarts a process \
+            that exits. Ctrl-C or SIGTERM stops everything. Data is kept between runs.
+
+            With --port P, the applications listen on P, and node i on P+i (API) and P-980+i (cluster link). \
+            Bearer tokens are in tokens.json in the folder, and the sample's passwords in logins.json.
+            """)
+
+    @Option(name: .long, help: ArgumentHelp("Folder for data, keys and logs.", valueName: "folder"))
+    var dir: String = ".run"
+
+    @Option(name: .long, help: "Port of the web app and the API.")
+    var port: Int = 8080
+
+    @Option(name: .long, help: "Number of nodes. (default: as the folder was created, or 1)")
+    var nodes: Int?
+
+    @Flag(name: .long, help: "Load the sample centre and the demo shop into a new folder.")
+    var sample = false
+
+    @Flag(name: .long, help: "Allow POST /api/v1/cluster/test-clock to move time forward. For tests only.")
+    var testClock = false
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("The built web app. (default: found relative to this program)", valueName: "folder"))
+    var web: String?
+
+    func validate() throws {
+        guard !dir.isEmpty else { throw ValidationError("--dir must name a folder") }
+        guard DevLayout.ports.contains(port) else {
+            throw ValidationError(
+                "--port is a number from \(DevLayout.ports.lowerBound) to \(DevLayout.ports.upperBound)")
+        }
+        if let nodes, !DevLayout.nodeCounts.contains(nodes) {
+            throw ValidationError("--nodes is a number from 1 to \(DevLayout.nodeCounts.upperBound)")
+        }
+    }
+
+    func run() async throws {
+        StopSignal.install()
+        let request = DevState.Request(nodes: nodes, port: port, sample: sample, testClock: testClock)
+        do {
+            let installation = try Installation.current(web: web)
+            let sample = sample ? try Sample(directory: try installation.sampleDirectory()) : nil
+            let folder = try DevFolder(locking: dir)
+            defer { folder.unlock() }
+            let state = try DevState.resolve(request, stored: try folder.readState(), folder: folder.path)
+            let layout = DevLayout(directory: folder.path, port: port, nodeCount: state.nodes)
+            try await DevStack(folder: folder, layout: layout, installation: installation, state: state, sample: sample)
+                .run()
+        } catch {
+            throw CommandFailure(error, doing: "Tandem could not run in \(dir)")
+        }
+    }
+}

@@ -1,0 +1,103 @@
+/// The paths, ports and configuration files of a development stack.
+package struct DevLayout: Sendable, Equatable {
+    package static let nodeCounts = 1...9
+    /// Values of `--port` for which every derived port is valid and unprivileged.
+    package static let ports = 2004...65_526
+    /// With port 8080, this gives the link ports of `cluster-config/three-nodes`.
+    private static let linkOffset = 980
+
+    static let clusterName = "dev"
+    static let appsName = "apps"
+
+    /// An absolute path.
+    package let directory: String
+    package let port: Int
+    package let nodeCount: Int
+
+    package init(directory: String, port: Int, nodeCount: Int) {
+        self.directory = directory
+        self.port = port
+        self.nodeCount = nodeCount
+    }
+
+    package var nodeNames: [String] { (1...nodeCount).map { "n\($0)" } }
+    package var nodeURLs: [String] { (1...nodeCount).map { Self.url(port + $0) } }
+
+    /// The applications listen here while the sample loads, so that clients never see half of it.
+    package var stagingPort: Int { port - Self.linkOffset }
+
+    /// The ports of the running stack.
+    package var listeners: [(port: Int, purpose: String)] {
+        [(port, "the web app")]
+            + (1...nodeCount).flatMap {
+                [(port + $0, "the API of n\($0)"), (linkPort($0), "the cluster link of n\($0)")]
+            }
+    }
+
+    var certificates: CertificateFolder { CertificateFolder(path: directory + "/certs") }
+    var tokensFile: String { directory + "/tokens.json" }
+    var loginsFile: String { directory + "/logins.json" }
+
+    func configurationFile(_ name: String) -> String { "\(directory)/\(name).yaml" }
+    func logFile(_ name: String) -> String { "\(directory)/\(name).log" }
+    func pidFile(_ name: String) -> String { "\(directory)/\(name).pid" }
+
+    static func url(_ port: Int) -> String { "http://127.0.0.1:\(port)" }
+
+    /// Returns the YAML configuration of node `number`, counted from 1.
+    package func nodeConfiguration(_ number: Int) -> String {
+        let name = "n\(number)"
+        let peers = (1...nodeCount).map { "  - {node: n\($0), host: 127.0.0.1, port: \(linkPort($0))}" }
+        return """
+            \(Self.header)
+            cluster: \(Self.clusterName)
+            node: \(name)
+            listen: {host: 127.0.0.1, port: \(linkPort(number))}
+            http: {host: 127.0.0.1, port: \(port + number)}
+            peers:
+            \(peers.joined(separator: "\n"))
+            tls:
+              authority: \(Self.quoted(certificates.authority))
+              certificate: \(Self.quoted(certificates.certificate(of: name)))
+              key: \(Self.quoted(certificates.key(of: name)))
+            tokens: {jwks: \(Self.quoted(certificates.publicKeys))}
+            data: {directory: \(Self.quoted("\(directory)/data/\(name)"))}
+            shards: {count: 64}
+            loops: \(nodeCount == 1 ? 0 : 1)
+            log: {level: info}
+
+            """
+    }
+
+    /// Returns the YAML configuration of `tandem-apps`.
+    package func appsConfiguration(listeningOn port: Int, web: String, servesDemo: Bool) -> String {
+        """
+        \(Self.header)
+        listen: {host: 127.0.0.1, port: \(port)}
+        cluster: {nodes: [\(nodeURLs.map(Self.quoted).joined(separator: ", "))]}
+        keys:
+          signing: \(Self.quoted(certificates.tokenKey))
+          jwks: \(Self.quoted(certificates.publicKeys))
+          secret: \(Self.quoted(directory + "/apps/secret.key"))
+        database: {directory: \(Self.quoted(directory + "/apps/postgres"))}
+        files: {directory: \(Self.quoted(directory + "/apps/files"))}
+        web: {directory: \(Self.quoted(web)), demo: \(servesDemo)}
+        log: {level: info}
+
+        """
+    }
+
+    private static let header = "# Written by tandemctl dev at every start. Changes are lost."
+
+    private func linkPort(_ number: Int) -> Int { port - Self.linkOffset + number }
+
+    /// Returns a double-quoted YAML scalar in ASCII (YAML 1.2, section 5.7).
+    private static func quoted(_ text: String) -> String {
+        let escaped = text.unicodeScalars.map { scalar in
+            if (0x20...0x7E).contains(scalar.value), scalar != "\"", scalar != "\\" { return String(scalar) }
+            let digits = String(scalar.value, radix: 16)
+            return "\\U" + String(repeating: "0", count: 8 - digits.count) + digits
+        }
+        return "\"\(escaped.joined())\""
+    }
+}

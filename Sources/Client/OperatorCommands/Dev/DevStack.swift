@@ -1,0 +1,198 @@
+import APIClient
+import Foundation
+import NIOPosix
+import Primitives
+
+/// Starts the nodes and the applications in order, supervises them, and stops them.
+struct DevStack: Sendable {
+    private static let readyTimeout: Duration = .seconds(180)
+    private static let tokenRenewal: Duration = .seconds(3_600)
+    /// The start of the line in which `tandem-apps` prints its set-up link.
+    private static let setupPrefix = "Create the administrator at "
+
+    private let folder: DevFolder
+    private let layout: DevLayout
+    private let web: String
+    private let state: DevState
+    private let sample: Sample?
+    private let credentials: DevCredentials
+    private let nodes: [ProcessSupervisor]
+    private let apps: ProcessSupervisor
+
+    init(folder: DevFolder, layout: DevLayout, installation: Installation, state: DevState, sample: Sample?) {
+        self.folder = folder
+        self.layout = layout
+        self.state = state
+        self.sample = sample
+        web = installation.web
+        credentials = DevCredentials(layout: layout, testClock: state.testClock)
+        nodes = layout.nodeNames.map {
+            ProcessSupervisor(name: $0, program: installation.node, layout: layout, testClock: state.testClock)
+        }
+        apps = ProcessSupervisor(
+            name: DevLayout.appsName, program: installation.apps, layout: layout, testClock: state.testClock)
+    }
+
+    /// Returns after a stop signal. Whether it returns or throws, no child is left running.
+    func run() async throws {
+        try await waitForEarlierChildren()
+        for listener in layout.listeners { try PortCheck.require(listener.port, for: listener.purpose) }
+        if sampleToLoad != nil { try PortCheck.require(layout.stagingPort, for: "loading the sample") }
+        try credentials.prepare(now: .present)
+        try writeTokens()
+        try folder.write(state)
+        do {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { try await supervise() }
+                group.addTask {
+                    try await start()
+                    try await renewTokens()
+                }
+                defer { group.cancelAll() }
+                try await group.next()
+            }
+        } catch {
+            await stop()
+            throw error
+        }
+        await stop()
+        Console.say("Tandem has stopped. Its data stays in \(layout.directory)")
+    }
+
+    /// The sample, if its data or its passwords are missing.
+    private var sampleToLoad: Sample? {
+        state.sample == .loaded && FileManager.default.fileExists(atPath: layout.loginsFile) ? nil : sample
+    }
+
+    /// The children of a killed `tandemctl dev` hold their ports until they have shut down.
+    private func waitForEarlierChildren() async throws {
+        let deadline = ContinuousClock.now + ProcessSupervisor.stopTimeout
+        for name in layout.nodeNames + [DevLayout.appsName] {
+            guard let pid = ChildProcess.readPID(layout.pidFile(name)) else { continue }
+            while ChildProcess.isRunning(pid, withArgument: layout.configurationFile(name)) {
+                guard ContinuousClock.now < deadline else {
+                    throw CommandFailure(
+                        .failed, "\(name) of an earlier run (process \(pid)) is still running. Stop it first.")
+                }
+                try await Task.sleep(for: .milliseconds(50))
+            }
+        }
+    }
+
+    private func start() async throws {
+        Console.say("Starting \(layout.nodeNames.joined(separator: ", ")) and the applications in \(layout.directory)")
+        for (index, node) in nodes.enumerated() {
+            try write(layout.nodeConfiguration(index + 1), for: node.name)
+            try await node.start()
+        }
+        if let sample = sampleToLoad {
+            try await load(sample)
+        } else if nodes.count > 1 {
+            // The applications report ready as soon as one node is, and /readyz has to mean that all are.
+            try await waitForNodes()
+        }
+        try await startApps(on: layout.port)
+        try await waitForNodes()
+        try await waitUntilReady(apps, at: DevLayout.url(layout.port))
+        if let link = await apps.log.lines().last(where: { $0.hasPrefix(Self.setupPrefix) }) { Console.say(link) }
+        Console.say("Tokens: \(layout.tokensFile)")
+        if sample != nil {
+            Console.say("Logins: \(layout.loginsFile)")
+            Console.say("Demo shop: \(DevLayout.url(layout.port))/demo")
+        }
+        Console.say("Tandem is ready at \(DevLayout.url(layout.port))")
+    }
+
+    private func load(_ sample: Sample) async throws {
+        let url = DevLayout.url(layout.stagingPort)
+        let token = try credentials.loaderToken(now: .present)
+        let cluster = SampleLoader(api: Self.client(layout.nodeURLs[0], token: token))
+        let applications = SampleLoader(api: Self.client(url, token: token))
+        try await startApps(on: layout.stagingPort)
+        try await waitForNodes()
+        if state.sample == .pending {
+            Console.say("Loading the sample")
+            try await cluster.apply(sample.centre, named: Sample.centreFile)
+            try await cluster.createCustomers(sample.people.customers, now: Date())
+            try await waitUntilReady(apps, at: url)
+            try await applications.apply(sample.shop, named: Sample.shopFile)
+        } else {
+            Console.say("\(layout.loginsFile) is missing: giving the sample's users new passwords")
+            try await waitUntilReady(apps, at: url)
+        }
+        let logins = try await applications.createUsers(sample.people.users)
+        try PrivateFile.replace(layout.loginsFile, with: try logins.json(pretty: true))
+        var loaded = state
+        loaded.sample = .loaded
+        try folder.write(loaded)
+        await apps.stop()
+    }
+
+    private func startApps(on port: Int) async throws {
+        try Task.checkCancellation()
+        let text = layout.appsConfiguration(listeningOn: port, web: web, servesDemo: state.sample != .absent)
+        try write(text, for: apps.name)
+        try await apps.start()
+    }
+
+    private func write(_ configuration: String, for name: String) throws {
+        try configuration.write(toFile: layout.configurationFile(name), atomically: true, encoding: .utf8)
+    }
+
+    private func waitForNodes() async throws {
+        for (node, url) in zip(nodes, layout.nodeURLs) { try await waitUntilReady(node, at: url) }
+    }
+
+    private func waitUntilReady(_ child: ProcessSupervisor, at url: String) async throws {
+        let client = Self.client(url, token: nil)
+        let deadline = ContinuousClock.now + Self.readyTimeout
+        while (try? await client.send("GET", "/readyz"))?.status != 200 {
+            guard ContinuousClock.now < deadline else {
+                throw CommandFailure(
+                    .failed, "\(child.name) was not ready within \(Self.readyTimeout). \(await child.log.excerpt())")
+            }
+            try await Task.sleep(for: .milliseconds(25))
+        }
+        await child.markReady()
+    }
+
+    /// Returns after a stop signal. The stack keeps running without a crash-looping node while a majority is left.
+    private func supervise() async throws {
+        while !StopSignal.isReceived {
+            var abandonedNodes = 0
+            for node in nodes {
+                try await node.poll()
+                if await node.isAbandoned { abandonedNodes += 1 }
+            }
+            try await apps.poll()
+            if await apps.isAbandoned || abandonedNodes * 2 >= nodes.count {
+                throw CommandFailure(.failed, "Tandem has stopped because of this crash loop. Its data is kept.")
+            }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+    }
+
+    private func renewTokens() async throws {
+        while true {
+            try await Task.sleep(for: Self.tokenRenewal)
+            do { try writeTokens() } catch { Console.complain("\(layout.tokensFile) was not renewed: \(error)") }
+        }
+    }
+
+    /// The shop's agents get no token: `tandem-lab demo` simulates every agent that has one.
+    private func writeTokens() throws {
+        try credentials.writeTokens(TokenPlan(development: sample?.centre), now: .present)
+    }
+
+    /// Stops the applications first, so that they can finish their calls to the nodes.
+    private func stop() async {
+        await apps.stop()
+        await withDiscardingTaskGroup { group in
+            for node in nodes { group.addTask { await node.stop() } }
+        }
+    }
+
+    private static func client(_ url: String, token: String?) -> APIClient {
+        APIClient(servers: [url], token: token, group: MultiThreadedEventLoopGroup.singleton, timeout: .seconds(30))
+    }
+}

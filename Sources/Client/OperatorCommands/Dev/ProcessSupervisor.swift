@@ -1,0 +1,90 @@
+import Foundation
+
+/// Runs one child process, and restarts it when it exits.
+actor ProcessSupervisor {
+    /// The time between SIGTERM and SIGKILL.
+    static let stopTimeout: Duration = .seconds(15)
+
+    private enum Phase {
+        case stopped
+        case running(ChildProcess, since: ContinuousClock.Instant)
+        case restarting(at: ContinuousClock.Instant)
+        case abandoned
+    }
+
+    let name: String
+    private let command: [String]
+    private let pidFile: String
+    private var phase = Phase.stopped
+    private var policy = RestartPolicy()
+    /// Until the process has been ready once, an exit is an error and no reason for a restart.
+    private var hasBeenReady = false
+    private(set) var log: ChildLog
+
+    init(name: String, program: String, layout: DevLayout, testClock: Bool) {
+        self.name = name
+        command = [program, "--config", layout.configurationFile(name)] + (testClock ? ["--test-clock"] : [])
+        pidFile = layout.pidFile(name)
+        log = ChildLog(file: layout.logFile(name))
+    }
+
+    /// Whether the process was given up after a crash loop.
+    var isAbandoned: Bool { if case .abandoned = phase { true } else { false } }
+
+    func start() async throws {
+        log = ChildLog(file: log.file)
+        let process = try await ChildProcess.start(command, logFile: log.file)
+        phase = .running(process, since: .now)
+        try "\(process.pid)\n".write(toFile: pidFile, atomically: true, encoding: .utf8)
+    }
+
+    func markReady() { hasBeenReady = true }
+
+    /// Handles an exit or a restart that is due. Throws if the process exited before it was ever ready.
+    func poll() async throws {
+        switch phase {
+        case .running(let process, let since):
+            guard let ending = process.reap() else { return }
+            phase = .stopped
+            unlink(pidFile)
+            guard hasBeenReady else {
+                throw CommandFailure(.failed, "\(name) \(ending) before it was ready. \(log.excerpt())")
+            }
+            if policy.shouldRestart(afterRunOf: .now - since) {
+                phase = .restarting(at: .now + RestartPolicy.delay)
+                Console.complain("\(name) \(ending); restarting it in \(RestartPolicy.delay). See \(log.file)")
+            } else {
+                phase = .abandoned
+                Console.complain(
+                    "\(name) \(ending). It ended \(RestartPolicy.shortRunLimit) times in a row within "
+                        + "\(RestartPolicy.shortRun) of starting, and is not restarted again. \(log.excerpt())")
+            }
+        case .restarting(let time) where time <= .now:
+            try await start()
+        case .stopped, .restarting, .abandoned:
+            break
+        }
+    }
+
+    /// Stops the process and waits for it, even if the calling task is cancelled.
+    func stop() async {
+        let previous = phase
+        phase = .stopped
+        hasBeenReady = false
+        guard case .running(let process, _) = previous else { return }
+        process.terminate()
+        let wait = Task { [name] in
+            var deadline: ContinuousClock.Instant? = .now + Self.stopTimeout
+            while process.reap() == nil {
+                if let time = deadline, time <= .now {
+                    Console.complain("\(name) did not stop within \(Self.stopTimeout), and is killed.")
+                    process.killGroup()
+                    deadline = nil
+                }
+                try? await Task.sleep(for: .milliseconds(10))
+            }
+        }
+        await wait.value
+        unlink(pidFile)
+    }
+}

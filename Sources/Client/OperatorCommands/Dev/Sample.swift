@@ -1,0 +1,59 @@
+import Foundation
+import Yams
+
+/// The files of `--sample`: the centre of the simulated morning, and the demo shop.
+package struct Sample: Sendable {
+    /// The shop's users and customers. They are no configuration, so `tandemctl apply` does not know them.
+    package struct People: Decodable, Sendable {
+        package let users: [User]
+        package let customers: [Customer]
+    }
+
+    package struct User: Decodable, Sendable {
+        /// Also the user name.
+        package let id: String
+        package let name: String
+        package let roles: [String]
+        package let divisions: [String]
+    }
+
+    package struct Customer: Decodable, Sendable {
+        package let name: String
+        package let email: String
+        package let phone: String?
+        package let segment: String
+        package let attributes: [String: String]
+        package let journey: [Event]
+    }
+
+    package struct Event: Decodable, Sendable {
+        package let type: String
+        /// The event's age when the sample is loaded.
+        package let hoursAgo: Double
+        package let attributes: [String: String]
+    }
+
+    static let centreFile = "sample-centre.yaml"
+    static let shopFile = "sample-shop.yaml"
+    static let peopleFile = "sample-shop-people.yaml"
+
+    package let centre: CentreFile
+    package let shop: CentreFile
+    package let people: People
+
+    package init(directory: String) throws {
+        func read<Value>(_ name: String, _ parse: (String) throws -> Value) throws -> Value {
+            let path = "\(directory)/\(name)"
+            do {
+                return try parse(try String(contentsOfFile: path, encoding: .utf8))
+            } catch let failure as CentreFile.Failure {
+                throw CommandFailure(.failed, failure.problems.map { "\(path): \($0)" }.joined(separator: "\n"))
+            } catch {
+                throw CommandFailure(.failed, "\(path) cannot be read: \(error)")
+            }
+        }
+        centre = try read(Self.centreFile) { try CentreFile(yaml: $0) }
+        shop = try read(Self.shopFile) { try CentreFile(yaml: $0) }
+        people = try read(Self.peopleFile) { try YAMLDecoder().decode(People.self, from: $0) }
+    }
+}

@@ -1,0 +1,74 @@
+import APIClient
+import Foundation
+
+/// Loads the sample through the public API. Every step can be repeated after an interruption.
+struct SampleLoader: Sendable {
+    let api: any ConfigurationAPI
+
+    func apply(_ file: CentreFile, named name: String) async throws {
+        let summary = try await ApplyRun(api: api, isDryRun: false).run(file) { _ in }
+        let refusals = summary.results.flatMap { result -> [String] in
+            guard case .refused(let reasons) = result.outcome else { return [] }
+            return reasons.map { "\(name): \(result.entry.place) (\(result.entry.id)) was refused: \($0)" }
+        }
+        guard refusals.isEmpty else { throw CommandFailure(.failed, refusals.joined(separator: "\n")) }
+    }
+
+    /// Creates the customers that do not exist yet, with their journeys.
+    func createCustomers(_ customers: [Sample.Customer], now: Date) async throws {
+        for customer in customers {
+            let found = try await send("GET", "customers?email=" + ApplyRun.escaped(customer.email))
+            guard found["items"]?.items?.isEmpty == true else { continue }
+            let created = try await send(
+                "POST", "customers",
+                [
+                    "name": .string(customer.name), "segment": .string(customer.segment),
+                    "emails": .array([.string(customer.email)]),
+                    "phones": .array(customer.phone.map { [.string($0)] } ?? []),
+                    "attributes": .object(customer.attributes.mapValues { .string($0) }),
+                ])
+            for event in customer.journey {
+                let time = now.addingTimeInterval(-event.hoursAgo * 3_600)
+                try await send(
+                    "POST", "customers/\(ApplyRun.escaped(created["id"]?.text ?? ""))/journey",
+                    [
+                        "type": .string(event.type), "time": .string(time.formatted(.iso8601)),
+                        "attributes": .object(event.attributes.mapValues { .string($0) }),
+                    ])
+            }
+        }
+    }
+
+    /// Creates or replaces the users with random passwords, and returns the content of `logins.json`.
+    func createUsers(_ users: [Sample.User]) async throws -> JSONValue {
+        var logins: [String: JSONValue] = [:]
+        for user in users {
+            let login: [String: JSONValue] = ["username": .string(user.id), "password": .string(Self.randomPassword())]
+            let profile: [String: JSONValue] = [
+                "name": .string(user.name), "roles": .array(user.roles.map { .string($0) }),
+                "divisions": .array(user.divisions.map { .string($0) }),
+            ]
+            try await send("PUT", "users/" + ApplyRun.escaped(user.id), login.merging(profile) { first, _ in first })
+            logins[user.id] = .object(login)
+        }
+        return .object(logins)
+    }
+
+    /// Returns 79 bits from the system's secure generator, as 16 characters that are hard to confuse.
+    private static func randomPassword() -> String {
+        String((0..<16).compactMap { _ in "abcdefghjkmnpqrstuvwxyz23456789".randomElement() })
+    }
+
+    @discardableResult
+    private func send(_ method: String, _ path: String, _ fields: [String: JSONValue]? = nil) async throws -> JSONValue
+    {
+        let response = try await api.send(
+            method, "/api/v1/" + path, body: try fields.map { try JSONValue.object($0).json() },
+            headers: method == "POST" ? [("Idempotency-Key", UUID().uuidString)] : [], repeatedBy: ContinuousClock())
+        guard (200..<300).contains(response.status) else {
+            let reasons = ApplyRun.reasons(response).joined(separator: "; ")
+            throw CommandFailure(.failed, "\(Sample.peopleFile): \(method) /api/v1/\(path) was refused: \(reasons)")
+        }
+        return (try? JSONValue(json: response.body)) ?? .null
+    }
+}

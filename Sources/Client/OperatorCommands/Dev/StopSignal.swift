@@ -1,0 +1,21 @@
+import Glibc
+import Synchronization
+
+/// Records SIGINT, SIGTERM and SIGHUP, so that the stack can stop in order.
+enum StopSignal {
+    private static let received = Atomic<Bool>(false)
+
+    static var isReceived: Bool { received.load(ordering: .relaxed) }
+
+    static func install() {
+        // Initializes the flag now: that is not safe in a signal handler.
+        received.store(false, ordering: .relaxed)
+        let handler: @convention(c) (Int32) -> Void = { _ in StopSignal.received.store(true, ordering: .relaxed) }
+        signal(SIGINT, handler)
+        signal(SIGTERM, handler)
+        // Only the default disposition is null. Under nohup, SIGHUP stays ignored.
+        if let inherited = signal(SIGHUP, handler) { signal(SIGHUP, inherited) }
+        // An inherited SIG_IGN would discard the children's exit statuses.
+        signal(SIGCHLD, SIG_DFL)
+    }
+}

@@ -1,0 +1,40 @@
+# The users and customers of the demo shop, loaded by `tandemctl dev --sample`. All of them are fictional.
+
+# The id is also the user name. Passwords are random, and are written to logins.json.
+users:
+  - {id: admin, name: Robin Hale, roles: [admin], divisions: ["*"]}
+  - {id: supervisor, name: Jordan Blake, roles: [supervisor], divisions: ["*"]}
+  - {id: alex, name: Alex Rivera, roles: [agent], divisions: [shop]}
+  - {id: sam, name: Sam Okafor, roles: [agent], divisions: [shop]}
+
+# `hoursAgo` counts back from the time of loading.
+customers:
+  - name: Maya Lindqvist
+    email: maya@example.com
+    phone: "+12025550142"
+    segment: gold
+    attributes: {city: Portland, memberSince: "2021"}
+    journey:
+      - {type: order.placed, hoursAgo: 1130, attributes: {order: FW-20417, items: Ridgeline 2 tent, total: "$349.00"}}
+      - {type: order.delivered, hoursAgo: 1062, attributes: {order: FW-20417}}
+      - {type: order.placed, hoursAgo: 146, attributes: {order: FW-23881, items: Alder rain jacket, total: "$189.00"}}
+      - {type: order.shipped, hoursAgo: 122, attributes: {order: FW-23881, carrier: Northline Parcel}}
+      - {type: page.viewed, hoursAgo: 0.3, attributes: {page: /account/orders/FW-23881, title: Track your order}}
+  - name: Tom Becker
+    email: tom@example.com
+    phone: "+12025550167"
+    segment: standard
+    attributes: {city: Denver, memberSince: "2024"}
+    journey:
+      - {type: order.placed, hoursAgo: 290, attributes: {order: FW-23102, items: Scree hiking boots, total: "$159.00"}}
+      - {type: order.delivered, hoursAgo: 215, attributes: {order: FW-23102}}
+      - {type: page.viewed, hoursAgo: 27, attributes: {page: /help/sizes, title: Size guide}}
+      - {type: return.requested, hoursAgo: 26, attributes: {order: FW-23102, reason: Too small}}
+  - name: Priya Nair
+    email: priya@example.com
+    segment: new
+    attributes: {city: Seattle}
+    journey:
+      - {type: order.placed, hoursAgo: 20, attributes: {order: FW-24460, items: Ember camp stove, total: "$64.00"}}
+      - {type: page.viewed, hoursAgo: 2, attributes: {page: /packs/traverse-38, title: Traverse 38 backpack}}
+      - {type: cart.abandoned, hoursAgo: 1.8, attributes: {items: Traverse 38 backpack, total: "$139.00"}}

@@ -1,0 +1,223 @@
+# Fernway, the demo shop for outdoor gear. `tandemctl dev --sample` loads this after sample-centre.yaml.
+# The simulated morning never uses these queues, so a visitor's chat reaches the person who signed in as alex or sam.
+# Both agents are in both queues and have every skill, and the service lines are always open.
+#
+# After a change: tandemctl apply -f cluster-config/sample-shop.yaml --server http://127.0.0.1:8080
+
+skills:
+  - {id: orders, name: Orders, kind: skill}
+  - {id: returns, name: Returns, kind: skill}
+  - {id: gear-advice, name: Gear advice, kind: skill}
+
+agents:
+  - id: alex
+    name: Alex Rivera
+    division: shop
+    skills: [{skill: orders, proficiency: 5}, {skill: returns, proficiency: 4}, {skill: gear-advice, proficiency: 3}]
+    utilization: &utilization
+      media:
+        chat: {maximum: 3, mayBeInterruptedBy: [message], afterContactWorkBlocks: slot}
+        message: {maximum: 4, mayBeInterruptedBy: [chat], afterContactWorkBlocks: slot}
+  - id: sam
+    name: Sam Okafor
+    division: shop
+    skills: [{skill: orders, proficiency: 3}, {skill: returns, proficiency: 3}, {skill: gear-advice, proficiency: 5}]
+    utilization: *utilization
+
+wrapUpCodes:
+  - {id: question-answered, name: Question answered}
+  - {id: order-changed, name: Order changed}
+  - {id: return-started, name: Return or exchange started}
+  - {id: refund-issued, name: Refund issued}
+  - {id: product-recommended, name: Product recommended}
+  - {id: order-placed, name: Order placed}
+  - {id: follow-up-needed, name: Follow-up needed}
+  - {id: customer-left, name: Customer left}
+
+queues:
+  - id: shop-support
+    name: Fernway support
+    division: shop
+    mediaTypes: [chat, message]
+    evaluation: allSkills
+    alertSeconds: {chat: 60, message: 60}
+    afterContactWork: {kind: mandatory}
+    wrapUpCodes: [question-answered, order-changed, return-started, refund-issued, follow-up-needed, customer-left]
+    routing: {stages: {lastAgent: {waitSeconds: 5}}}
+    assumedHandleSeconds: {chat: 240, message: 240}
+    serviceLevel: {chat: {percent: 80, seconds: 60}, message: {percent: 80, seconds: 300}}
+  - id: shop-sales
+    name: Fernway gear advice
+    division: shop
+    mediaTypes: [chat, message]
+    evaluation: allSkills
+    alertSeconds: {chat: 60, message: 60}
+    afterContactWork: {kind: mandatory}
+    wrapUpCodes: [product-recommended, order-placed, question-answered, follow-up-needed, customer-left]
+    routing: {stages: {lastAgent: {waitSeconds: 5}}}
+    assumedHandleSeconds: {chat: 360, message: 360}
+    serviceLevel: {chat: {percent: 80, seconds: 60}, message: {percent: 80, seconds: 300}}
+
+members:
+  - {queue: shop-support, agents: [alex, sam]}
+  - {queue: shop-sales, agents: [alex, sam]}
+
+serviceLines:
+  - id: shop-orders
+    name: Fernway orders and delivery
+    division: shop
+    queue: shop-support
+    skills: [{skill: orders, minimumProficiency: 2}]
+  - id: shop-returns
+    name: Fernway returns and repairs
+    division: shop
+    queue: shop-support
+    skills: [{skill: returns, minimumProficiency: 2}]
+  - id: shop-advice
+    name: Fernway gear advice
+    division: shop
+    queue: shop-sales
+    skills: [{skill: gear-advice, minimumProficiency: 2}]
+
+# The matching treatment with the lowest order applies.
+treatments:
+  - id: shop-gold
+    name: Fernway gold members
+    order: 0
+    queues: [shop-support, shop-sales]
+    conditions: [{fact: segment, isOneOf: [gold]}]
+    priority: 5
+    messageTemplate: "Welcome back, {{name|and thank you for writing}}. Gold members are served first."
+    agentMessage: Gold member. Returns and express delivery are free.
+  - id: shop-new
+    name: Fernway first-time customers
+    order: 0
+    queues: [shop-support, shop-sales]
+    conditions: [{fact: segment, isOneOf: [new]}]
+    messageTemplate: "Thank you for your first order, {{name|and welcome}}. One of our team will be with you shortly."
+    agentMessage: First order with Fernway. Mention the 60-day returns and the repair service.
+
+eventTypes:
+  - {id: order.shipped, purpose: Answer questions about deliveries, keepDays: 730}
+  - {id: order.delivered, purpose: Answer questions about deliveries, keepDays: 730}
+  - {id: return.requested, purpose: Answer questions about returns, keepDays: 730}
+  - {id: cart.abandoned, purpose: Help with an unfinished purchase, keepDays: 30}
+
+standardResponses:
+  - id: greeting
+    name: Greeting
+    shortcut: hi
+    division: shop
+    keywords: [hello, welcome]
+    text: "Hi {{customer.firstName}}, this is {{agent.firstName}} from Fernway. How can I help?"
+  - id: one-moment
+    name: One moment
+    shortcut: wait
+    division: shop
+    keywords: [hold, checking]
+    text: "Thanks, {{customer.firstName}}. Give me a minute or two while I look into that."
+  - id: order-number
+    name: Ask for the order number
+    shortcut: order
+    division: shop
+    text: Could you send me your order number? It starts with FW- and is at the top of your confirmation email.
+  - id: delivery-times
+    name: Delivery times
+    shortcut: delivery
+    division: shop
+    keywords: [shipping, express, tracking]
+    text: >-
+      Standard delivery takes two to four working days. Express orders placed before 2 pm arrive on the next working day.
+      We email you a tracking link as soon as the parcel leaves our warehouse.
+  - id: late-parcel
+    name: Late parcel
+    shortcut: late
+    division: shop
+    keywords: [delay, lost, tracking]
+    text: >-
+      I'm sorry that your parcel is late, {{customer.firstName}}. I'll ask the carrier to trace it.
+      If it hasn't arrived in two working days, we'll send a replacement by express at no cost.
+  - id: invoice-copy
+    name: Copy of an invoice
+    shortcut: invoice
+    division: shop
+    keywords: [receipt, VAT, billing]
+    text: You can download each invoice under Account > Orders. I can also attach a copy here if you like.
+  - id: start-return
+    name: Start a return
+    shortcut: return
+    division: shop
+    keywords: [label, send back]
+    text: >-
+      You can return unused gear within 60 days. I'll email you a prepaid label: pack the item with its tags
+      and hand it in at any parcel shop.
+  - id: refund-timing
+    name: When a refund arrives
+    shortcut: refund
+    division: shop
+    keywords: [money, payment]
+    text: >-
+      We refund your original payment method within two days of receiving the return.
+      Your bank may need up to five more working days to show it.
+  - id: repair
+    name: Warranty and repairs
+    shortcut: repair
+    division: shop
+    keywords: [broken, damaged, zip, pole]
+    text: >-
+      Sorry to hear that, {{customer.firstName}}. Could you send a photo of the damage here?
+      We repair faults in materials or workmanship free of charge for five years.
+  - id: boot-size
+    name: Choosing a boot size
+    shortcut: size
+    division: shop
+    keywords: [fit, shoes, exchange]
+    text: >-
+      For hiking boots, go half a size up from your everyday shoes and try them indoors with your hiking socks.
+      If they don't fit, the exchange is free.
+  - id: waterproof-care
+    name: Washing waterproof clothing
+    shortcut: care
+    division: shop
+    keywords: [jacket, rain, reproof]
+    text: >-
+      Close the zips and wash at 30 °C with a technical wash, without fabric softener.
+      Twenty minutes in the dryer on low heat restores the water-repellent finish.
+  - id: handover
+    name: Handing over to a colleague
+    shortcut: transfer
+    division: shop
+    keywords: [specialist]
+    text: >-
+      A colleague knows more about this than I do, {{customer.firstName}}, so I'll pass you on.
+      They can read our conversation, so you won't have to repeat anything.
+  - id: goodbye
+    name: Goodbye
+    shortcut: bye
+    division: shop
+    keywords: [thanks, close]
+    text: "Thanks for getting in touch, {{customer.firstName}}. Enjoy the trail! {{agent.firstName}}, {{queue.name}}"
+
+webDeployments:
+  - id: demo
+    name: Fernway live chat
+    mode: chat
+    division: shop
+    allowedOrigins: [self]
+    title: Chat with Fernway
+    welcomeMessage: Hi! Ask us about an order, a return or the right gear for your next trip.
+    color: "#1f6b4a"
+    topics:
+      - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
+      - {id: returns, label: Returns and repairs, serviceLine: shop-returns}
+      - {id: advice, label: Gear advice, serviceLine: shop-advice}
+  - id: demo-messaging
+    name: Fernway messaging
+    mode: messaging
+    division: shop
+    allowedOrigins: [self]
+    title: Message Fernway
+    welcomeMessage: Leave us a message. You can close this page and come back for our reply.
+    color: "#1f6b4a"
+    topics:
+      - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
