@@ -1,4 +1,5 @@
+import { adminArea } from "./admin";
 import type { Area } from "./shell";
 
 /** Every feature's area, in the order of the rail. A user starts in the first one that they may use. */
-export const areas: readonly Area[] = [];
+export const areas: readonly Area[] = [adminArea];

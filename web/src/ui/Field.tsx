@@ -27,12 +27,12 @@ export function useFieldControl(): ControlAttributes {
 }
 
 /** One control with its label, hint and error. */
-export function Field({ label, hint, error, optional, children }: FieldProps) {
+export function Field({ label, hideLabel, hint, error, optional, children }: FieldProps & { hideLabel?: boolean }) {
   const id = useId();
   const control = { id, "aria-describedby": `${id}-notes`, "aria-invalid": error ? true : undefined };
   return (
     <div className="ui-field">
-      <div className="ui-field-label">
+      <div className={hideLabel ? "visually-hidden" : "ui-field-label"}>
         <label htmlFor={id}>{label}</label>
         {optional && <span>{t("optional")}</span>}
       </div>

@@ -7,6 +7,8 @@ export interface Column<Row> {
   cell: (row: Row) => ReactNode;
   /** Left out at phone width. */
   secondary?: boolean;
+  /** Takes about twice the width of the other columns. */
+  wide?: boolean;
 }
 
 interface TableProps<Row> {
@@ -22,8 +24,8 @@ export function Table<Row extends { id: string }>({ label, columns, rows, link }
     <table className="ui-table" aria-label={label}>
       <thead>
         <tr>
-          {columns.map(({ header, secondary }) => (
-            <th key={header} scope="col" data-secondary={secondary}>
+          {columns.map(({ header, secondary, wide }) => (
+            <th key={header} scope="col" data-secondary={secondary} data-wide={wide}>
               {header}
             </th>
           ))}

@@ -1,0 +1,123 @@
+import trashIcon from "icons/trash3.svg";
+import { Fragment, type ReactNode, useId, useState } from "react";
+import { type Action, hasStatus, useLoad } from "../api";
+import { navigate, useLeaveGuard } from "../router";
+import { NoAccessPage, NotFoundPage } from "../shell";
+import { Banner, Button, ConfirmDialog, Form, IconButton, Page, toast, WhenLoaded } from "../ui";
+import { t } from "./texts";
+import "./Editor.css";
+
+interface EditorLoaderProps<T> {
+  load: (signal: AbortSignal) => Promise<T>;
+  /** `restart` discards the editor's state and loads the document again. */
+  children: (data: T, restart: () => void) => ReactNode;
+}
+
+/** Loads what an editor starts from. */
+export function EditorLoader<T>({ load, children }: EditorLoaderProps<T>) {
+  const [round, setRound] = useState(0);
+  const result = useLoad(load, [round]);
+  if (hasStatus(result.error, 404)) return <NotFoundPage />;
+  if (hasStatus(result.error, 403)) return <NoAccessPage />;
+  return (
+    <div className="admin-loader">
+      <WhenLoaded result={result}>
+        {(data) => <Fragment key={round}>{children(data, () => setRound(round + 1))}</Fragment>}
+      </WhenLoaded>
+    </div>
+  );
+}
+
+interface EditorProps {
+  title: string;
+  parent: { label: string; to: string };
+  isNew: boolean;
+  isDirty: boolean;
+  canWrite: boolean;
+  save: Action<[overwrite: boolean]>;
+  restart: () => void;
+  remove: () => Promise<unknown>;
+  deleteDescription?: string;
+  /** Shown above the form, and usable without the right to write. */
+  preface?: ReactNode;
+  children: ReactNode;
+}
+
+/** The page around a form: saving, deleting, conflicts and the question about unsaved changes. */
+export function Editor(props: EditorProps) {
+  const { title, parent, isNew, isDirty, canWrite, save } = props;
+  const formId = useId();
+  const [isDeleting, setDeleting] = useState(false);
+  const [pending, setPending] = useState<{ leave: () => void }>();
+  useLeaveGuard(isDirty, (leave) => setPending({ leave }));
+  const hasConflict = hasStatus(save.error, 412);
+
+  const remove = async () => {
+    await props.remove();
+    toast(t("deleted", { name: title }));
+    navigate(parent.to, { replace: true, force: true });
+  };
+  const actions = canWrite && (
+    <>
+      {isDirty && !isNew && <span className="admin-unsaved muted">{t("unsaved")}</span>}
+      {!isNew && <IconButton icon={trashIcon} label={t("delete")} onClick={() => setDeleting(true)} />}
+      <Button type="submit" form={formId} variant="primary" busy={save.busy}>
+        {t(isNew ? "saveNew" : "save")}
+      </Button>
+    </>
+  );
+  return (
+    <Page title={title} parent={parent} actions={actions}>
+      {hasConflict && <Conflict onReload={props.restart} onOverwrite={() => save.run(true)} />}
+      <div className="admin-editor stack">
+        {!canWrite && <Banner tone="neutral">{t("readOnly")}</Banner>}
+        {props.preface}
+        <Form id={formId} onSubmit={() => save.run(false)} error={hasConflict ? undefined : save.error}>
+          <fieldset className="stack" disabled={!canWrite}>
+            {props.children}
+          </fieldset>
+        </Form>
+      </div>
+      {isDeleting && (
+        <ConfirmDialog
+          title={t("deleteTitle", { name: title })}
+          description={props.deleteDescription ?? t("deleteDescription")}
+          confirmLabel={t("delete")}
+          danger
+          onConfirm={remove}
+          onClose={() => setDeleting(false)}
+        />
+      )}
+      {pending && (
+        <ConfirmDialog
+          title={t("leaveTitle")}
+          description={t("leaveDescription")}
+          confirmLabel={t("leaveConfirm")}
+          danger
+          onConfirm={pending.leave}
+          onClose={() => setPending(undefined)}
+        />
+      )}
+    </Page>
+  );
+}
+
+function Conflict({ onReload, onOverwrite }: { onReload: () => void; onOverwrite: () => void }) {
+  const choices = (
+    <span className="row">
+      <Button size="small" onClick={onReload}>
+        {t("conflictReload")}
+      </Button>
+      <Button size="small" onClick={onOverwrite}>
+        {t("conflictOverwrite")}
+      </Button>
+    </span>
+  );
+  return (
+    <div className="admin-conflict" role="alert">
+      <Banner tone="warning" flush action={choices}>
+        {t("conflict")}
+      </Banner>
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+import plusIcon from "icons/plus-lg.svg";
+import searchIcon from "icons/search.svg";
+import { useState } from "react";
+import { useLoad } from "../api";
+import { useQueryParameter } from "../router";
+import { useDebounced } from "../state";
+import { Button, type Column, EmptyState, ErrorState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../ui";
+import { type ListPage, readPages } from "./lists";
+import { adminPath, newId } from "./paths";
+import { t } from "./texts";
+import "./ListView.css";
+
+const pageSize = 100;
+
+interface ListViewProps<Item> {
+  section: string;
+  title: string;
+  singular: string;
+  description: string;
+  icon: string;
+  canWrite: boolean;
+  columns: readonly Column<Item>[];
+  readPage: (query: { q: string; limit: number; cursor?: string }, signal: AbortSignal) => Promise<ListPage<Item>>;
+}
+
+/** A searchable list whose rows lead to their editors. */
+export function ListView<Item extends { id: string }>(props: ListViewProps<Item>) {
+  const { section, title, singular, description, icon, canWrite, columns, readPage } = props;
+  const [query, setQuery] = useQueryParameter("q");
+  const q = useDebounced(query.trim());
+  const [shown, setShown] = useState({ q, pages: 1 });
+  const pages = shown.q === q ? shown.pages : 1;
+  const list = useLoad(
+    async (signal) => ({
+      q,
+      ...(await readPages((cursor) => readPage({ q, limit: pageSize, cursor }, signal), pages)),
+    }),
+    [q, pages],
+    { keepPrevious: true },
+  );
+
+  const things = title.toLowerCase();
+  const createButton = canWrite && (
+    <LinkButton to={adminPath(section, newId)} variant="primary" icon={plusIcon}>
+      {t("create", { thing: singular.toLowerCase() })}
+    </LinkButton>
+  );
+  const empty = (searched: string) =>
+    searched ? (
+      <EmptyState
+        icon={searchIcon}
+        title={t("noMatchesTitle", { things, query: searched })}
+        description={t("noMatchesDescription")}
+        action={<Button onClick={() => setQuery("")}>{t("clearSearch")}</Button>}
+      />
+    ) : (
+      <EmptyState icon={icon} title={t("emptyTitle", { things })} description={description} action={createButton} />
+    );
+  const content = ({ items, nextCursor, q: searched }: ListPage<Item> & { q: string }) => {
+    if (list.error !== undefined) return <ErrorState error={list.error} onRetry={list.reload} />;
+    if (items.length === 0) return empty(searched);
+    return (
+      <>
+        <Table label={title} columns={columns} rows={items} link={(item) => adminPath(section, item.id)} />
+        {nextCursor && (
+          <Button className="admin-more" busy={list.loading} onClick={() => setShown({ q, pages: pages + 1 })}>
+            {t("showMore")}
+          </Button>
+        )}
+      </>
+    );
+  };
+  return (
+    <Page title={title} actions={createButton}>
+      <div className="admin-toolbar">
+        <SearchInput label={t("search", { things })} value={query} onChange={(event) => setQuery(event.target.value)} />
+        <p className="muted">{description}</p>
+      </div>
+      <WhenLoaded result={list}>{content}</WhenLoaded>
+    </Page>
+  );
+}

@@ -1,0 +1,13 @@
+import icon from "icons/sliders.svg";
+import type { Area } from "../shell";
+import { AdminPage } from "./AdminPage";
+import { t } from "./texts";
+
+export const adminArea: Area = {
+  path: "/admin",
+  label: t("area"),
+  shortLabel: t("areaShort"),
+  icon,
+  allows: ({ permissions }) => permissions.some((permission) => permission.endsWith(".manage")),
+  Page: AdminPage,
+};

@@ -1,0 +1,83 @@
+import { useState } from "react";
+import { request, useAction, type Versioned } from "../../api";
+import { navigate } from "../../router";
+import { NoAccessPage } from "../../shell";
+import { Field, Input, rejectFields, Section, toast } from "../../ui";
+import { Editor, EditorLoader } from "../Editor";
+import { idProblem, suggestId } from "../identifiers";
+import { adminPath, newId } from "../paths";
+import { t } from "../texts";
+import { useVersion } from "../useVersion";
+import { type DraftObject, toDocument, toDraft } from "./draft";
+import { FormContext } from "./formContext";
+import { displayName, type Kind, type StoredDocument } from "./kind";
+import { loadReferences, type References } from "./references";
+import { SchemaFields } from "./SchemaFields";
+import { WidgetSnippet } from "./WidgetSnippet";
+
+/** The default editor of a configuration kind, generated from the kind's JSON Schema. */
+export function DocumentEditor({ kind, id }: { kind: Kind; id: string }) {
+  if (id === newId && !kind.canWrite) return <NoAccessPage />;
+  const load = (signal: AbortSignal) =>
+    Promise.all([
+      id === newId ? undefined : request<StoredDocument>("GET", `/${kind.id}/{id}`, { path: { id }, signal }),
+      loadReferences(kind.schema, signal),
+    ]);
+  return (
+    <EditorLoader load={load}>
+      {([loaded, references], restart) => (
+        <DocumentForm kind={kind} loaded={loaded} references={references} restart={restart} />
+      )}
+    </EditorLoader>
+  );
+}
+
+interface DocumentFormProps {
+  kind: Kind;
+  loaded: Versioned<StoredDocument> | undefined;
+  references: References;
+  restart: () => void;
+}
+
+function DocumentForm({ kind, loaded, references, restart }: DocumentFormProps) {
+  const [saved, setSaved] = useState(() => toDraft(kind.schema, loaded?.data) as DraftObject);
+  const [draft, setDraft] = useState(saved);
+  const [typedId, setTypedId] = useState<string>();
+  const id = loaded?.data.id ?? typedId ?? suggestId(String(draft.name ?? ""));
+  const path = `/${kind.id}/{id}`;
+  const write = useVersion(loaded);
+
+  const save = useAction(async (overwrite: boolean) => {
+    const { document, problems } = toDocument(kind.schema, draft);
+    rejectFields({ ...problems, "/id": idProblem(id) });
+    await write((precondition) => request("PUT", path, { path: { id }, body: document, ...precondition }), overwrite);
+    setSaved(draft);
+    toast(t("saved", { name: displayName({ ...draft, id }) }));
+    if (!loaded) navigate(adminPath(kind.id, id), { replace: true, force: true });
+  });
+
+  const idField = (
+    <Field label={t("id")} hint={loaded ? undefined : t("idHint")} error={save.fieldErrors["/id"]}>
+      <Input value={id} readOnly={!!loaded} spellCheck={false} onChange={(event) => setTypedId(event.target.value)} />
+    </Field>
+  );
+  return (
+    <Editor
+      title={loaded ? displayName({ ...saved, id }) : t("create", { thing: kind.singular.toLowerCase() })}
+      parent={{ label: kind.title, to: adminPath(kind.id) }}
+      isNew={!loaded}
+      isDirty={JSON.stringify(draft) !== JSON.stringify(saved)}
+      canWrite={kind.canWrite}
+      save={save}
+      restart={restart}
+      remove={() => request("DELETE", path, { path: { id } })}
+      preface={loaded && kind.id === "web-deployments" && <WidgetSnippet id={id} origins={saved.allowedOrigins} />}
+    >
+      <Section title={t("settings")} description={kind.description}>
+        <FormContext.Provider value={{ errors: save.fieldErrors, references }}>
+          <SchemaFields schema={kind.schema} pointer="" value={draft} onChange={setDraft} extra={idField} />
+        </FormContext.Provider>
+      </Section>
+    </Editor>
+  );
+}

@@ -1,0 +1,19 @@
+import { createContext } from "react";
+import type { Draft } from "./draft";
+import type { References } from "./references";
+import type { Schema } from "./schema";
+
+export const FormContext = createContext<{ errors: Readonly<Record<string, string>>; references: References }>({
+  errors: {},
+  references: {},
+});
+
+export interface ValueProps<Value extends Draft = Draft> {
+  label: string;
+  schema: Schema;
+  required: boolean;
+  /** The JSON pointer of the value, under which its error is listed. */
+  pointer: string;
+  value: Value;
+  onChange: (value: Value) => void;
+}

@@ -1,0 +1,62 @@
+/** The part of JSON Schema that configuration kinds use. */
+export interface Schema {
+  type?: string | string[];
+  title?: string;
+  description?: string;
+  default?: unknown;
+  enum?: unknown[];
+  properties?: Record<string, Schema>;
+  required?: string[];
+  items?: Schema;
+  minItems?: number;
+  maxItems?: number;
+  minimum?: number;
+  maximum?: number;
+  maxLength?: number;
+  "x-widget"?: string;
+  /** The path of the list whose IDs are the allowed values, such as `queues`. */
+  "x-references"?: string;
+}
+
+/** How a value is edited. Whatever has no control of its own is edited as JSON text. */
+export type Shape = "string" | "integer" | "number" | "boolean" | "array" | "object" | "json";
+
+export interface Property {
+  name: string;
+  label: string;
+  schema: Schema;
+  required: boolean;
+}
+
+export function shapeOf(schema: Schema): Shape {
+  const type = [schema.type].flat().find((each) => each !== "null");
+  if (type === "object") return schema.properties ? type : "json";
+  if (type === "array") return schema.items ? type : "json";
+  return type === "string" || type === "integer" || type === "number" || type === "boolean" ? type : "json";
+}
+
+export function propertiesOf(schema: Schema): Property[] {
+  return Object.entries(schema.properties ?? {}).map(([name, property]) => ({
+    name,
+    label: property.title ?? inWords(name),
+    schema: property,
+    required: schema.required?.includes(name) ?? false,
+  }));
+}
+
+/** Returns the schema of an array's items. A reference declared on the array applies to each item. */
+export function itemsOf(schema: Schema): Schema {
+  return { "x-references": schema["x-references"], ...schema.items };
+}
+
+/** Returns the paths of all lists that a schema refers to. */
+export function referencesIn(schema: Schema): string[] {
+  const nested = [...Object.values(schema.properties ?? {}), ...(schema.items ? [schema.items] : [])];
+  return [...new Set([schema["x-references"] ?? [], ...nested.map(referencesIn)].flat())];
+}
+
+/** Turns a field's name into a label: "welcomeMessage" gives "Welcome message". */
+export function inWords(name: string): string {
+  const words = name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
+  return (words.charAt(0).toUpperCase() + words.slice(1)).replace(/\b(id|url)\b/gi, (word) => word.toUpperCase());
+}

@@ -1,0 +1,6 @@
+/** Stands for a document that does not exist yet. No ID can contain a tilde. */
+export const newId = "~new";
+
+export function adminPath(section: string, id?: string): string {
+  return id === undefined ? `/admin/${section}` : `/admin/${section}/${encodeURIComponent(id)}`;
+}

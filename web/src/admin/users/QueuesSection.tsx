@@ -1,0 +1,47 @@
+import { useState } from "react";
+import { Banner, Checkbox, SearchInput, Section } from "../../ui";
+import { toggled } from "../lists";
+import { t } from "../texts";
+import { everyDivision, type QueueChoice } from "./routing";
+
+/** With more queues than this, the section has a search box. */
+const searchThreshold = 12;
+
+interface QueuesSectionProps {
+  /** Undefined if the signed-in user may not change routing. */
+  queues: QueueChoice[] | undefined;
+  divisions: string[];
+  value: string[];
+  onChange: (queues: string[]) => void;
+}
+
+/** The queues that an agent is a member of: those of the user's divisions, and any others that are already ticked. */
+export function QueuesSection({ queues, divisions, value, onChange }: QueuesSectionProps) {
+  const [query, setQuery] = useState("");
+  if (!queues) return <Banner tone="warning">{t("needsRoutingRights")}</Banner>;
+  const offered = queues.filter(
+    ({ id, division }) => divisions.includes(everyDivision) || divisions.includes(division) || value.includes(id),
+  );
+  const hasSearch = offered.length > searchThreshold;
+  const shown = offered.filter(({ name }) => !hasSearch || name.toLowerCase().includes(query.trim().toLowerCase()));
+  const spansDivisions = new Set(offered.map((queue) => queue.division)).size > 1;
+  return (
+    <Section title={t("queues")} description={t("queuesDescription")}>
+      {offered.length === 0 && <Banner tone="neutral">{t("noQueues")}</Banner>}
+      {hasSearch && (
+        <SearchInput label={t("searchQueues")} value={query} onChange={(event) => setQuery(event.target.value)} />
+      )}
+      <div className="admin-choices">
+        {shown.map(({ id, name, division }) => (
+          <Checkbox
+            key={id}
+            label={name}
+            hint={spansDivisions ? division : undefined}
+            checked={value.includes(id)}
+            onChange={(checked) => onChange(toggled(value, id, checked))}
+          />
+        ))}
+      </div>
+    </Section>
+  );
+}

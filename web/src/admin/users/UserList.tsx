@@ -1,0 +1,52 @@
+import usersIcon from "icons/people.svg";
+import { api, useLoad, useSession } from "../../api";
+import type { User } from "../../api/generated";
+import { Avatar, Badge, type Column } from "../../ui";
+import { ListView } from "../ListView";
+import { t } from "../texts";
+import { loadRoles } from "./roles";
+import { everyDivision } from "./routing";
+
+export function UserList() {
+  const ownId = useSession().user.id;
+  const roles = useLoad(loadRoles, []).data;
+  const roleName = (id: string) => roles?.find((role) => role.id === id)?.name ?? id;
+  const columns: Column<User>[] = [
+    {
+      header: t("name"),
+      wide: true,
+      cell: ({ id, name }) => (
+        <span className="row">
+          <Avatar name={name} size="small" />
+          <span className="truncate">{name}</span>
+          {id === ownId && <Badge>{t("you")}</Badge>}
+        </span>
+      ),
+    },
+    { header: t("username"), secondary: true, cell: ({ username }) => <span className="muted">{username}</span> },
+    { header: t("roles"), secondary: true, cell: (user) => user.roles.map(roleName).join(", ") },
+    {
+      header: t("divisions"),
+      secondary: true,
+      cell: ({ divisions }) => (divisions.includes(everyDivision) ? t("allDivisions") : divisions.join(", ")),
+    },
+    { header: t("status"), cell: statusBadge },
+  ];
+  return (
+    <ListView
+      section="users"
+      title={t("users")}
+      singular={t("user")}
+      description={t("usersDescription")}
+      icon={usersIcon}
+      canWrite
+      columns={columns}
+      readPage={(query, signal) => api.get("/users", { query, signal })}
+    />
+  );
+}
+
+function statusBadge({ disabled, hasPassword }: User) {
+  if (disabled) return <Badge>{t("disabled")}</Badge>;
+  return hasPassword ? <Badge tone="success">{t("active")}</Badge> : <Badge tone="warning">{t("noPassword")}</Badge>;
+}

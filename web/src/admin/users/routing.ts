@@ -1,0 +1,74 @@
+import { api, hasStatus } from "../../api";
+import type { Queue } from "../../api/generated";
+import { largestPage, readPages } from "../lists";
+
+/** Stands for all divisions in a user's list. */
+export const everyDivision = "*";
+
+/** The division of a queue or agent that names none. */
+const defaultDivision = "default";
+
+export interface QueueChoice {
+  id: string;
+  name: string;
+  division: string;
+}
+
+export async function loadQueues(signal: AbortSignal): Promise<QueueChoice[]> {
+  const { items } = await readPages<Queue>((cursor) =>
+    api.get("/queues", { query: { limit: largestPage, cursor }, signal }),
+  );
+  return items
+    .map(({ id, name, division }) => ({ id, name, division: division ?? defaultDivision }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+/** Returns the agent with a user's ID, or undefined if there is none. */
+export async function loadAgent(id: string, signal?: AbortSignal) {
+  try {
+    return await api.getVersioned("/agents/{id}", { path: { id }, signal });
+  } catch (error) {
+    if (hasStatus(error, 404)) return undefined;
+    throw error;
+  }
+}
+
+interface AgentChange {
+  id: string;
+  name: string;
+  /** The user's name before this change. An agent that had it is renamed too. */
+  formerName: string;
+  /** The user's divisions. The agent must be in one of them, or the user could not act as the agent. */
+  divisions: string[];
+  join: QueueChoice[];
+  leave: string[];
+}
+
+/**
+ * Creates the user's agent or brings it up to date, then changes its memberships. Skills, other settings and the
+ * memberships that are not named stay as they are. After a failure, it is safe to call again.
+ */
+export async function saveAgent({ id, name, formerName, divisions, join, leave }: AgentChange): Promise<void> {
+  const existing = await loadAgent(id);
+  const candidates = [existing?.data.division, ...join.map((queue) => queue.division), ...divisions, defaultDivision];
+  const division = candidates.find(
+    (each) => each && each !== everyDivision && (divisions.includes(each) || divisions.includes(everyDivision)),
+  );
+  if (!existing) {
+    await api.put("/agents/{id}", { path: { id }, body: { name, division }, createOnly: true });
+  } else {
+    const { skills, utilization, reconnectSeconds, managedBy, groups, ...agent } = existing.data;
+    const settings = { skills, utilization, reconnectSeconds, managedBy, groups };
+    const body = { ...settings, division, name: agent.name === formerName ? name : agent.name };
+    if (body.name !== agent.name || body.division !== agent.division) {
+      await api.put("/agents/{id}", { path: { id }, body, ifMatch: existing.etag });
+    }
+  }
+  const memberOf = existing?.data.queues ?? [];
+  for (const queue of join.filter((each) => !memberOf.includes(each.id))) {
+    await api.put("/queues/{id}/members/{agentId}", { path: { id: queue.id, agentId: id }, body: {} });
+  }
+  for (const queue of leave.filter((each) => memberOf.includes(each))) {
+    await api.delete("/queues/{id}/members/{agentId}", { path: { id: queue, agentId: id } });
+  }
+}
