@@ -1,4 +1,4 @@
-import commandIcon from "icons/search.svg";
+import commandIcon from "icons/command.svg";
 import { isWithin, Link, usePath } from "../router";
 import { Icon, openCommandPalette, paletteShortcut, Tooltip } from "../ui";
 import type { Area } from "./area";

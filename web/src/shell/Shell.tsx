@@ -55,6 +55,7 @@ function CurrentPage({ areas, allAreas }: ShellProps) {
       label: t("goTo", { area: label }),
       group: t("navigationGroup"),
       icon,
+      priority: -1,
       run: () => navigate(path),
     })),
   );

@@ -32,11 +32,12 @@ export function UserMenu() {
     ...themes.map((name) => ({
       id: `shell.theme.${name}`,
       label: t("useTheme", { name: t(`theme.${name}`) }),
-      group,
+      group: t("theme"),
       icon: themeIcons[name],
+      priority: -2,
       run: () => chooseTheme(name),
     })),
-    ...accountCommands,
+    ...accountCommands.map((command) => ({ ...command, priority: -3 })),
   ]);
 
   return (

@@ -12,6 +12,8 @@ export interface Command {
   shortcut?: string;
   /** Further words that find the command. */
   keywords?: string;
+  /** The palette lists higher priorities first. The default is 0; commands that are always there use less. */
+  priority?: number;
   run: () => void;
 }
 
@@ -58,7 +60,7 @@ export function searchCommands(all: readonly Command[], query: string): Command[
       const text = `${label} ${group} ${keywords}`.toLowerCase();
       return words.every((word) => text.includes(word));
     })
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => rank(a) - rank(b) || (b.priority ?? 0) - (a.priority ?? 0));
   const groups = [...new Set(found.map((command) => command.group))];
   return groups.flatMap((group) => found.filter((command) => command.group === group));
 }

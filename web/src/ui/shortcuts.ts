@@ -1,10 +1,11 @@
-// A shortcut is written as "mod+k", "alt+shift+a" or "mod+enter". `mod` is Command on Apple's systems, else Control.
+// A shortcut is written as "mod+k", "alt+shift+a" or "mod+enter". `mod` is Control. On Apple's systems, `mod` is
+// Command and `alt` is Control with Option, because Option alone types letters such as ç and ß.
 
 const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 const keyLabels: Record<string, string> = {
   mod: isApple ? "⌘" : "Ctrl",
-  alt: isApple ? "⌥" : "Alt",
+  alt: isApple ? "⌃⌥" : "Alt",
   shift: isApple ? "⇧" : "Shift",
   enter: "↵",
   escape: "Esc",
@@ -25,8 +26,8 @@ export function matchesShortcut(event: KeyPress, shortcut: string): boolean {
   const key = (/^[a-z0-9]+$/i.test(event.key) ? event.key : (physical ?? event.key)).toLowerCase();
   return (
     key === parts.at(-1) &&
-    (isApple ? event.metaKey : event.ctrlKey) === parts.includes("mod") &&
-    !(isApple ? event.ctrlKey : event.metaKey) &&
+    event.ctrlKey === parts.includes(isApple ? "alt" : "mod") &&
+    event.metaKey === (isApple && parts.includes("mod")) &&
     event.altKey === parts.includes("alt") &&
     event.shiftKey === parts.includes("shift")
   );

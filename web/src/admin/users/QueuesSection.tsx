@@ -1,15 +1,16 @@
 import { useState } from "react";
+import type { Queue } from "../../api/generated";
 import { Banner, Checkbox, SearchInput, Section } from "../../ui";
 import { toggled } from "../lists";
 import { t } from "../texts";
-import { everyDivision, type QueueChoice } from "./routing";
+import { covers } from "./routing";
 
 /** With more queues than this, the section has a search box. */
 const searchThreshold = 12;
 
 interface QueuesSectionProps {
   /** Undefined if the signed-in user may not change routing. */
-  queues: QueueChoice[] | undefined;
+  queues: Queue[] | undefined;
   divisions: string[];
   value: string[];
   onChange: (queues: string[]) => void;
@@ -19,9 +20,7 @@ interface QueuesSectionProps {
 export function QueuesSection({ queues, divisions, value, onChange }: QueuesSectionProps) {
   const [query, setQuery] = useState("");
   if (!queues) return <Banner tone="warning">{t("needsRoutingRights")}</Banner>;
-  const offered = queues.filter(
-    ({ id, division }) => divisions.includes(everyDivision) || divisions.includes(division) || value.includes(id),
-  );
+  const offered = queues.filter(({ id, division }) => covers(divisions, division) || value.includes(id));
   const hasSearch = offered.length > searchThreshold;
   const shown = offered.filter(({ name }) => !hasSearch || name.toLowerCase().includes(query.trim().toLowerCase()));
   const spansDivisions = new Set(offered.map((queue) => queue.division)).size > 1;
@@ -36,7 +35,7 @@ export function QueuesSection({ queues, divisions, value, onChange }: QueuesSect
           <Checkbox
             key={id}
             label={name}
-            hint={spansDivisions ? division : undefined}
+            hint={spansDivisions && division ? division : undefined}
             checked={value.includes(id)}
             onChange={(checked) => onChange(toggled(value, id, checked))}
           />

@@ -59,7 +59,10 @@ function UserForm({ data, restart }: { data: UserFormData; restart: () => void }
           </div>
         </FieldGroup>
         <DivisionsField
-          known={[...(data.queues ?? []).map((queue) => queue.division), ...(data.loaded?.data.divisions ?? [])]}
+          known={[
+            ...(data.queues ?? []).flatMap((queue) => queue.division ?? []),
+            ...(data.loaded?.data.divisions ?? []),
+          ]}
           value={values.divisions}
           error={errorUnder("/divisions")}
           onChange={(divisions) => set("divisions", divisions)}

@@ -5,22 +5,16 @@ import { largestPage, readPages } from "../lists";
 /** Stands for all divisions in a user's list. */
 export const everyDivision = "*";
 
-/** The division of a queue or agent that names none. */
-const defaultDivision = "default";
-
-export interface QueueChoice {
-  id: string;
-  name: string;
-  division: string;
+/** Returns whether a user with these divisions sees something in `division`. Everyone sees what has none. */
+export function covers(divisions: string[], division: string | null | undefined): boolean {
+  return !division || divisions.includes(division) || divisions.includes(everyDivision);
 }
 
-export async function loadQueues(signal: AbortSignal): Promise<QueueChoice[]> {
+export async function loadQueues(signal: AbortSignal): Promise<Queue[]> {
   const { items } = await readPages<Queue>((cursor) =>
     api.get("/queues", { query: { limit: largestPage, cursor }, signal }),
   );
-  return items
-    .map(({ id, name, division }) => ({ id, name, division: division ?? defaultDivision }))
-    .sort((a, b) => a.name.localeCompare(b.name));
+  return items.sort((a, b) => a.name.localeCompare(b.name));
 }
 
 /** Returns the agent with a user's ID, or undefined if there is none. */
@@ -38,9 +32,9 @@ interface AgentChange {
   name: string;
   /** The user's name before this change. An agent that had it is renamed too. */
   formerName: string;
-  /** The user's divisions. The agent must be in one of them, or the user could not act as the agent. */
+  /** The user's divisions. An agent outside them is moved into one of them. */
   divisions: string[];
-  join: QueueChoice[];
+  join: Queue[];
   leave: string[];
 }
 
@@ -50,10 +44,12 @@ interface AgentChange {
  */
 export async function saveAgent({ id, name, formerName, divisions, join, leave }: AgentChange): Promise<void> {
   const existing = await loadAgent(id);
-  const candidates = [existing?.data.division, ...join.map((queue) => queue.division), ...divisions, defaultDivision];
-  const division = candidates.find(
-    (each) => each && each !== everyDivision && (divisions.includes(each) || divisions.includes(everyDivision)),
-  );
+  const division =
+    existing && covers(divisions, existing.data.division)
+      ? existing.data.division
+      : [...join.map((queue) => queue.division), ...divisions].find(
+          (each) => each && each !== everyDivision && covers(divisions, each),
+        );
   if (!existing) {
     await api.put("/agents/{id}", { path: { id }, body: { name, division }, createOnly: true });
   } else {

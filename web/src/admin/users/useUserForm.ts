@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { ApiError, api, errorMessage, refreshSession, useAction, useSession, type Versioned } from "../../api";
-import type { User } from "../../api/generated";
+import type { Queue, User } from "../../api/generated";
 import { navigate } from "../../router";
 import { passwordProblem } from "../../shell";
 import { useFields } from "../../state";
@@ -10,14 +10,14 @@ import { adminPath } from "../paths";
 import { t } from "../texts";
 import { useVersion } from "../useVersion";
 import type { RoleChoice } from "./roles";
-import { type QueueChoice, saveAgent } from "./routing";
+import { saveAgent } from "./routing";
 
 export interface UserFormData {
   /** Undefined for a new user. */
   loaded: Versioned<User> | undefined;
   roles: RoleChoice[];
   /** Undefined if the signed-in user may not change routing. */
-  queues: QueueChoice[] | undefined;
+  queues: Queue[] | undefined;
   memberOf: string[];
 }
 
@@ -52,7 +52,6 @@ export function useUserForm({ loaded, roles, queues, memberOf }: UserFormData) {
       "/id": idProblem(id),
       "/password": body.password && passwordProblem(body.password),
       "/roles": body.roles.length === 0 && t("chooseRole"),
-      "/divisions": body.divisions.length === 0 && t("chooseDivision"),
     });
     await write((precondition) => api.putVersioned("/users/{id}", { path: { id }, body, ...precondition }), overwrite);
     setStoredId(id);
