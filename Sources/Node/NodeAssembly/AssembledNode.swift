@@ -22,9 +22,13 @@ public struct AssembledNode: Sendable {
 
     private let configuration: NodeConfiguration
     private let credentials: Credentials
+    private let hasTestClock: Bool
     private let logger: Logger
 
-    public init(_ configuration: NodeConfiguration, _ credentials: Credentials, logger: Logger) {
+    /// - Parameter testClock: lets an administrator move the time forward (docs/contributor/test-clock.md).
+    public init(_ configuration: NodeConfiguration, _ credentials: Credentials, testClock: Bool = false, logger: Logger)
+    {
+        hasTestClock = testClock
         self.configuration = configuration
         self.credentials = credentials
         self.logger = logger
@@ -39,9 +43,10 @@ public struct AssembledNode: Sendable {
             numberOfThreads: configuration.loops == 0 ? System.coreCount : configuration.loops)
         let controlLoop = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let storage = try openStorage(at: clock.now)
+        let entityClock = try entityClock(clock, storage)
         let map = try await ClusterEntry(configuration: configuration, credentials: credentials, logger: logger)
             .map(storage, group: controlLoop)
-        let node = try makeNode(map, clock, entityLoops, controlLoop, storage)
+        let node = try makeNode(map, clock, entityClock, entityLoops, controlLoop, storage)
         let transport = makeTransport(node, entityLoops, controlLoop)
         node.start(transport: transport)
         let follower = CentreFollower(node: node, zones: { TimeZones.offsets(of: $0) })
@@ -54,7 +59,7 @@ public struct AssembledNode: Sendable {
                 "tandem.shards": "\(node.map.groups(on: node.id).count)",
                 "tandem.epoch": "\(node.settings.incarnation)",
             ])
-        for (role, token) in try credentials.developmentTokens(now: clock.now) {
+        for (role, token) in try credentials.developmentTokens(now: entityClock.now) {
             print("development token, \(role): \(token)")
         }
         let check = FounderCheck(
@@ -123,8 +128,27 @@ public struct AssembledNode: Sendable {
         return storage
     }
 
+    /// Data that a test clock has moved ahead needs that clock: with real time, its timers would stand still.
+    private func entityClock(_ real: SystemClock, _ storage: NodeStorage) throws -> any NodeClock {
+        let directory = configuration.data.directory
+        let offset: Int64
+        do { offset = try storage.testClockOffsetSeconds() } catch {
+            throw Failure("\(directory): the offset of the test clock cannot be read: \(error)", code: 1)
+        }
+        if hasTestClock {
+            logger.warning("the test clock is on", metadata: ["tandem.offsetSeconds": "\(offset)"])
+            return TestClock(real: real, offsetSeconds: offset, store: storage.storeTestClock)
+        }
+        guard offset == 0 else {
+            throw Failure(
+                "\(directory): a test clock has moved this data \(offset) seconds ahead. "
+                    + "Start the node with --test-clock, or delete the directory.", code: 2)
+        }
+        return real
+    }
+
     private func makeNode(
-        _ map: ShardMap, _ clock: SystemClock, _ loops: MultiThreadedEventLoopGroup,
+        _ map: ShardMap, _ clock: SystemClock, _ entityClock: any NodeClock, _ loops: MultiThreadedEventLoopGroup,
         _ control: MultiThreadedEventLoopGroup, _ storage: NodeStorage
     ) throws -> ClusterNode {
         var entropy = SystemRandomNumberGenerator()
@@ -187,7 +211,7 @@ public struct AssembledNode: Sendable {
         return ClusterNode(
             node,
             world: NodeWorld(
-                clock: clock, loops: loops.makeIterator().map { NIOEntityLoop($0) },
+                clock: clock, entityClock: entityClock, loops: loops.makeIterator().map { NIOEntityLoop($0) },
                 control: NIOEntityLoop(control.next()), log: log, shelf: storage.shelf,
                 load: { [load = ProcessorLoad(cores: System.coreCount)] in load.thousandths },
                 disk: { [thread = storage.thread] in thread.counters.figures },

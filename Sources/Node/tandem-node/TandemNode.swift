@@ -18,6 +18,8 @@ struct TandemNode: AsyncParsableCommand {
 
     @Option(name: .customLong("config"), help: "The node's configuration file (YAML).") var file: String
     @Flag(help: "Check the configuration and the files that it names, say what is wrong, and end.") var check = false
+    @Flag(help: "For tests: let an administrator move the time forward. Needs tokens.developmentKey.")
+    var testClock = false
 
     func run() async throws {
         do { try await start() } catch let failure as Failure {
@@ -30,12 +32,17 @@ struct TandemNode: AsyncParsableCommand {
         let configuration = try readConfiguration()
         let logger = makeLogger(configuration)
         let credentials = try Credentials(configuration)
+        if testClock, configuration.tokens.developmentKey == nil {
+            throw Failure(
+                "--test-clock is refused with production credentials: \(file) has no tokens.developmentKey.\n"
+                    + "The node did not start; nothing was changed.", code: 2)
+        }
         if check {
             print("\(file): the configuration of node \(configuration.node) is fine")
             return
         }
         SchedulingPolicy.preferThroughput()
-        try await AssembledNode(configuration, credentials, logger: logger).run()
+        try await AssembledNode(configuration, credentials, testClock: testClock, logger: logger).run()
     }
 
     private func readConfiguration() throws -> NodeConfiguration {

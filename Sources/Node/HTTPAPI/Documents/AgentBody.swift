@@ -38,7 +38,7 @@ enum AgentBody {
         return .object(members)
     }
 
-    private static func status(_ live: AgentView?) -> String {
+    static func status(_ live: AgentView?) -> String {
         guard let live, live.onQueue else { return "offQueue" }
         if live.notResponding { return "notResponding" }
         if live.slots.contains(where: { $0.reservation == nil && $0.isInHand }) { return "interacting" }

@@ -26,6 +26,18 @@ enum CustomerBody {
         return .object(members)
     }
 
+    /// Enough of a customer to recognise it in a search result.
+    static func match(_ view: CustomerView) -> JSONValue {
+        func identifiers(_ kind: CustomerIdentifier.Kind) -> JSONValue {
+            .list(view.identifiers.filter { $0.kind == kind }.map { .text($0.value) })
+        }
+        return .fields([
+            "id": .text(view.id.key), "name": view.profile.name.map { .text($0) },
+            "segment": view.profile.segment.map { .text($0) }, "emails": identifiers(.email),
+            "phones": identifiers(.phone),
+        ])
+    }
+
     /// What the body says, and for the rest what was there before.
     /// - Throws: a 422 problem with every text that is no identifier of its kind.
     static func read(

@@ -5,20 +5,20 @@ import Routing
 /// One agent's part in a conversation, in JSON.
 struct SegmentBody {
     let id: SegmentID
-    private let queue: QueueID
-    private let agent: AgentID
+    let queue: QueueID
+    let agent: AgentID
     private var role = SegmentRole.owner
     private let state: String
     private var offered: Instant?
     private var connected: Instant?
     private var ended: Instant?
-    private var code: String?
+    private(set) var code: String?
     private var codeByDefault = false
     private var notes: String?
     /// The codes that may be given, while one may be.
     private var codes: [String]?
     /// Why it was offered to this agent; nil where that is not known.
-    private var receipt: Receipt?
+    private(set) var receipt: Receipt?
 
     /// By this time segments stand in order.
     var order: Instant { offered ?? connected ?? .distantFuture }

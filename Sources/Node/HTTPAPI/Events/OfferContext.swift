@@ -14,12 +14,12 @@ struct OfferContext {
     private let services: APIServices
     private let end: Instant
 
-    init(services: APIServices) { (self.services, end) = (services, services.now + Self.patience) }
+    init(services: APIServices) { (self.services, end) = (services, services.realNow + Self.patience) }
 
     /// - Returns: `{"degraded": true}` where nobody could tell in time; where only the key store could not, that beside all but
     ///   what is sealed.
     func read(_ customer: CustomerID, for conversation: String, hasWaited: Bool) async -> JSONValue {
-        let end = hasWaited ? min(end, services.now + Self.secondPatience) : end
+        let end = hasWaited ? min(end, services.realNow + Self.secondPatience) : end
         guard let group = try? await CustomerGroup(of: customer, services, mayBeOld: true, until: end) else {
             return ["id": .text(customer.key), "degraded": true]
         }

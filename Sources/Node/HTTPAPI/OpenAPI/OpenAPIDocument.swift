@@ -26,10 +26,16 @@ enum OpenAPIDocument {
                         RequestTrace.header, "The caller's place in a trace; one that cannot be read is ignored.",
                         ["type": "string"])
                 ],
-                "schemas": ["Problem": Schema.problem.openAPI],
+                "schemas": components(routes),
                 "responses": .object(problems.map { .init($0.name, problem($0.note)) }),
             ],
         ]
+    }
+
+    /// The named schemas that the routes use, in order of their names.
+    private static func components(_ routes: [Route]) -> JSONValue {
+        let named = Schema.either([.problem] + routes.flatMap(\.schemas)).namedSchemas
+        return .object(named.sorted { $0.name < $1.name }.map { .init($0.name, $0.schema.openAPI) })
     }
 
     private static let about =
@@ -55,7 +61,7 @@ enum OpenAPIDocument {
     private static func problem(_ note: String) -> JSONValue {
         [
             "description": .text(note),
-            "content": ["application/problem+json": ["schema": ["$ref": "#/components/schemas/Problem"]]],
+            "content": ["application/problem+json": ["schema": Schema.problem.openAPI]],
         ]
     }
 
@@ -177,6 +183,17 @@ enum OpenAPIDocument {
 }
 
 extension Route {
+    /// The schemas of the request body and of the responses.
+    fileprivate var schemas: [Schema] {
+        let request: [Schema] =
+            switch body {
+            case .unread: []
+            case .empty: [.noFields]
+            case .json(let schema), .optional(let schema), .lines(let schema): [schema]
+            }
+        return request + answers.compactMap(\.schema)
+    }
+
     /// The problems that the route may answer with.
     var problemStatuses: Set<Int> {
         var statuses: Set<Int> = [400, 406, 500]
@@ -185,7 +202,7 @@ extension Route {
         if template.contains("{") || !query.isEmpty { statuses.insert(404) }
         if isConditional, method != "GET" { statuses.insert(412) }
         if ["POST", "PATCH", "DELETE"].contains(method) { statuses.insert(409) }
-        if template.hasSuffix("/customer") { statuses.insert(409) }
+        if method == "PUT", template.hasSuffix("/customer") { statuses.insert(409) }
         if template.contains("/offers/") { statuses.insert(410) }
         if template.hasSuffix("/conversations") || !query.filter({ $0.name == "drainTo" }).isEmpty {
             statuses.insert(422)

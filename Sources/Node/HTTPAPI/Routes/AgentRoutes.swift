@@ -19,7 +19,8 @@ enum AgentRoutes {
         Route(
             method: "PUT", template: "\(Route.base)/agents/{id}/direct-call",
             summary: "Say that an agent is in a call that no queue has sent, or no more",
-            roles: [.admin, .supervisor, .integration, .agent], body: .json(.object([.required("active", .flag)])),
+            roles: [.admin, .supervisor, .integration, .agent],
+            body: .json(.object("DirectCallInput", [.required("active", .flag)])),
             answers: [
                 .init(
                     status: 200, note: "The agent as it is now; utilization.countsDirectCalls keeps other calls away.",
@@ -32,7 +33,7 @@ enum AgentRoutes {
             answers: [
                 .init(
                     status: 200, note: "All of them.",
-                    schema: .object([.required("items", .list(.offer)), .required("asOf", .time)]))
+                    schema: .object("OfferList", [.required("items", .list(.offer)), .required("asOf", .time)]))
             ], handler: offers),
         Route(
             method: "POST", template: "\(Route.base)/offers/{id}/accept", summary: "Take an offer", roles: [.agent],

@@ -19,7 +19,7 @@ enum BackupRoutes {
             answers: [
                 .init(
                     status: 200, note: "A page, sometimes an empty one; without nextCursor it is the last.",
-                    schema: .backup(.backupRecord))
+                    schema: .backup("BackupRecordPage", .backupRecord))
             ], handler: read),
         Route(
             method: "GET", template: "\(path)/keys", summary: "Read the next keys, which open a backup",
@@ -28,13 +28,15 @@ enum BackupRoutes {
                 .init(
                     status: 200, note: "Nobody who is to be forgotten is among them.",
                     schema: .backup(
-                        .backupKeys, .optional("lastErasure", .lastErasure, "On the first page; to be told back.")))
+                        "BackupKeysPage", .backupKeys,
+                        .optional("lastErasure", .lastErasure, "On the first page; to be told back.")))
             ], handler: readKeys),
         Route(
             method: "POST", template: "\(path)/keys/written",
             summary: "Say that keys which were read have replaced all older ones",
             roles: [.admin],
-            body: .json(.object([.required("lastErasure", .lastErasure, "As their first page said.")])),
+            body: .json(
+                .object("WrittenKeysInput", [.required("lastErasure", .lastErasure, "As their first page said.")])),
             answers: [.init(status: 204, note: "Erasures that waited for these keys are done.", schema: nil)],
             handler: wroteKeys),
         Route(

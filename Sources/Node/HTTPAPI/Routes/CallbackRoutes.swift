@@ -54,7 +54,7 @@ enum CallbackRoutes {
         Route(
             method: "POST", template: "\(one)/attempts", summary: "Say how the call to the customer went",
             roles: [.admin, .integration, .agent],
-            body: .json(.object([.required("outcome", Schema.choice(of: DialOutcome.self))])),
+            body: .json(.object("CallbackAttemptInput", [.required("outcome", Schema.choice(of: DialOutcome.self))])),
             answers: [
                 .init(
                     status: 200, note: "Connected, scheduled for the next attempt, or at its end.",
@@ -63,7 +63,7 @@ enum CallbackRoutes {
         Route(
             method: "POST", template: "\(Route.base)/conversations/{id}/callback",
             summary: "Turn waiting into a callback; it keeps its place", roles: [.admin, .integration],
-            body: .json(.object([number, scheduledAt, timeZone])),
+            body: .json(.object("CallbackConversionInput", [number, scheduledAt, timeZone])),
             answers: [.init(status: 200, note: "The customer may hang up.", schema: .conversation)], handler: convert),
     ]
 

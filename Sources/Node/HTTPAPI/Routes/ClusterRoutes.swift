@@ -49,7 +49,7 @@ enum ClusterRoutes {
                 "incarnation": member.map { .text("\($0.incarnation)") },
                 "load": member.map { .number(Double($0.metadata.load) / 1_000) },
                 "since": isThis ? nil : member.map { .time($0.since) },
-                "uptimeSeconds": isThis ? .number((services.now - services.started).seconds) : nil,
+                "uptimeSeconds": isThis ? .number((services.realNow - services.started).seconds) : nil,
             ])
         }
         return APIAnswer(

@@ -9,8 +9,12 @@ extension ConversationRoutes {
     static let explanations: [Route] = [
         Route(
             method: "GET", template: "\(one)/explanations", summary: "Tell why each offer was made",
-            roles: .everyReader,
-            answers: [.init(status: 200, note: "A receipt for each offer, oldest first.", schema: .explanations)],
+            roles: Role.everyReaderAnd([.agent]),
+            answers: [
+                .init(
+                    status: 200, note: "A receipt for each offer, oldest first; an agent gets those of its own offers.",
+                    schema: .explanations)
+            ],
             handler: explanations),
         Route(
             method: "GET", template: "\(one)/explanation", summary: "Tell why it waits now", roles: .everyReader,
@@ -24,9 +28,9 @@ extension ConversationRoutes {
 
     private static func explanations(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let now = services.now
-        let found = try await body(request.parameter("id"), request, services)
+        let segments = try await ConversationAccess(request, services).explainedSegments(services)
         let queues = services.follower.current.queues
-        let items = found.segments.compactMap { segment in
+        let items = segments.compactMap { segment in
             segment.explanation { queues[$0].map { request.principal.sees(division: $0.document.division) } ?? false }
         }
         return APIAnswer(200, ["items": .list(items), "asOf": .time(now)])

@@ -47,12 +47,7 @@ extension ConversationRoutes {
     private static func readMessages(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
         let cursor = try request.archiveCursor()
-        let found = try await body(request.parameter("id"), request, services)
-        let (view, principal) = (found.view, request.principal)
-        let oversees = !principal.isOnlyAgent && principal.sees(division: view.work.division)
-        guard oversees || principal.agent.map(found.concerns) ?? false else {
-            throw Problem.forbidden("Only an agent who has or had the customer, or is asked to, reads its messages")
-        }
+        let view = try await ConversationAccess(request, services).conversation.view
         if let customer = view.work.identification.customer {
             try await services.accesses.note(.messages, of: [customer], by: request, services)
         }
@@ -67,14 +62,5 @@ extension ConversationView {
     /// The agent may know already that it has the customer: it has accepted to join, or the owner has let go.
     fileprivate func isAbout(toAdmit agent: AgentID) -> Bool {
         participants.contains { $0.agent == agent && ($0.role == .conference ? !$0.talks : isLeaving) }
-    }
-}
-
-extension ConversationBody {
-    /// Not one who has only declined it, or let it ring.
-    fileprivate func concerns(_ agent: AgentID) -> Bool {
-        if let live, live.agent == agent, live.state == .alerting || live.state == .connected { return true }
-        return view.participants.contains { $0.agent == agent }
-            || view.segments.contains { $0.agent == agent && $0.connected != nil }
     }
 }

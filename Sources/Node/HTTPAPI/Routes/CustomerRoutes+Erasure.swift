@@ -50,7 +50,7 @@ extension CustomerRoutes {
     /// Waits until the customer is gone, so that whoever reads next finds nobody; not for conversations that go on.
     /// The wish is committed, so no failure here is one of the request.
     private static func progress(of asked: Erasure, _ services: APIServices) async -> Erasure {
-        let end = services.now + erasingPatience
+        let end = services.realNow + erasingPatience
         var erasure = asked
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
             try? await Task.sleep(for: erasingPause)

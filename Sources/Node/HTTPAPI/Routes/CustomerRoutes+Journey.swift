@@ -10,21 +10,22 @@ extension CustomerRoutes {
     /// Events of which a page is chosen: with a filter that few pass it may be shorter than asked for.
     private static let searched = 2_000
 
+    static let journeyQuery =
+        ArchiveList.page + [
+            .init(name: "from", schema: .time, note: "At this time or later."),
+            .init(name: "to", schema: .time, note: "Before this time."),
+            .init(name: "types", schema: .text(1...1_000), note: "Of these types, with commas between."),
+            .init(name: "conversation", schema: .text(1...300), note: "Of this conversation."),
+        ]
+    static let journeyPage = Route.Answer(
+        status: 200, note: "A page; it may be shorter than the limit, and even empty, before the last one.",
+        schema: .page(.journeyEventView))
+
     static let journeys: [Route] = [
         Route(
             method: "GET", template: path, summary: "Read what happened with a customer, the newest first",
             roles: roles,
-            query: ArchiveList.page + [
-                .init(name: "from", schema: .time, note: "At this time or later."),
-                .init(name: "to", schema: .time, note: "Before this time."),
-                .init(name: "types", schema: .text(1...1_000), note: "Of these types, with commas between."),
-                .init(name: "conversation", schema: .text(1...300), note: "Of this conversation."),
-            ],
-            answers: [
-                .init(
-                    status: 200, note: "A page; it may be shorter than the limit, and even empty, before the last one.",
-                    schema: .page(.journeyEventView))
-            ], handler: read),
+            query: journeyQuery, answers: [journeyPage], handler: read),
         Route(
             method: "POST", template: path, summary: "Add an event to a customer's journey",
             roles: [.admin, .integration],
@@ -42,7 +43,7 @@ extension CustomerRoutes {
         Route(
             method: "PUT", template: "\(Route.base)/conversations/{id}/customer",
             summary: "Say whose an anonymous conversation is", roles: [.admin, .supervisor, .integration, .agent],
-            body: .json(.object([.required("customer", .identifier)])),
+            body: .json(.object("CustomerLinkInput", [.required("customer", .identifier)])),
             answers: [.init(status: 200, note: "The customer's journey has it.", schema: .conversation)],
             handler: identify),
     ]
@@ -54,16 +55,23 @@ extension CustomerRoutes {
         // Also says that the leader of its shard leads still.
         let asked = try await find(request.parameter("id"), services)
         let group = asked.merged.isEmpty ? nil : try await CustomerGroup(of: asked.id, services)
+        return try await journey(of: group?.members ?? [asked], asOf: began, request, services)
+    }
+
+    /// Returns the requested page of these customers' common journey, and records the access.
+    static func journey(
+        of members: [CustomerView], asOf began: Instant, _ request: APIRequest, _ services: APIServices
+    ) async throws -> APIAnswer {
         let limit = Paging(request).limit
         let from = try request.time("from")
         let types = request.query["types"].map { Set($0.split(separator: ",").map(String.init)) }
         let conversation = request.query["conversation"]
         var cursor = try request.archiveCursor()
-        try await services.accesses.note(.journey, of: (group?.members ?? [asked]).map(\.id), by: request, services)
+        try await services.accesses.note(.journey, of: members.map(\.id), by: request, services)
         let centre = try await services.rules()
         let isFiltered = types != nil || conversation != nil
         var events = JourneyReader(
-            group?.members ?? [asked], after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
+            members, after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
         var items: [JSONValue] = []
         var seen = 0
         while items.count < limit, seen < searched {
@@ -115,7 +123,7 @@ extension CustomerRoutes {
 
     private static func identify(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let text = request.parameter("id")
-        let before = try await ConversationRoutes.body(text, request, services)
+        let before = try await ConversationAccess(request, services).conversation
         let customer = try await find(request.body["customer"]?.text ?? "", services).id
         guard
             case .view(let view) = try await services.system.conversation(before.view.id).perform(.identify(customer))

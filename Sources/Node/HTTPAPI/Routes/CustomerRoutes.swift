@@ -12,6 +12,15 @@ enum CustomerRoutes {
     static let roles: [Role] = [.admin, .supervisor, .integration]
     private static let changeTries = 10
 
+    static let identifierQuery = CustomerIdentifier.Kind.allCases.map {
+        Route.QueryParameter(
+            name: $0.rawValue, schema: .text(1...CustomerIdentifier.longest, pattern(of: $0)),
+            note: "Those who have it.")
+    }
+    static let oneIdentifier = Route.QueryRule(
+        names: CustomerIdentifier.Kind.allCases.map(\.rawValue), note: "Exactly one identifier.",
+        keywords: ["minProperties": 1, "maxProperties": 1], isRequired: true)
+
     static let routes: [Route] = [
         Route(
             method: "POST", template: all, summary: "Create a customer", roles: roles, body: .json(.customer),
@@ -19,14 +28,7 @@ enum CustomerRoutes {
             handler: create),
         Route(
             method: "GET", template: all, summary: "Find customers by an identifier", roles: roles + [.compliance],
-            query: CustomerIdentifier.Kind.allCases.map {
-                .init(
-                    name: $0.rawValue, schema: .text(1...CustomerIdentifier.longest, pattern(of: $0)),
-                    note: "Those who have it.")
-            },
-            queryRule: .init(
-                names: CustomerIdentifier.Kind.allCases.map(\.rawValue), note: "Exactly one identifier.",
-                keywords: ["minProperties": 1, "maxProperties": 1], isRequired: true),
+            query: identifierQuery, queryRule: oneIdentifier,
             answers: [.init(status: 200, note: "All who have it.", schema: .page(.customerView))], handler: list),
         Route(
             method: "POST", template: "\(all)/resolve", summary: "Say whose an identifier is", roles: roles,
@@ -52,12 +54,13 @@ enum CustomerRoutes {
             handler: change),
         Route(
             method: "POST", template: "\(one)/merge", summary: "Say that another customer is the same",
-            roles: roles, body: .json(.object([.required("customer", .identifier, "Who turned out to be this one.")])),
+            roles: roles,
+            body: .json(.object("MergeInput", [.required("customer", .identifier, "Who turned out to be this one.")])),
             answers: [.init(status: 200, note: "Both are told as one.", schema: .customerView)]
         ) { try await merge($0, $1, CustomerCommand.merge) },
         Route(
             method: "POST", template: "\(one)/unmerge", summary: "Say that a merged customer is somebody else",
-            roles: roles, body: .json(.object([.required("customer", .identifier)])),
+            roles: roles, body: .json(.object("UnmergeInput", [.required("customer", .identifier)])),
             answers: [.init(status: 200, note: "Each has again all that is its own.", schema: .customerView)]
         ) { try await merge($0, $1, CustomerCommand.unmerge) },
     ]
@@ -99,6 +102,13 @@ enum CustomerRoutes {
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
+        let found = try await holders(request, services)
+        try await services.accesses.note(.found, of: found.map(\.id), by: request, services)
+        return .page(found.map { CustomerBody.view($0, at: services.now) }, nil, asOf: began)
+    }
+
+    /// Returns the customers who have the one identifier in the request's query.
+    static func holders(_ request: APIRequest, _ services: APIServices) async throws -> [CustomerView] {
         let asked = CustomerIdentifier.Kind.allCases.filter { request.query[$0.rawValue] != nil }
         guard asked.count == 1, let kind = asked.first, let text = request.query[kind.rawValue] else {
             throw Problem.malformed(
@@ -107,20 +117,19 @@ enum CustomerRoutes {
         }
         guard let identifier = CustomerIdentifier(kind, text) else {
             // It has the form, but nobody can have it: too many bytes, say.
-            if pattern(of: kind).map(text.fits(pattern:)) ?? true { return .page([], nil, asOf: began) }
+            if pattern(of: kind).map(text.fits(pattern:)) ?? true { return [] }
             throw Problem.malformedQuery(kind.rawValue, "must be \(CustomerBody.form(of: kind))")
         }
-        var items: [JSONValue] = []
+        var found: [CustomerView] = []
         let holders = try await services.system.identifier(identifier).perform(.holders).holders
         for holder in holders {
             // One that has just let it go is still named.
             guard case .view(let view) = try await services.system.customer(holder).perform(.view),
                 view.identifiers.contains(identifier)
             else { continue }
-            try await services.accesses.note(.found, of: [holder], by: request, services)
-            items.append(CustomerBody.view(view, at: services.now))
+            found.append(view)
         }
-        return APIAnswer(200, .fields(["items": .list(items), "asOf": .time(began)]))
+        return found
     }
 
     private static func resolve(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

@@ -16,12 +16,14 @@ enum JoinRoutes {
         Route(
             method: "POST", template: tokens, summary: "Make a token with which one node can join", roles: [.admin],
             body: .json(
-                .object([
-                    .optional("node", .identifier, "The only node that it is for; any when absent."),
-                    .optional(
-                        "expiresInSeconds", .integer(60...longestLife), standard: .integer(standardLife),
-                        "How long it holds."),
-                ])),
+                .object(
+                    "JoinTokenInput",
+                    [
+                        .optional("node", .identifier, "The only node that it is for; any when absent."),
+                        .optional(
+                            "expiresInSeconds", .integer(60...longestLife), standard: .integer(standardLife),
+                            "How long it holds."),
+                    ])),
             answers: [
                 .init(status: 201, note: "The token; it is shown this once.", schema: .newJoinToken)
             ], handler: create),
@@ -38,12 +40,15 @@ enum JoinRoutes {
         Route(
             method: "POST", template: floor, summary: "Let newer forms be written; there is no way back",
             roles: [.admin],
-            body: .json(.object([.required("floor", .integer(1...Int64(UInt32.max)), "What every member reads.")])),
+            body: .json(
+                .object(
+                    "VersionFloorInput",
+                    [.required("floor", .integer(1...Int64(UInt32.max)), "What every member reads.")])),
             answers: [.init(status: 204, note: "It holds from now on.", schema: nil)], handler: raiseFloor),
     ]
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let secret = try JoinSecret.make()
+        let secret = JoinSecret.make()
         let digest = JoinSecret.digest(secret)
         let id = "jt-" + digest.prefix(5).map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
         let life = request.body["expiresInSeconds"]?.integer ?? standardLife

@@ -16,24 +16,28 @@ enum PlacementRoutes {
                 method: "POST", template: "\(Route.base)/cluster/rebalance",
                 summary: "Even out replicas, leaders and bytes over the nodes", roles: [.admin],
                 body: .json(
-                    .object([
-                        dryRun,
-                        .optional(
-                            "maxConcurrentMoves", .integer(1...16),
-                            "Shards that move at a time; \(ClusterState.usualConcurrency) when absent."),
-                        .optional(
-                            "maxMoves", .integer(1...Int64(ShardMap.groupLimit)),
-                            "The first so many steps of the plan; all when absent."),
-                    ])),
+                    .object(
+                        "RebalanceInput",
+                        [
+                            dryRun,
+                            .optional(
+                                "maxConcurrentMoves", .integer(1...16),
+                                "Shards that move at a time; \(ClusterState.usualConcurrency) when absent."),
+                            .optional(
+                                "maxMoves", .integer(1...Int64(ShardMap.groupLimit)),
+                                "The first so many steps of the plan; all when absent."),
+                        ])),
                 answers: [planned, begun], handler: rebalance),
             Route(
                 method: "POST", template: "\(Route.base)/cluster/shards/{n}/move",
                 summary: "Move a replica of a shard to another node", roles: [.admin],
                 body: .json(
-                    .object([
-                        .required("from", .text(1...64), "A node that keeps the shard."),
-                        .required("to", .text(1...64), "A node that does not."),
-                    ])), answers: [begun], handler: move),
+                    .object(
+                        "ShardMoveInput",
+                        [
+                            .required("from", .text(1...64), "A node that keeps the shard."),
+                            .required("to", .text(1...64), "A node that does not."),
+                        ])), answers: [begun], handler: move),
             node("drain", "Empty a node, so that it can be stopped for long or removed") { .drain($0) },
             node("replace", "Put what a lost node kept on others") { .replace($0) },
             Route(
@@ -61,7 +65,9 @@ enum PlacementRoutes {
             method: "GET", template: "\(Route.base)/cluster/operations/{id}", summary: "Show an operation",
             roles: [.admin, .compliance],
             answers: [
-                .init(status: 200, note: "Its steps and progress.", schema: .either([.operation, .erasure]))
+                .init(
+                    status: 200, note: "Its steps and progress.",
+                    schema: .named("OperationOrErasure", .either([.operation, .erasure])))
             ],
             handler: show),
         Route(
@@ -79,7 +85,7 @@ enum PlacementRoutes {
     ) -> Route {
         Route(
             method: "POST", template: "\(Route.base)/cluster/nodes/{id}/\(action)", summary: summary, roles: [.admin],
-            body: .optional(.object([dryRun])), answers: [planned, begun],
+            body: .optional(.object("DryRunInput", [dryRun])), answers: [planned, begun],
             handler: { request, services in
                 let wish = command(NodeID(request.parameter("id")))
                 if request.body["dryRun"]?.flag == true { return try await rehearse(wish, request, services) }

@@ -18,7 +18,8 @@ enum ShardRoutes {
         Route(
             method: "POST", template: "\(Route.base)/cluster/shards/{n}/transfer-leader",
             summary: "Let another node lead a shard", roles: [.admin],
-            body: .json(.object([.required("to", .text(1...64), "A node that keeps the shard.")])),
+            body: .json(
+                .object("LeaderTransferInput", [.required("to", .text(1...64), "A node that keeps the shard.")])),
             answers: [
                 .init(status: 200, note: "The node leads the shard.", schema: .shardLeader)
             ], handler: transfer),

@@ -12,8 +12,9 @@ extension Schema {
     ]
 
     /// A page of one cluster: keys of another one are of no use.
-    static func backup(_ item: Schema, _ more: Field...) -> Schema {
+    static func backup(_ name: String, _ item: Schema, _ more: Field...) -> Schema {
         .object(
+            name,
             [
                 .required(
                     "cluster", .text(0...64),
@@ -26,14 +27,17 @@ extension Schema {
     /// Names one reading of all keys.
     static let lastErasure = Schema.integer(0...Int64.max)
 
-    package static let backupRecord = Schema.object(recordFields)
+    package static let backupRecord = Schema.object("BackupRecord", recordFields)
     /// A record with the keys that are kept apart.
     package static let restoredRecord = Schema.object(
+        "RestoredRecord",
         recordFields + [
             .optional("keys", content, "Those of its customer or conversation; who has none was forgotten.")
         ])
-    package static let backupKeys = Schema.object([
-        .optional("customer", .text(1...64)), .optional("conversation", .text(1...64), "In place of customer."),
-        .required("keys", content),
-    ])
+    package static let backupKeys = Schema.object(
+        "BackupKeys",
+        [
+            .optional("customer", .text(1...64)), .optional("conversation", .text(1...64), "In place of customer."),
+            .required("keys", content),
+        ])
 }

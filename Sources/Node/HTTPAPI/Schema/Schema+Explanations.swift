@@ -3,31 +3,33 @@ import Routing
 
 /// Receipts, and why something waits (routing-semantics 12).
 extension Schema {
-    private static let anyText = Schema.text(0...65_536)
-    private static let count = Schema.integer(0...Int64.max)
     private static let counts = Schema.map(.free(0...64), count, maximum: 1_000)
-    private static let anyNumber = Schema.number(
-        -Double.greatestFiniteMagnitude...Double.greatestFiniteMagnitude, step: nil)
     private static let stage = Schema.choice(StageProgress.Stage.names)
 
-    private static let candidate = Schema.object([
-        .required("agent", anyText), .required("idleSince", .time),
-        .optional("score", count, "As a preferred agent."),
-        .optional("proficiency", anyNumber, "The average over the skills asked."),
-        .optional("load", anyNumber, "The share of capacity in use."),
-    ])
+    private static let candidate = Schema.object(
+        "Candidate",
+        [
+            .required("agent", anyText), .required("idleSince", .time),
+            .optional("score", count, "As a preferred agent."),
+            .optional("proficiency", anyNumber, "The average over the skills asked."),
+            .optional("load", anyNumber, "The share of capacity in use."),
+        ])
 
-    private static let crew = Schema.object([
-        .required("total", count), .required("onQueue", count), .required("free", count, "With room for more."),
-        .required("lacking", counts, "Of the free ones, by skill."),
-        .required("excluded", count, "Free ones whom the interaction does not ask."),
-        .required("inLaterRings", count, "Members of rings that were not open yet."),
-    ])
+    private static let crew = Schema.object(
+        "CandidateCounts",
+        [
+            .required("total", count), .required("onQueue", count), .required("free", count, "With room for more."),
+            .required("lacking", counts, "Of the free ones, by skill."),
+            .required("excluded", count, "Free ones whom the interaction does not ask."),
+            .required("inLaterRings", count, "Members of rings that were not open yet."),
+        ])
 
-    private static let beaten = Schema.object([
-        .required("queue", anyText), .required("rank", anyNumber), .required("ordering", choice(of: Ordering.self)),
-        .required("queueOrder", .integer(Int64.min...Int64.max), "Of that queue among the agent's."),
-    ])
+    private static let beaten = Schema.object(
+        "CompetingQueue",
+        [
+            .required("queue", anyText), .required("rank", anyNumber), .required("ordering", choice(of: Ordering.self)),
+            .required("queueOrder", .integer(Int64.min...Int64.max), "Of that queue among the agent's."),
+        ])
 
     /// What time has done to a wait.
     private static let course: [Field] = [
@@ -37,6 +39,7 @@ extension Schema {
     ]
 
     private static let receipt = Schema.object(
+        "Explanation",
         [
             .required("segment", anyText), .required("queue", anyText), .required("agent", anyText),
             .required("role", choice(of: SegmentRole.self)), .required("outcome", anyText, "The state of the segment."),
@@ -55,7 +58,8 @@ extension Schema {
             .optional("position", count, "Those before it could not be given to this agent."),
             .optional("waiting", count), .required("stage", stage), .optional("ring", count),
             .optional(
-                "preferredAgents", .list(.object([.required("agent", anyText), .required("score", count)])),
+                "preferredAgents",
+                .list(.object("ScoredAgent", [.required("agent", anyText), .required("score", count)])),
                 "Those it had aimed at by then, free or not."),
             .required("groups", .list(anyText), "Opened by rings and rules."),
             .required("skills", .list(.anything), "Asked at that moment."),
@@ -65,9 +69,11 @@ extension Schema {
             .required("queueVersion", count, "Of the queue's settings."),
         ] + course)
 
-    package static let explanations = Schema.object([.required("items", .list(receipt)), .required("asOf", .time)])
+    package static let explanations = Schema.object(
+        "ExplanationList", [.required("items", .list(receipt)), .required("asOf", .time)])
 
     package static let explanation = Schema.object(
+        "WaitExplanation",
         [
             .required("conversation", anyText), .required("state", .choice(conversationStates)),
             .required("queue", anyText), .required("asOf", .time), .optional("waitingSince", .time),

@@ -12,18 +12,22 @@ extension Schema {
             "RFC 5545, such as FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR: the start says from when on, and its time of day."),
     ]
 
-    static let schedule = Schema.object([
-        .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
-        .required("timeZone", .text(1...64), "An IANA name, such as Europe/Zurich."),
-        .required("openings", .list(.object(span), 1...ScheduleDocument.openingLimit, unique: nil)),
-    ])
+    static let schedule = Schema.object(
+        "ScheduleInput",
+        [
+            .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
+            .required("timeZone", .text(1...64), "An IANA name, such as Europe/Zurich."),
+            .required("openings", .list(.object("Opening", span), 1...ScheduleDocument.openingLimit, unique: nil)),
+        ])
 
-    private static let action = Schema.object([
-        .required("kind", .choice(["message", "transfer", "callback", "end"])),
-        .optional("text", .text(1...4_096), "Of a message."),
-        .optional("queue", .identifier, "Where a transfer leads: this, or a number."),
-        .optional("number", .text(1...64)),
-    ])
+    private static let action = Schema.object(
+        "ServiceLineAction",
+        [
+            .required("kind", .choice(["message", "transfer", "callback", "end"])),
+            .optional("text", .text(1...4_096), "Of a message."),
+            .optional("queue", .identifier, "Where a transfer leads: this, or a number."),
+            .optional("number", .text(1...64)),
+        ])
 
     /// One level more than there may be, which is then refused by name.
     private static func menu(_ levels: Int = MenuOption.levelLimit + 1) -> Schema {
@@ -32,40 +36,54 @@ extension Schema {
             .optional("queue", .identifier, "Absent: the line's."),
             .optional("skills", asked, "Beside those of the line."), .optional("priority", priority),
         ]
+        let level = MenuOption.levelLimit + 2 - levels
         let behind = levels > 1 ? [Field.optional("menu", menu(levels - 1), "Absent: a final choice.")] : []
-        return .object([
-            .required("options", .list(.object(option + behind), 1...MenuOption.optionLimit, unique: "digit"))
-        ])
+        return .object(
+            "MenuLevel\(level)",
+            [
+                .required(
+                    "options",
+                    .list(
+                        .object("MenuOptionLevel\(level)", option + behind), 1...MenuOption.optionLimit, unique: "digit"
+                    ))
+            ])
     }
 
-    static let serviceLine = Schema.object([
-        .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
-        .optional("division", .identifier),
-        .optional(
-            "addresses", .list(.text(1...320), 0...ServiceLine.addressLimit, unique: ""),
-            "Numbers and addresses at which customers come in; each belongs to one line."),
-        .optional("schedule", .identifier, "Absent: always open."),
-        .optional(
-            "specialDays",
-            .list(
-                .object([.required("name", name)] + span + [.required("action", action)]),
-                0...ServiceLine.specialDayLimit, unique: nil),
-            "By the clock of the schedule's zone; they come before the usual hours, and the first that applies counts."),
-        .optional(
-            "emergency", .object([.required("active", .flag), .required("action", action)]), "Comes before all others."),
-        .optional("closedAction", action, "Absent: end."), .required("queue", .identifier),
-        .optional("skills", asked), .optional("language", .identifier), .optional("priority", priority, standard: 0),
-        .later("table"),
-        .optional("menu", menu(), "What callers choose by keys; at most four levels of nine options."),
-    ])
+    static let serviceLine = Schema.object(
+        "ServiceLineInput",
+        [
+            .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
+            .optional("division", .identifier),
+            .optional(
+                "addresses", .list(.text(1...320), 0...ServiceLine.addressLimit, unique: ""),
+                "Numbers and addresses at which customers come in; each belongs to one line."),
+            .optional("schedule", .identifier, "Absent: always open."),
+            .optional(
+                "specialDays",
+                .list(
+                    .object("SpecialDay", [.required("name", name)] + span + [.required("action", action)]),
+                    0...ServiceLine.specialDayLimit, unique: nil),
+                "By the clock of the schedule's zone; they come before the usual hours, and the first that applies counts."
+            ),
+            .optional(
+                "emergency", .object("Emergency", [.required("active", .flag), .required("action", action)]),
+                "Comes before all others."),
+            .optional("closedAction", action, "Absent: end."), .required("queue", .identifier),
+            .optional("skills", asked), .optional("language", .identifier),
+            .optional("priority", priority, standard: 0),
+            .later("table"),
+            .optional("menu", menu(), "What callers choose by keys; at most four levels of nine options."),
+        ])
 
-    static let moment = Schema.object([.optional("at", .time, "Absent, now.")])
+    static let moment = Schema.object("ServiceLineEvaluationInput", [.optional("at", .time, "Absent, now.")])
 
-    package static let reception = Schema.object([
-        .required("at", .time), .required("state", choice(of: Reception.State.self)),
-        .optional("specialDay", .text(0...200)), .optional("action", action, "What happens instead of letting in."),
-        .optional("until", .time, "When that changes, within a year."),
-        .optional("queue", .identifier, "While it is open."), .required("skills", .list(.anything)),
-        .optional("language", .identifier), .required("priority", priority),
-    ])
+    package static let reception = Schema.object(
+        "ServiceLineEvaluation",
+        [
+            .required("at", .time), .required("state", choice(of: Reception.State.self)),
+            .optional("specialDay", .text(0...200)), .optional("action", action, "What happens instead of letting in."),
+            .optional("until", .time, "When that changes, within a year."),
+            .optional("queue", .identifier, "While it is open."), .required("skills", .list(.anything)),
+            .optional("language", .identifier), .required("priority", priority),
+        ])
 }

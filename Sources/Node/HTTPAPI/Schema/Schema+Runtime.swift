@@ -3,24 +3,31 @@ import Routing
 
 /// The bodies of what happens at run time.
 extension Schema {
-    static let presence = Schema.object([
-        .required("presence", .choice(Presence.allCases.map(\.description))),
-        .required("onQueue", .flag, "True only with presence available."),
-    ])
+    static let presence = Schema.object(
+        "PresenceInput",
+        [
+            .required("presence", .choice(Presence.allCases.map(\.description))),
+            .required("onQueue", .flag, "True only with presence available."),
+        ])
 
-    static let contact = Schema.object([
-        .optional("email", .text(1...320)), .optional("phone", .text(1...64)), .optional("handle", .text(1...255)),
-        .optional("externalId", .text(1...255)),
-    ])
+    static let contact = Schema.object(
+        "Contact",
+        [
+            .optional("email", .text(1...320)), .optional("phone", .text(1...64)), .optional("handle", .text(1...255)),
+            .optional("externalId", .text(1...255)),
+        ])
 
-    private static let consent = Schema.object([
-        .required("purpose", .identifier, "As recording, or marketing.sms."), .required("granted", .flag),
-        .optional("time", .time, "When the customer said so; now, if it is not said."),
-        .optional("source", .text(1...200), "Where the customer said so."),
-    ])
+    private static let consent = Schema.object(
+        "Consent",
+        [
+            .required("purpose", .identifier, "As recording, or marketing.sms."), .required("granted", .flag),
+            .optional("time", .time, "When the customer said so; now, if it is not said."),
+            .optional("source", .text(1...200), "Where the customer said so."),
+        ])
 
     /// What is known of a customer; each list has all of its kind.
     static let customer = Schema.object(
+        "CustomerInput",
         [
             .optional("name", .text(1...500)), .optional("segment", .identifier, "As rules name it."),
             .optional("attributes", attributes),
@@ -41,19 +48,22 @@ extension Schema {
         .optional("attributes", .map(.free(1...64), .text(0...200), maximum: JourneyEvent.attributeLimit)),
     ]
 
-    static let journeyEvent = Schema.object(event)
-    static let customerEvent = Schema.object([.required("customer", .identifier)] + event)
+    static let journeyEvent = Schema.object("JourneyEventInput", event)
+    static let customerEvent = Schema.object("JourneyEventLine", [.required("customer", .identifier)] + event)
 
     static let asked = Schema.list(
-        .object([
-            .required("skill", .identifier), .optional("minimumProficiency", proficiency),
-            .optional("maximumProficiency", proficiency),
-            .optional("supplementary", .flag, standard: false, "A cascade may give it up."),
-        ]), 0...50, unique: "skill")
+        .object(
+            "SkillRequest",
+            [
+                .required("skill", .identifier), .optional("minimumProficiency", proficiency),
+                .optional("maximumProficiency", proficiency),
+                .optional("supplementary", .flag, standard: false, "A cascade may give it up."),
+            ]), 0...50, unique: "skill")
     private static let attributes = Schema.map(
         .free(1...64), .text(0...4_096), maximum: NewConversation.attributeLimit)
 
     static let newConversation = Schema.object(
+        "ConversationInput",
         [
             .required("mediaType", mediaType),
             .optional(
@@ -67,12 +77,15 @@ extension Schema {
                     + "belongs to the same conversation, for the queue's threadingHours after its end: 200."),
         ] + newInteraction)
 
-    static let secondMedium = Schema.object([
-        .required("mediaType", .choice(MediaType.routed.filter { $0 != .workitem }.map(\.description))),
-        .optional("queue", .identifier, "On whose behalf; the conversation's own, if it is not said."),
-    ])
+    static let secondMedium = Schema.object(
+        "InteractionInput",
+        [
+            .required("mediaType", .choice(MediaType.routed.filter { $0 != .workitem }.map(\.description))),
+            .optional("queue", .identifier, "On whose behalf; the conversation's own, if it is not said."),
+        ])
 
     static let newCallback = Schema.object(
+        "CallbackInput",
         [
             CallbackRoutes.number, CallbackRoutes.scheduledAt, CallbackRoutes.timeZone,
             .optional("owner", .identifier, "The agent who is to call, and is waited for, there or not."),
@@ -80,6 +93,7 @@ extension Schema {
         ] + newInteraction)
 
     static let newWorkItem = Schema.object(
+        "WorkItemInput",
         [
             .required("name", .text(1...500)),
             .optional(
@@ -108,22 +122,28 @@ extension Schema {
         .optional(
             "preferredAgents",
             .list(
-                .object([
-                    .required("agent", .identifier), .optional("score", .integer(0...100), standard: 100),
-                ]), 0...TargetedAgents.preferredLimit, unique: "agent"),
+                .object(
+                    "PreferredAgent",
+                    [
+                        .required("agent", .identifier), .optional("score", .integer(0...100), standard: 100),
+                    ]), 0...TargetedAgents.preferredLimit, unique: "agent"),
             "Asked before others, as the queue's stage `preferred` says."),
         .optional(
             "routing",
-            .object([
-                .optional("direct", .identifier, "The agent for whom it waits first; member of the queue or not."),
-                .optional(
-                    "lastAgent", .identifier, "Whom the customer talked with last, for the queue's stage `lastAgent`."),
-            ])),
+            .object(
+                "RoutingTargets",
+                [
+                    .optional("direct", .identifier, "The agent for whom it waits first; member of the queue or not."),
+                    .optional(
+                        "lastAgent", .identifier,
+                        "Whom the customer talked with last, for the queue's stage `lastAgent`."),
+                ])),
         .optional("label", .identifier, "Counts in utilization beside the medium."),
     ]
 
-    static let conversationChange = Schema.object(changes)
+    static let conversationChange = Schema.object("ConversationChange", changes)
     static let callbackChange = Schema.object(
+        "CallbackChange",
         [CallbackRoutes.number, CallbackRoutes.scheduledAt, CallbackRoutes.timeZone] + changes)
 
     private static let changes: [Field] = [
@@ -135,44 +155,56 @@ extension Schema {
         .optional("attributes", attributes, "All of them, in place of those before."),
     ]
 
-    static let transfer = Schema.object([
-        .optional("queue", .identifier, "This, or an agent."),
-        .optional("agent", .identifier, "Asked for a minute before the queue's backup is; on queue."),
-        .optional(
-            "keepAge", .flag, standard: false, "With a queue: it stands there where it would after its whole wait."),
-        .optional("priority", priority), .optional("skills", asked, "In place of those before."),
-        .optional(
-            "external", .text(1...64),
-            "For a call: a number outside, among the queue's callback.allowedNumbers. Nothing else is said then; here it ends."
-        ),
-    ])
+    static let transfer = Schema.object(
+        "TransferInput",
+        [
+            .optional("queue", .identifier, "This, or an agent."),
+            .optional("agent", .identifier, "Asked for a minute before the queue's backup is; on queue."),
+            .optional(
+                "keepAge", .flag, standard: false, "With a queue: it stands there where it would after its whole wait."),
+            .optional("priority", priority), .optional("skills", asked, "In place of those before."),
+            .optional(
+                "external", .text(1...64),
+                "For a call: a number outside, among the queue's callback.allowedNumbers. Nothing else is said then; here it ends."
+            ),
+        ])
 
-    static let assignment = Schema.object([
-        .required("agent", .identifier, "On queue, unless it is forced."),
-        .optional("force", .flag, standard: false, "Connected at once, whatever the agent has in hand."),
-    ])
+    static let assignment = Schema.object(
+        "AssignmentInput",
+        [
+            .required("agent", .identifier, "On queue, unless it is forced."),
+            .optional("force", .flag, standard: false, "Connected at once, whatever the agent has in hand."),
+        ])
 
-    static let taking = Schema.object([
-        .optional("agent", .identifier, "Who takes it; an agent's own token says it too.")
-    ])
+    static let taking = Schema.object(
+        "TakeInput",
+        [
+            .optional("agent", .identifier, "Who takes it; an agent's own token says it too.")
+        ])
 
-    static let participation = Schema.object([
-        .optional("agent", .identifier, "Absent: who asks, who is there at once."),
-        .optional(
-            "role", .choice(["conference", "monitor", "coach"]), standard: "conference",
-            "Supervisors may monitor, heard by nobody, and coach, heard by the agent only."),
-    ])
+    static let participation = Schema.object(
+        "ParticipantInput",
+        [
+            .optional("agent", .identifier, "Absent: who asks, who is there at once."),
+            .optional(
+                "role", .choice(["conference", "monitor", "coach"]), standard: "conference",
+                "Supervisors may monitor, heard by nobody, and coach, heard by the agent only."),
+        ])
 
-    static let consult = Schema.object([
-        .optional("queue", .identifier, "This, or an agent."),
-        .optional("agent", .identifier, "On queue, with room for one more."),
-        .optional("priority", priority), .optional("skills", asked, "In place of those of the conversation."),
-    ])
+    static let consult = Schema.object(
+        "ConsultInput",
+        [
+            .optional("queue", .identifier, "This, or an agent."),
+            .optional("agent", .identifier, "On queue, with room for one more."),
+            .optional("priority", priority), .optional("skills", asked, "In place of those of the conversation."),
+        ])
 
-    static let wrapUp = Schema.object([
-        .required("code", .text(1...64), "One of the segment's wrapUpCodes."), .optional("notes", .text(0...4_096)),
-    ])
+    static let wrapUp = Schema.object(
+        "WrapUpInput",
+        [
+            .required("code", .text(1...64), "One of the segment's wrapUpCodes."), .optional("notes", .text(0...4_096)),
+        ])
 
     /// Calls that take no body also take an empty object.
-    static let noFields = Schema.object([])
+    static let noFields = Schema.object("EmptyInput", [])
 }

@@ -39,7 +39,7 @@ struct APIResponder {
     private func response(to request: Request, on channel: any Channel) async -> Response {
         let isHead = request.head.method == .head
         let trace = RequestTrace(continuing: request.head.headerFields.value(Self.traceField))
-        let began = services.now
+        let began = services.realNow
         // Who may not ask has no line of the trace, or anybody could fill the log.
         var isAdmitted = false
         do {
@@ -70,7 +70,7 @@ struct APIResponder {
     /// The line of this node about a traced request; those of the calls that it made have its span as their parent.
     private func tell(_ request: Request, _ trace: RequestTrace, since began: Instant, status: Int) {
         guard trace.isSampled else { return }
-        let now = services.now
+        let now = services.realNow
         guard let leftOut = services.node.traces.admit(at: now) else { return }
         var metadata: Logger.Metadata = [
             "trace": "\(trace.id)", "span": "\(trace.context.spanText)",

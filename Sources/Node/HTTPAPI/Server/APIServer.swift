@@ -50,6 +50,7 @@ public struct APIServer: Service {
     public static let patience = Duration.seconds(4)
 
     private let settings: Settings
+    private let routes: [Route]
     private let services: APIServices
     private let group: any EventLoopGroup
     private let executor: @Sendable (any EventLoop) -> any TaskExecutor
@@ -79,11 +80,13 @@ public struct APIServer: Service {
         self.logger = logger
         self.listening = listening
         self.beforeClosing = beforeClosing
+        let testClock = system.node.world.entityClock as? TestClock
+        routes = APIRoutes.all + (testClock.map { TestClockRoutes(clock: $0).routes } ?? [])
         services = APIServices(
             system: system, follower: follower, configuration: ConfigurationMirror(system: system),
             conversations: conversations, tokens: tokens, version: settings.version,
             zones: settings.zones, started: system.node.world.clock.now, feeds: EventFeeds(), logger: logger,
-            document: OpenAPIDocument.make(APIRoutes.all, version: settings.version))
+            document: OpenAPIDocument.make(routes, version: settings.version))
     }
 
     /// Serves until a graceful shutdown or cancellation.
@@ -96,7 +99,7 @@ public struct APIServer: Service {
                 maxHeaderFieldCount: UnreadableRequest.fieldLimit))
         let (tls, limit) = (settings.tls, settings.requestLimit)
         let drain = ConnectionDrain()
-        let responder = APIResponder(table: RouteTable(APIRoutes.all), services: services)
+        let responder = APIResponder(table: RouteTable(routes), services: services)
         let server = try HTTPServerBuilder { [executor] responder in
             let http = HTTP1Channel(responder: responder, configuration: configuration)
             let plain = FrontedChannel(base: http) { RequestDeadline(limit: limit) }

@@ -28,7 +28,10 @@ struct APIServices: Sendable {
     let nobody = Principal(TokenClaims(subject: "", roles: [], divisions: [], expires: .distantFuture))
 
     var node: ClusterNode { system.node }
-    var now: Instant { node.world.clock.now }
+    /// The time of the contact centre, which a test clock moves.
+    var now: Instant { node.world.entityClock.now }
+    /// The time for timeouts and durations.
+    var realNow: Instant { node.world.clock.now }
 
     /// How often and after which pauses a word that is still on its way to an entity is waited for.
     static let pauses: [Duration] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
@@ -68,8 +71,9 @@ struct APIServices: Sendable {
 
 extension APIServices {
     /// Makes a call with the time that is left; with the usual patience where there is no end.
+    /// - Parameter end: by ``realNow``.
     func call<Reply: Sendable>(until end: Instant?, _ call: () async throws -> Reply) async throws -> Reply {
-        guard let left = end.map({ $0 - now }) else { return try await call() }
+        guard let left = end.map({ $0 - realNow }) else { return try await call() }
         guard left > .zero else { throw CallError.notExecuted(.expired) }
         return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
     }

@@ -16,7 +16,7 @@ struct Identifying {
 
     init(_ services: APIServices) {
         self.services = services
-        end = services.now + Self.patience
+        end = services.realNow + Self.patience
     }
 
     /// What is not known in time changes nothing: it is routed as anybody's.

@@ -1,3 +1,5 @@
+import JSONDocuments
+
 /// Rules for header fields that more than one route has.
 enum RequestHeaders {
     static let keyLimit = 255

@@ -44,9 +44,9 @@ enum Supervision {
         guard let deed = deeds["\(route.method) \(route.template.dropFirst(Route.base.count))"] else { return route }
         var audited = route
         switch route.body {
-        case .empty: audited.body = .optional(.object([reason]))
-        case .json(.object(let fields)): audited.body = .json(.object(fields + [reason]))
-        case .optional(.object(let fields)): audited.body = .optional(.object(fields + [reason]))
+        case .empty: audited.body = .optional(.object("InterventionInput", [reason]))
+        case .json(.named(let name, let schema)): audited.body = .json(.adding([reason], to: schema, as: name))
+        case .optional(.named(let name, let schema)): audited.body = .optional(.adding([reason], to: schema, as: name))
         case .unread, .json, .optional, .lines: break
         }
         audited.handler = { request, services in

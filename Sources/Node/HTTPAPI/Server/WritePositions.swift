@@ -64,7 +64,7 @@ extension Route {
     /// Lists and statistics, which are what has an `asOf`. Those of the cluster have to answer while shards do not.
     var takesPosition: Bool {
         guard method == "GET", !template.hasPrefix("\(Self.base)/cluster"),
-            case .object(let fields)? = answers.first?.schema
+            case .object(let fields)? = answers.first?.schema?.unwrapped
         else { return false }
         return fields.contains { $0.name == "asOf" }
     }

@@ -65,6 +65,24 @@ public struct NodeStorage: Sendable {
         try SnapshotStore(try POSIXDisk(root: directory)).keep([1], as: Self.foundingNote)
     }
 
+    private static let testClockNote = "test-clock"
+
+    /// How far a test clock has moved this directory ahead of real time; 0 if none has.
+    /// - Throws: ``SnapshotError`` or ``WireError`` if the stored value cannot be read.
+    public func testClockOffsetSeconds() throws -> Int64 {
+        guard let bytes = try SnapshotStore(try POSIXDisk(root: directory)).kept(Self.testClockNote) else { return 0 }
+        var reader = ByteReader(bytes)
+        return try reader.read(Int64.self)
+    }
+
+    /// Stores the offset of the test clock for the next start.
+    /// - Throws: ``DiskError``; the old offset stays.
+    public func storeTestClock(offsetSeconds: Int64) throws {
+        var writer = ByteWriter()
+        writer.write(offsetSeconds)
+        try SnapshotStore(try POSIXDisk(root: directory)).keep(writer.bytes, as: Self.testClockNote)
+    }
+
     /// Writes what waits and ends the thread.
     public func close() { thread.stop() }
 }

@@ -200,7 +200,7 @@ extension ClusterNode {
     func open(_ groups: [ShardID]) {
         for group in groups {
             let executor = ShardExecutor(loop: world.loops[Int(group.number) % world.loops.count])
-            let shard = Shard(group, executor: executor, node: self, clock: world.clock)
+            let shard = Shard(group, executor: executor, node: self, clock: world.entityClock)
             shards.withLock { $0[group] = shard }
             let core = ShardCore.Settings(
                 id: group, map: settings.map, table: settings.table, newEpoch: settings.incarnation,

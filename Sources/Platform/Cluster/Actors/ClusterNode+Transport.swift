@@ -108,9 +108,9 @@ extension ClusterNode: TransportDelegate {
             let slot = slot(for: frame, input, to: payload.entity, from: peer)
             let arrived = world.clock.now
             let patience = Span.milliseconds(Int64(frame.remainingMilliseconds))
-            shard.enter { shard in
+            shard.enter { [clock = world.clock] shard in
                 shard.input { core, now in
-                    if frame.remainingMilliseconds > 0, now - arrived > patience {
+                    if frame.remainingMilliseconds > 0, clock.now - arrived > patience {
                         return core.refuse(slot, .notExecuted(.expired))
                     }
                     if frame.method == KeyList.question {

@@ -223,10 +223,12 @@ extension ClusterNode {
             let traced = traced(context.trace, .typed(command), to: entity, on: shardID, complete)
             let complete = isCurrent ? shard.executor.callers.counted(traced) : traced
             // A call that waits for its loop may come too late; one that is taken up at once cannot.
-            let deadline = isCurrent ? Instant.distantFuture : world.clock.now + context.patience
-            return shard.enter { shard in
+            let deadline = isCurrent ? nil : world.clock.now + context.patience
+            return shard.enter { [clock = world.clock] shard in
                 shard.input { core, now in
-                    guard now <= deadline else { return core.refuse(.local(complete), .notExecuted(.expired)) }
+                    if let deadline, clock.now > deadline {
+                        return core.refuse(.local(complete), .notExecuted(.expired))
+                    }
                     core.request(entity, .typed(command), key: key, slot: .local(complete), at: now)
                 }
             }

@@ -15,6 +15,8 @@ actor Shard {
     private var wakes: [Instant] = []
     /// A clock that is set anew makes no timer later than this.
     private static let longestSleep = Span.seconds(10)
+    /// Batches of timers that ``resumeTimers()`` fires at once; the loop fires the rest.
+    private static let catchUpRounds = 1_000
     private var isPerforming = false
 
     init(_ id: ShardID, executor: ShardExecutor, node: ClusterNode, clock: any NodeClock) {
@@ -87,6 +89,19 @@ actor Shard {
     private func wake(_ scheduled: Instant) {
         wakes.removeAll { $0 == scheduled }
         input { $0.wake(at: $1) }
+    }
+
+    func pauseTimers() { core?.areTimersPaused = true }
+
+    /// Fires the timers that are due, and schedules the next one by the clock as it is now.
+    func resumeTimers() {
+        guard let core else { return }
+        core.areTimersPaused = false
+        wakes = []
+        for _ in 0..<Self.catchUpRounds {
+            input { $0.wake(at: $1) }
+            guard core.isLeading, let next = core.nextDue, next <= clock.now else { return }
+        }
     }
 
     /// Where the streams to other shards end, and whether they have brought all up to `earlier`; nil unless it leads.

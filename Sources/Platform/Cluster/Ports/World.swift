@@ -17,7 +17,10 @@ public protocol EntityLoop: AnyObject, Sendable {
 
 /// Everything that a node needs of the world, so that the simulator can be one.
 public struct NodeWorld: Sendable {
+    /// Measures timeouts, elections and gossip.
     public let clock: any NodeClock
+    /// The time that entities and their timers see. It differs from ``clock`` only on a node with a test clock.
+    public let entityClock: any NodeClock
     /// Shards are spread over these.
     public let loops: [any EntityLoop]
     /// Runs no entity code: membership.
@@ -36,9 +39,12 @@ public struct NodeWorld: Sendable {
     /// Seeds every random decision of the node; another at each start.
     public let seed: UInt64
 
-    /// - Parameter control: the first of `loops` if there is none of its own.
+    /// - Parameters:
+    ///   - entityClock: `clock` if absent.
+    ///   - control: the first of `loops` if there is none of its own.
     public init(
-        clock: any NodeClock, loops: [any EntityLoop], control: (any EntityLoop)? = nil, log: any ShardLog,
+        clock: any NodeClock, entityClock: (any NodeClock)? = nil, loops: [any EntityLoop],
+        control: (any EntityLoop)? = nil, log: any ShardLog,
         shelf: (any SnapshotShelf)? = nil,
         load: @escaping @Sendable () -> UInt16 = { 0 }, disk: @escaping @Sendable () -> DiskFigures = { DiskFigures() },
         certificateEnds: @escaping @Sendable () -> Instant? = { nil }, sealer: any Sealer = NoSealer(), seed: UInt64
@@ -46,6 +52,7 @@ public struct NodeWorld: Sendable {
         self.sealer = sealer
         precondition(!loops.isEmpty, "a node needs a loop")
         self.clock = clock
+        self.entityClock = entityClock ?? clock
         self.loops = loops
         self.control = control ?? loops[0]
         self.load = load

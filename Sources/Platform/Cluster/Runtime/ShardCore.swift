@@ -130,6 +130,8 @@ final class ShardCore {
     }
     /// See ``forgetTimers()``.
     private var hasLostTimers = false
+    /// No entity timer fires while a test clock is being moved.
+    var areTimersPaused = false
 
     /// The term in which this replica leads; nil while it follows.
     var term: UInt64?
@@ -265,6 +267,7 @@ final class ShardCore {
     func wake(at clock: Instant) {
         guard let term else { return }
         if let draft, draft.due <= now(clock) { seal() }
+        if areTimersPaused { return }
         for entity in due.due(at: now(clock), limit: 256) {
             guard let cell = cell(entity) else { continue }
             var context = context(at: clock)

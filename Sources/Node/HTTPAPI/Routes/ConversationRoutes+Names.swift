@@ -1,0 +1,81 @@
+internal import JSONDocuments
+import Routing
+
+/// Display names for the ids in a conversation, and its wrap-up codes.
+extension ConversationRoutes {
+    private static let one = "\(Route.base)/conversations/{id}"
+
+    static let names: [Route] = [
+        Route(
+            method: "GET", template: "\(one)/names",
+            summary: "Read the names of the agents, queues, skills and codes in a conversation",
+            roles: Role.everyReaderAnd([.agent]),
+            answers: [
+                .init(
+                    status: 200, note: "By id; what was deleted from the configuration is absent.",
+                    schema: .conversationNames)
+            ],
+            handler: readNames),
+        Route(
+            method: "GET", template: "\(one)/wrap-up-codes", summary: "List the wrap-up codes that the caller can give",
+            roles: [.admin, .supervisor, .agent],
+            answers: [
+                .init(
+                    status: 200,
+                    note: "Those of the queue of the caller's latest segment, or else of the conversation's queue.",
+                    schema: .wrapUpChoices)
+            ],
+            handler: readWrapUpCodes),
+    ]
+
+    private static func readNames(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let access = try await ConversationAccess(request, services)
+        let (view, segments) = (access.conversation.view, access.conversation.segments)
+        let explained = try await access.explainedSegments(services)
+        let receipts = explained.compactMap(\.receipt)
+        let centre = try await services.centre()
+
+        var agents = access.conversation.agents
+        agents.formUnion(explained.map(\.agent) + view.participants.compactMap(\.agent))
+        agents.formUnion(receipts.flatMap { $0.candidates.map(\.agent) + $0.preferred.map(\.agent) })
+        if let awaited = view.work.routing.targets.direct { agents.insert(awaited) }
+
+        var queues = Set((segments + explained).map(\.queue) + view.participants.map(\.queue) + [view.work.queue])
+        queues.formUnion(
+            receipts.flatMap(\.beaten).map(\.queue).filter { id in
+                centre.queues[id].map { request.principal.sees(division: $0.document.division) } ?? false
+            })
+
+        var skills = Set(view.work.routing.skills.map(\.skill))
+        for receipt in receipts {
+            skills.formUnion(receipt.skills.map(\.skill) + receipt.dropped)
+            if let crew = receipt.crew { skills.formUnion(crew.lacking.keys) }
+        }
+
+        func named(_ ids: some Sequence<String>, _ name: (String) -> String?) -> JSONValue {
+            .object(ids.sorted().compactMap { id in name(id).map { .init(id, .text($0)) } })
+        }
+        return APIAnswer(
+            200,
+            [
+                "agents": named(agents.map(\.key)) { centre.agents[AgentID($0)]?.document.name },
+                "queues": named(queues.map(\.key)) { centre.queues[QueueID($0)]?.document.name },
+                "skills": named(skills) { centre.skills[$0]?.document.name },
+                "wrapUpCodes": named(Set(segments.compactMap(\.code))) { centre.wrapUpCodes[$0]?.document.name },
+            ])
+    }
+
+    private static func readWrapUpCodes(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let access = try await ConversationAccess(request, services)
+        let view = access.conversation.view
+        let own = view.segments.last { $0.agent.key == request.principal.subject && $0.connected != nil }
+        let id = try await access.slots(services).last?.queue ?? own?.queue ?? view.work.queue
+        let centre = try await services.centre()
+        let queue = centre.queues[id]?.document
+        // A queue may list codes that have no document of their own: their id is their name.
+        let items = (queue?.wrapUpCodes ?? []).map { code -> JSONValue in
+            ["id": .text(code), "name": .text(centre.wrapUpCodes[code]?.document.name ?? code)]
+        }
+        return APIAnswer(200, .fields(["items": .list(items), "default": queue?.defaultWrapUpCode.map { .text($0) }]))
+    }
+}

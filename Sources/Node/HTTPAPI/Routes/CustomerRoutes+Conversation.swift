@@ -1,0 +1,65 @@
+import ContactCentre
+internal import JSONDocuments
+import Routing
+
+/// The customer of a conversation. Agents have no access to `/customers`: they reach customers only through these routes.
+extension CustomerRoutes {
+    private static let conversation = "\(Route.base)/conversations/{id}"
+
+    static let ofConversation: [Route] = [
+        Route(
+            method: "GET", template: "\(conversation)/customer", summary: "Read the customer of a conversation",
+            roles: roles + [.agent],
+            answers: [
+                .init(
+                    status: 200, note: "Includes merged customers; 404 if the conversation is anonymous.",
+                    schema: .customerView)
+            ],
+            handler: readCustomer),
+        Route(
+            method: "GET", template: "\(conversation)/journey",
+            summary: "Read the journey of a conversation's customer, the newest first", roles: roles + [.agent],
+            query: journeyQuery, answers: [journeyPage], handler: readJourney),
+        Route(
+            method: "GET", template: "\(conversation)/customer-matches",
+            summary: "Find customers to whom a conversation can be linked", roles: roles + [.agent],
+            query: identifierQuery, queryRule: oneIdentifier,
+            answers: [
+                .init(status: 200, note: "The customers who have exactly this identifier.", schema: .customerMatches)
+            ],
+            handler: readMatches),
+    ]
+
+    /// Nil if the conversation is anonymous or its customer was erased.
+    private static func group(_ request: APIRequest, _ services: APIServices) async throws -> CustomerGroup? {
+        let work = try await ConversationAccess(request, services).conversation.view.work
+        guard let id = work.identification.customer else { return nil }
+        return try await CustomerGroup(of: id, services)
+    }
+
+    private static func readCustomer(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        guard let group = try await group(request, services) else {
+            throw Problem.notFound("customer linked to this conversation")
+        }
+        try await services.accesses.note(.read, of: group.members.map(\.id), by: request, services)
+        return APIAnswer(200, CustomerBody.view(group.whole, at: services.now))
+    }
+
+    private static func readJourney(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let began = services.now
+        return try await journey(of: try await group(request, services)?.members ?? [], asOf: began, request, services)
+    }
+
+    private static func readMatches(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        _ = try await ConversationAccess(request, services)
+        var matches: [CustomerView] = []
+        for holder in try await holders(request, services) {
+            guard let group = try await CustomerGroup(of: holder.id, services),
+                !matches.contains(where: { $0.id == group.whole.id })
+            else { continue }
+            try await services.accesses.note(.found, of: group.members.map(\.id), by: request, services)
+            matches.append(group.whole)
+        }
+        return APIAnswer(200, ["items": .list(matches.map(CustomerBody.match))])
+    }
+}

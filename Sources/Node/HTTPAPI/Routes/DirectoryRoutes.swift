@@ -1,0 +1,115 @@
+import ContactCentre
+internal import JSONDocuments
+import Routing
+
+/// Queues and colleagues as an agent desktop lists them. Agents have no access to the configuration's own lists.
+enum DirectoryRoutes {
+    /// Agents whose presence one search reads.
+    private static let candidateLimit = 500
+    private static let readsAtOnce = 16
+
+    static let routes: [Route] = [
+        Route(
+            method: "GET", template: "\(Route.base)/agents/{id}/queues",
+            summary: "List the queues of which an agent is a member",
+            roles: Role.everyReaderAnd([.agent]),
+            answers: [.init(status: 200, note: "All of them, by name.", schema: .agentQueues)], handler: agentQueues),
+        Route(
+            method: "GET", template: "\(Route.base)/conversations/{id}/transfer-targets",
+            summary: "Search the queues and agents for a transfer or consult", roles: [.admin, .supervisor, .agent],
+            query: [
+                .init(name: "q", schema: .text(0...200), note: "Words that the name or id contains, in any case."),
+                .init(
+                    name: "limit", schema: .integer(1...Int64(candidateLimit)),
+                    note: "At most so many queues, and so many agents; 50 when absent."),
+            ],
+            answers: [.init(status: 200, note: "The matches in the token's divisions.", schema: .transferTargets)],
+            handler: transferTargets),
+    ]
+
+    private static func agentQueues(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let (id, principal) = (AgentID(request.parameter("id")), request.principal)
+        try principal.limit(to: id)
+        _ = try await services.agent(id.key, for: principal)
+        let centre = try await services.centre()
+        let own = Set(centre.queues(of: id))
+        let queues = centre.queues.filter {
+            own.contains($0.key) && (principal.agent == id || principal.sees(division: $0.value.document.division))
+        }
+        let items = try await read(byName(queues, name: \.name, key: \.key)) { id, queue -> JSONValue in
+            [
+                "id": .text(id.key), "name": .text(queue.name),
+                "mediaTypes": .list(queue.media.map { .text($0.description) }),
+                "waiting": try await waiting(in: id, services),
+            ]
+        }
+        return APIAnswer(200, ["items": .list(items)])
+    }
+
+    private static func transferTargets(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let view = try await ConversationAccess(request, services).conversation.view
+        let (principal, limit, work) = (request.principal, Paging(request).limit, view.work)
+        let words = (request.query["q"] ?? "").lowercased().split(whereSeparator: \.isWhitespace)
+        func matches(_ id: String, _ name: String, _ division: String) -> Bool {
+            let text = "\(name) \(id)".lowercased()
+            return principal.sees(division: division) && words.allSatisfy { text.contains($0) }
+        }
+        let centre = try await services.centre()
+        let queues = centre.queues.filter { id, queue in
+            queue.document.takes(work.media) && matches(id.key, queue.document.name, queue.document.division)
+        }
+        let agents = centre.agents.filter { id, agent in
+            id != view.owner && id != principal.agent && matches(id.key, agent.document.name, agent.document.division)
+        }
+        let queueItems = try await read(byName(queues, name: \.name, key: \.key).prefix(limit)) {
+            id, queue -> JSONValue in
+            ["id": .text(id.key), "name": .text(queue.name), "waiting": try await waiting(in: id, services)]
+        }
+        let agentItems = try await read(byName(agents, name: \.name, key: \.key).prefix(candidateLimit)) {
+            id, agent -> JSONValue in
+            let live = try await services.live(id)
+            return [
+                "id": .text(id.key), "name": .text(agent.name),
+                "presence": .text((live?.presence ?? .offline).description), "onQueue": .flag(live?.onQueue ?? false),
+                "routingStatus": .text(AgentBody.status(live)),
+                "canConsult": .flag(live?.hasRoom(for: work.media, work.label) ?? false),
+            ]
+        }
+        let ranked = agentItems.filter { $0["onQueue"] == true } + agentItems.filter { $0["onQueue"] == false }
+        return APIAnswer(
+            200,
+            [
+                "queues": .list(queueItems), "agents": .list(Array(ranked.prefix(limit))),
+                "more": .flag(max(queues.count, agents.count) > limit),
+            ])
+    }
+
+    private static func waiting(in queue: QueueID, _ services: APIServices) async throws -> JSONValue {
+        guard case .waiting(let total, _) = try await services.system.queue(queue).perform(.waiting(limit: 1)) else {
+            throw Problem.failure()
+        }
+        return .integer(Int64(total))
+    }
+
+    private static func byName<ID, Document>(
+        _ documents: [ID: CentreState.Versioned<Document>], name: (Document) -> String, key: (ID) -> String
+    ) -> [(ID, Document)] {
+        documents.map { (order: (name($1.document).lowercased(), key($0)), entry: ($0, $1.document)) }
+            .sorted { $0.order < $1.order }.map(\.entry)
+    }
+
+    /// Makes an item of each entry, several at a time, and returns the items in the entries' order.
+    private static func read<ID: Sendable, Document: Sendable>(
+        _ entries: some Collection<(ID, Document)>, item: @escaping @Sendable (ID, Document) async throws -> JSONValue
+    ) async throws -> [JSONValue] {
+        try await withThrowingTaskGroup(of: (Int, JSONValue).self) { group in
+            var items = [JSONValue](repeating: .null, count: entries.count)
+            for (index, entry) in entries.enumerated() {
+                if index >= readsAtOnce, let (done, value) = try await group.next() { items[done] = value }
+                group.addTask { (index, try await item(entry.0, entry.1)) }
+            }
+            for try await (done, value) in group { items[done] = value }
+            return items
+        }
+    }
+}
