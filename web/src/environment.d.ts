@@ -5,6 +5,10 @@ declare module "icons/*.svg" {
 }
 
 // Browser features that are newer than the types of TypeScript 4.8.
+interface Navigator {
+  readonly userActivation?: { hasBeenActive: boolean };
+}
+
 interface HTMLElement {
   popover: string | null;
   showPopover(): void;

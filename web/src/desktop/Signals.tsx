@@ -1,0 +1,38 @@
+import { useEffect } from "react";
+import { navigate } from "../router";
+import { toast } from "../ui";
+import { titleOf } from "./model/identity";
+import { conversationPath, desktopPath } from "./paths";
+import { useDesktop } from "./state/context";
+import type { Desktop, Signal } from "./state/Desktop";
+import { t } from "./texts";
+
+/** Draws the agent's attention to work that needed no acceptance, and to messages that are not on screen. */
+export function Signals() {
+  const desktop = useDesktop();
+  useEffect(() => {
+    desktop.onSignal = (signal) => announce(desktop, signal);
+  }, [desktop]);
+  return null;
+}
+
+function announce(desktop: Desktop, signal: Signal): void {
+  if (signal.type === "offerWithdrawn") {
+    toast(t("offerWithdrawn"), "neutral");
+    return;
+  }
+  const { alerts } = desktop;
+  const path = conversationPath(signal.conversation);
+  const open = () => navigate(path);
+  if (signal.type === "assigned") {
+    alerts.play("offer");
+    alerts.notify(signal.conversation, t("newWork"), t("assigned"), open);
+    toast(t("assigned"), "accent");
+    if (location.pathname === desktopPath) open();
+    return;
+  }
+  const data = desktop.conversation(signal.conversation)?.data;
+  if (!data || (document.hasFocus() && location.pathname === path)) return;
+  alerts.play("message");
+  alerts.notify(data.id, titleOf(data), data.transcript?.messages.at(-1)?.text || t("attachment"), open);
+}

@@ -1,0 +1,31 @@
+import { useEffect, useLayoutEffect, useRef } from "react";
+
+interface Selection {
+  start: number;
+  end: number;
+}
+
+/** Drives the composer's text area: it grows with its text, and takes the focus when a conversation opens. */
+export function useTextField(text: string, focusAtStart: boolean) {
+  const ref = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => {
+    const field = ref.current;
+    if (!field) return;
+    field.style.height = "";
+    if (text) field.style.height = `${field.scrollHeight}px`;
+  }, [text]);
+  useEffect(() => {
+    const field = ref.current;
+    if (!field || !focusAtStart) return;
+    field.focus();
+    field.setSelectionRange(field.value.length, field.value.length);
+  }, [focusAtStart]);
+  return {
+    ref,
+    selection: (): Selection => ({ start: ref.current?.selectionStart ?? 0, end: ref.current?.selectionEnd ?? 0 }),
+    focus: (selection?: Selection) => {
+      ref.current?.focus();
+      if (selection) ref.current?.setSelectionRange(selection.start, selection.end);
+    },
+  };
+}

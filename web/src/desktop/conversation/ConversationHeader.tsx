@@ -1,0 +1,56 @@
+import backIcon from "icons/chevron-left.svg";
+import detailsIcon from "icons/person-lines-fill.svg";
+import { navigate } from "../../router";
+import { Avatar, IconButton } from "../../ui";
+import { Stopwatch } from "../Countdown";
+import { mediumOf } from "../media";
+import { personName, queueNameOf, titleOf, topicOf } from "../model/identity";
+import type { Work } from "../model/work";
+import { desktopPath } from "../paths";
+import { shortcuts } from "../shortcuts";
+import { t } from "../texts";
+import { StateBadge } from "../work/StateBadge";
+import { Actions } from "./Actions";
+
+interface HeaderProps {
+  work: Work;
+  /** Given where the screen is too narrow to show the customer beside the thread. */
+  onShowDetails?: () => void;
+}
+
+export function ConversationHeader({ work, onShowDetails }: HeaderProps) {
+  const { data, state, segment } = work;
+  const facts = [topicOf(data) ?? mediumOf(data.conversation?.mediaType).label, queueNameOf(data)];
+  return (
+    <header className="conversation-header">
+      <span className="conversation-back">
+        <IconButton icon={backIcon} label={t("backToWork")} onClick={() => navigate(desktopPath)} />
+      </span>
+      <Avatar name={personName(data)} />
+      <div className="conversation-title">
+        <div className="row">
+          <h2 className="truncate">{titleOf(data)}</h2>
+          <StateBadge state={state} />
+        </div>
+        <p className="truncate">
+          {segment?.connectedAt && (
+            <>
+              <Stopwatch since={segment.connectedAt} />
+              {" · "}
+            </>
+          )}
+          {facts.join(" · ")}
+        </p>
+      </div>
+      {segment && <Actions work={work} />}
+      {onShowDetails && (
+        <IconButton
+          icon={detailsIcon}
+          label={t("customerDetails")}
+          shortcut={shortcuts.details}
+          onClick={onShowDetails}
+        />
+      )}
+    </header>
+  );
+}

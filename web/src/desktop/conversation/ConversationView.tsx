@@ -1,0 +1,128 @@
+import linkIcon from "icons/link-45deg.svg";
+import detailsIcon from "icons/person-lines-fill.svg";
+import whyIcon from "icons/question-circle.svg";
+import missingIcon from "icons/slash-circle.svg";
+import { type DragEvent, useState } from "react";
+import { hasStatus } from "../../api";
+import { Dialog, EmptyState, ErrorState, LinkButton, Skeleton, useCommands } from "../../ui";
+import { Composer } from "../composer/Composer";
+import { CustomerDetails } from "../customer/CustomerDetails";
+import { LinkCustomerDialog } from "../customer/LinkCustomerDialog";
+import { WhyMe } from "../customer/WhyMe";
+import { canLinkCustomer, type Work, writableKinds } from "../model/work";
+import { desktopPath } from "../paths";
+import { shortcuts } from "../shortcuts";
+import { useConversationData, useDesktop } from "../state/context";
+import { t } from "../texts";
+import { Thread } from "../thread/Thread";
+import { useMediaQuery } from "../useMediaQuery";
+import { ConversationHeader } from "./ConversationHeader";
+import { Finished } from "./Finished";
+import { StatusBanner } from "./StatusBanner";
+import "./Conversation.css";
+
+/** One conversation: its thread and composer, and the customer beside them. */
+export function ConversationView({ id }: { id: string }) {
+  const desktop = useDesktop();
+  const data = useConversationData(id);
+  if (data.conversation) return <LoadedConversation work={desktop.describe(data)} />;
+  const error = data.conversationError;
+  return (
+    <section className="conversation" aria-label={t("conversation")}>
+      {error === undefined ? (
+        <Skeleton lines={6} />
+      ) : hasStatus(error, 403, 404) ? (
+        <EmptyState
+          icon={missingIcon}
+          title={t("conversationMissing")}
+          description={t("conversationMissingHint")}
+          action={<LinkButton to={desktopPath}>{t("backToWork")}</LinkButton>}
+        />
+      ) : (
+        <ErrorState error={error} onRetry={() => desktop.conversation(id)?.reloadAll()} />
+      )}
+    </section>
+  );
+}
+
+function LoadedConversation({ work }: { work: Work }) {
+  const { id, data, state, segment, wrapUp } = work;
+  const isWide = useMediaQuery("(min-width: 1200px)");
+  const [dialog, setDialog] = useState<"details" | "link" | "why">();
+  const close = () => setDialog(undefined);
+  const drop = useFileDrop(work);
+  const group = t("conversation");
+  const showDetails = () => (isWide ? document.getElementById("customer-details")?.focus() : setDialog("details"));
+  const link = () => setDialog("link");
+  const explain = () => setDialog("why");
+  useCommands([
+    {
+      id: "desktop.details",
+      label: t("customerDetails"),
+      group,
+      icon: detailsIcon,
+      shortcut: shortcuts.details,
+      run: showDetails,
+    },
+    { id: "desktop.why", label: t("whyMe"), group, icon: whyIcon, run: explain },
+    ...(canLinkCustomer(work)
+      ? [{ id: "desktop.link", label: t("linkCustomer"), group, icon: linkIcon, run: link }]
+      : []),
+  ]);
+  const details = <CustomerDetails work={work} onLink={link} onExplain={explain} />;
+  return (
+    <>
+      <section
+        className="conversation"
+        aria-label={t("conversation")}
+        data-conversation={id}
+        data-phase={segment ? "active" : state}
+        {...drop.handlers}
+      >
+        <ConversationHeader work={work} onShowDetails={isWide ? undefined : showDetails} />
+        <StatusBanner work={work} />
+        <Thread work={work} />
+        {state !== "loading" && (!segment || wrapUp) && <Finished key={wrapUp?.segment.id} work={work} />}
+        {segment && <Composer work={work} />}
+        {drop.isOver && <div className="conversation-drop">{t("dropFiles")}</div>}
+      </section>
+      {isWide && details}
+      {dialog === "details" && (
+        <Dialog title={t("customerDetails")} onClose={close} closeOnOutsideClick>
+          {details}
+        </Dialog>
+      )}
+      {dialog === "link" && <LinkCustomerDialog data={data} onClose={close} />}
+      {dialog === "why" && (
+        <Dialog title={t("whyMe")} description={t("whyMeHint")} onClose={close} closeOnOutsideClick>
+          <WhyMe data={data} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** Attaches dropped files to the reply. A drop is always caught, or the browser would leave the desktop for the file. */
+function useFileDrop(work: Work) {
+  const { drafts } = useDesktop();
+  const [isOver, setOver] = useState(false);
+  const canAttach = writableKinds(work).includes("reply");
+  const catchFiles = (event: DragEvent) => {
+    const hasFiles = event.dataTransfer.types.includes("Files");
+    if (hasFiles) event.preventDefault();
+    return hasFiles && canAttach;
+  };
+  const handlers = {
+    onDragOver: (event: DragEvent) => setOver(catchFiles(event)),
+    onDragLeave: ({ currentTarget, relatedTarget }: DragEvent) => {
+      if (!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))) setOver(false);
+    },
+    onDrop: (event: DragEvent) => {
+      setOver(false);
+      if (!catchFiles(event)) return;
+      drafts.update(work.id, { kind: "reply" });
+      drafts.attach(work.id, [...event.dataTransfer.files]);
+    },
+  };
+  return { isOver, handlers };
+}

@@ -1,0 +1,94 @@
+import queueIcon from "icons/collection.svg";
+import { useEffect, useRef, useState } from "react";
+import { api, useLoad } from "../../api";
+import type { TransferTargets } from "../../api/generated";
+import { useDebounced } from "../../state";
+import { Avatar, Badge, Banner, ErrorState, Icon, type PickItem, PickList, Skeleton } from "../../ui";
+import { describeStatus, takesOffers } from "../model/presence";
+import { matchesQuery } from "../model/search";
+import { t } from "../texts";
+import type { Target } from "./commands";
+
+export interface DirectoryItem extends PickItem {
+  target: Target;
+  isReachable: boolean;
+}
+
+const refreshMs = 5000;
+
+/** The queues and agents that can take a conversation, with their live state. */
+export function Directory({ conversation, onPick }: { conversation: string; onPick: (item: DirectoryItem) => void }) {
+  const root = useRef<HTMLDivElement>(null);
+  const [query, setQuery] = useState("");
+  const [unreachable, setUnreachable] = useState<string>();
+  const q = useDebounced(query.trim(), 100);
+  const targets = useLoad(
+    async (signal) => {
+      const request = { path: { id: conversation }, query: { q, limit: 50 }, signal };
+      return { q, ...(await api.get("/conversations/{id}/transfer-targets", request)) };
+    },
+    [conversation, q],
+    { keepPrevious: true },
+  );
+  const { data, error, reload } = targets;
+  useEffect(() => {
+    root.current?.querySelector("input")?.focus();
+    const timer = setInterval(reload, refreshMs);
+    return () => clearInterval(timer);
+  }, [reload]);
+
+  // Until the results for this query arrive, narrow the previous ones, so that Enter never picks a stale row.
+  const isCurrent = data?.q === query.trim();
+  const items = data ? listItems(data).filter(({ label }) => isCurrent || matchesQuery(query, label)) : [];
+  const pending = error === undefined ? <Skeleton lines={3} /> : <ErrorState error={error} onRetry={reload} />;
+  return (
+    <div ref={root} className="stack directory">
+      <PickList
+        label={t("searchDirectory")}
+        query={query}
+        onQueryChange={setQuery}
+        items={items}
+        onPick={(item) => (item.isReachable ? onPick(item) : setUnreachable(item.label))}
+        empty={isCurrent ? t("noTargets") : pending}
+      />
+      {unreachable && <Banner tone="warning">{t("unreachable", { name: unreachable })}</Banner>}
+    </div>
+  );
+}
+
+/** Agents who take offers come first, then queues, then the other agents. */
+function listItems({ queues, agents }: TransferTargets): DirectoryItem[] {
+  const people = agents.map((agent): DirectoryItem => {
+    const { label, tone } = describeStatus(agent);
+    const isReachable = takesOffers(agent);
+    return {
+      id: `agent/${agent.id}`,
+      label: agent.name,
+      group: t(isReachable ? "agentsOnQueue" : "otherAgents"),
+      leading: <Avatar name={agent.name} size="small" status={tone} />,
+      trailing: (
+        <Badge tone={tone}>{isReachable ? t(agent.routingStatus === "idle" ? "idle" : "working") : label}</Badge>
+      ),
+      target: { agent: agent.id },
+      isReachable,
+    };
+  });
+  const lines = queues.map(
+    ({ id, name, waiting }): DirectoryItem => ({
+      id: `queue/${id}`,
+      label: name,
+      group: t("queues"),
+      leading: (
+        <span className="directory-queue">
+          <Icon icon={queueIcon} size={12} />
+        </span>
+      ),
+      trailing: typeof waiting === "number" && (
+        <Badge tone={waiting > 0 ? "warning" : "neutral"}>{t("countWaiting", { count: waiting })}</Badge>
+      ),
+      target: { queue: id },
+      isReachable: true,
+    }),
+  );
+  return [...people.filter((item) => item.isReachable), ...lines, ...people.filter((item) => !item.isReachable)];
+}

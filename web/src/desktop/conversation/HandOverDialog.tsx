@@ -1,0 +1,76 @@
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
+import { api, randomId, useAction } from "../../api";
+import { Button, Dialog, Field, Form, TextArea, toast } from "../../ui";
+import { maxTextLength } from "../model/outgoing";
+import type { Work } from "../model/work";
+import { useDesktop } from "../state/context";
+import { t } from "../texts";
+import { commandsFor } from "./commands";
+import { Directory, type DirectoryItem } from "./Directory";
+
+interface HandOverProps {
+  work: Work;
+  kind: "transfer" | "consult";
+  onClose: () => void;
+}
+
+/** Transfers or consults in two steps: pick a queue or an agent, then confirm, with a note for them if wanted. */
+export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
+  const desktop = useDesktop();
+  const formId = useId();
+  const noteField = useRef<HTMLTextAreaElement>(null);
+  const [chosen, setChosen] = useState<DirectoryItem>();
+  // The id changes with the text, so that a second attempt does not store the same note twice.
+  const [note, setNote] = useState({ text: "", clientId: "" });
+  useEffect(() => {
+    if (chosen) noteField.current?.focus();
+  }, [chosen]);
+
+  const submit = useAction(async ({ target, label: name }: DirectoryItem) => {
+    if (note.text.trim()) {
+      const body = { ...note, kind: kind === "consult" ? ("consult" as const) : ("note" as const) };
+      const stored = await api.post("/conversations/{id}/notes", { path: { id: work.id }, body });
+      desktop.conversation(work.id)?.addNote(stored);
+    }
+    await commandsFor(desktop, work)[kind](target);
+    if (kind === "transfer") toast(t("transferred", { name }));
+    onClose();
+  });
+  const submitOnEnter = (event: KeyboardEvent) => {
+    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing || !chosen) return;
+    event.preventDefault();
+    submit.run(chosen);
+  };
+  const footer = chosen && (
+    <>
+      <Button onClick={() => setChosen(undefined)}>{t("back")}</Button>
+      <Button type="submit" form={formId} variant="primary" busy={submit.busy}>
+        {t(kind === "transfer" ? "transferNow" : "consultNow")}
+      </Button>
+    </>
+  );
+  return (
+    <Dialog title={t(`command.${kind}`)} description={t(`${kind}Hint`)} footer={footer} onClose={onClose}>
+      {chosen ? (
+        <Form id={formId} error={submit.error} onSubmit={() => submit.run(chosen)}>
+          <div className="hand-over-target">
+            {chosen.leading}
+            <strong className="truncate">{chosen.label}</strong>
+            {chosen.trailing}
+          </div>
+          <Field label={t(kind === "transfer" ? "transferNote" : "consultQuestion")} hint={t("noteHint")} optional>
+            <TextArea
+              ref={noteField}
+              value={note.text}
+              maxLength={maxTextLength.note}
+              onChange={(event) => setNote({ text: event.target.value, clientId: randomId() })}
+              onKeyDown={submitOnEnter}
+            />
+          </Field>
+        </Form>
+      ) : (
+        <Directory conversation={work.id} onPick={setChosen} />
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,102 @@
+import { type FormEvent, type KeyboardEvent, useId, useState } from "react";
+import { api, errorMessage, type ResponseOf, useAction } from "../../api";
+import { Banner, Button, FieldGroup, SearchInput, TextArea, toast } from "../../ui";
+import { Countdown } from "../Countdown";
+import { matchesQuery } from "../model/search";
+import type { Work, WrapUp } from "../model/work";
+import { closeAndMoveOn } from "../paths";
+import { useDesktop, useDraft } from "../state/context";
+import { t } from "../texts";
+
+interface WrapUpFormProps {
+  work: Work;
+  wrapUp: WrapUp;
+  codes: ResponseOf<"get", "/conversations/{id}/wrap-up-codes">;
+  summary: string;
+  /** Given if the agent may leave without a code. */
+  onSkip?: () => void;
+}
+
+const maxNotesLength = 4096;
+/** With more codes than this, a search box appears. */
+const scannableCodes = 12;
+
+export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, onSkip }: WrapUpFormProps) {
+  const desktop = useDesktop();
+  const group = useId();
+  const [draft, updateDraft] = useDraft(work.id);
+  const [query, setQuery] = useState("");
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const nameOfCode = (id: string | null | undefined) => codes.items.find((each) => each.id === id)?.name;
+  const code = (nameOfCode(draft.wrapUpCode) ? draft.wrapUpCode : segment.wrapUpCode) ?? "";
+  const notes = draft.wrapUpNotes ?? segment.notes ?? "";
+
+  const finish = useAction(async () => {
+    await api.post("/segments/{id}/wrap-up", { path: { id: segment.id }, body: { code, notes } });
+    await desktop.reloadAfterChange(work.id);
+    toast(t("wrappedUp", { code: nameOfCode(code) ?? code }));
+    // The customer may have written again, and be back with this agent.
+    const isOver = !desktop.work.get().find(({ id }) => id === work.id)?.segment;
+    if (isOver) closeAndMoveOn(desktop, work.id);
+    else updateDraft({ wrapUpCode: undefined, wrapUpNotes: undefined });
+  });
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setSubmitted(true);
+    if (code) finish.run();
+  };
+  const submitOnModEnter = (event: KeyboardEvent) => {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) submit(event);
+  };
+
+  const defaultName = nameOfCode(codes.default);
+  const hint = segment.wrapUpByDefault
+    ? t("timeRanOut")
+    : until && defaultName
+      ? t("defaultCodeHint", { code: defaultName })
+      : undefined;
+  return (
+    <form className="wrap-up" aria-label={t("wrapUp")} onSubmit={submit} onKeyDown={submitOnModEnter}>
+      <div className="row">
+        <h3>{t("wrapUp")}</h3>
+        <p className="muted">{summary}</p>
+        {until && <Countdown until={until} label={t("timeForWrapUp")} />}
+      </div>
+      {codes.items.length > scannableCodes && (
+        <SearchInput label={t("searchCodes")} value={query} onChange={(event) => setQuery(event.target.value)} />
+      )}
+      <FieldGroup label={t("outcome")} hint={hint} error={wasSubmitted && !code ? t("chooseCode") : undefined}>
+        <div className="wrap-up-codes">
+          {codes.items
+            .filter(({ id, name }) => id === code || matchesQuery(query, name))
+            .map(({ id, name }) => (
+              <label key={id}>
+                <input
+                  type="radio"
+                  name={group}
+                  checked={id === code}
+                  onChange={() => updateDraft({ wrapUpCode: id })}
+                />
+                {name}
+              </label>
+            ))}
+        </div>
+      </FieldGroup>
+      <TextArea
+        aria-label={t("notes")}
+        placeholder={t("wrapUpNotesHint")}
+        rows={2}
+        maxLength={maxNotesLength}
+        value={notes}
+        onChange={(event) => updateDraft({ wrapUpNotes: event.target.value })}
+      />
+      {finish.error !== undefined && <Banner tone="danger">{errorMessage(finish.error)}</Banner>}
+      <div className="wrap-up-buttons">
+        {onSkip && <Button onClick={onSkip}>{t(segment.wrapUpCode ? "close" : "closeWithoutCode")}</Button>}
+        <Button type="submit" variant="primary" busy={finish.busy}>
+          {t("finishWrapUp")}
+        </Button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,52 @@
+import { ApiError, api } from "../../api";
+import type { Work } from "../model/work";
+import { closeAndMoveOn } from "../paths";
+import type { Desktop } from "../state/Desktop";
+import { t } from "../texts";
+
+/** How long ending or transferring waits for replies that are still being sent. */
+const replyWaitMs = 5000;
+
+export type Target = { queue: string } | { agent: string };
+export type DialOutcome = "connected" | "busy" | "noAnswer" | "wrongNumber" | "machine" | "failed";
+
+/** What an agent can do with a conversation. Each resolves once the screen shows the result, and throws if refused. */
+export function commandsFor(desktop: Desktop, { id, segment }: Work) {
+  const request = { path: { id } };
+  const apply = (sent: Promise<unknown>) => sent.finally(() => desktop.reloadAfterChange(id));
+  const switchTo = (kind: "reply" | "consult") => desktop.drafts.update(id, { kind });
+
+  /** The cluster refuses an agent's replies after the agent has left, so they go first. */
+  const leaveWith = async (send: () => Promise<unknown>) => {
+    if (!(await desktop.outbox.repliesSent(id, replyWaitMs))) throw new ApiError(409, { detail: t("repliesUnsent") });
+    await apply(send());
+  };
+
+  return {
+    handle: (change: "hold" | "resume" | "park" | "unpark") =>
+      apply(api.post(`/conversations/{id}/${change}`, request)),
+    end: () => leaveWith(() => api.post("/conversations/{id}/end", request)),
+    transfer: (body: Target) => leaveWith(() => api.post("/conversations/{id}/transfer", { ...request, body })),
+    completeConsult: () => leaveWith(() => api.post("/conversations/{id}/consult/complete", request)),
+    consult: async (body: Target) => {
+      await apply(api.post("/conversations/{id}/consult", { ...request, body }));
+      switchTo("consult");
+    },
+    cancelConsult: async () => {
+      await apply(api.post("/conversations/{id}/consult/cancel", request));
+      switchTo("reply");
+    },
+    swapConsult: async () => {
+      await apply(api.post("/conversations/{id}/consult/swap", request));
+      switchTo(desktop.conversation(id)?.data.conversation?.consult === "held" ? "reply" : "consult");
+    },
+    leave: async () => {
+      const path = { id, segment: segment?.id ?? "" };
+      await leaveWith(() => api.delete("/conversations/{id}/participants/{segment}", { path }));
+      if (segment?.role === "consult") closeAndMoveOn(desktop, id);
+    },
+    requestWrapUp: () => apply(api.post("/segments/{id}/after-contact-work", { path: { id: segment?.id ?? "" } })),
+    reportCall: (outcome: DialOutcome) =>
+      apply(api.post("/callbacks/{id}/attempts", { ...request, body: { outcome } })),
+  };
+}

@@ -1,0 +1,78 @@
+import linkIcon from "icons/link-45deg.svg";
+import { formatDate } from "../../text";
+import { Avatar, Badge, Banner, Button, ErrorState } from "../../ui";
+import { type ConversationData, textFields } from "../model/conversationData";
+import { labelOf, personName, titleOf, unverifiedEmail } from "../model/identity";
+import { useDesktop } from "../state/context";
+import { t } from "../texts";
+import { type Fact, Facts } from "./DetailSection";
+
+export function CustomerCard({ data, onLink }: { data: ConversationData; onLink: (() => void) | undefined }) {
+  const { conversation, customer, customerError } = data;
+  const live = useDesktop().conversation(data.id);
+  const typedEmail = unverifiedEmail(data);
+  const isMatchedByTypedEmail = customer?.emails?.some((email) => isSameAddress(email, typedEmail));
+  const { repeatContacts = 0, abandonedContacts = 0 } = customer?.facts ?? {};
+  return (
+    <section className="details-section">
+      <div className="details-person">
+        <Avatar name={personName(data)} size="large" />
+        <div>
+          <h2>{personName(data) ?? titleOf({ ...data, subject: undefined })}</h2>
+          <p className="muted">{standing(data)}</p>
+        </div>
+      </div>
+      <div className="details-badges">
+        {customer?.segment && <Badge tone="accent">{labelOf(customer.segment)}</Badge>}
+        {repeatContacts > 0 && <Badge>{t("recentContacts", { count: repeatContacts })}</Badge>}
+        {abandonedContacts > 0 && <Badge tone="warning">{t("abandonedContacts", { count: abandonedContacts })}</Badge>}
+      </div>
+      <Facts facts={contactFacts(data, typedEmail)} />
+      {isMatchedByTypedEmail && customer?.name && <Banner tone="warning">{t("unverifiedHint")}</Banner>}
+      {conversation?.degraded && <p className="muted">{t("degraded")}</p>}
+      {customerError !== undefined && <ErrorState error={customerError} onRetry={() => live?.reloadCustomer()} />}
+      {onLink && (
+        <Button icon={linkIcon} onClick={onLink}>
+          {t("linkCustomer")}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function standing({ conversation, customer }: ConversationData): string {
+  if (customer) return t("customerSince", { date: formatDate(customer.createdAt) });
+  if (conversation?.customerId) return "…";
+  if (conversation?.identification === "forgotten") return t("erased");
+  return t(conversation?.identification === "ambiguous" ? "ambiguous" : "notLinked");
+}
+
+function isSameAddress(one: string, other: string | undefined): boolean {
+  return one.toLowerCase() === other?.trim().toLowerCase();
+}
+
+/** The record's identifiers, or else those that the conversation came with. */
+function contactFacts({ conversation, customer }: ConversationData, typedEmail: string | undefined): Fact[] {
+  const given = textFields(conversation?.customer);
+  const listed = (values: string[] | null | undefined, field: string) => values?.join("\n") || given.get(field);
+  const visitorName = textFields(conversation?.attributes).get("visitorName");
+  const otherEmails = typedEmail
+    ? customer?.emails?.filter((email) => !isSameAddress(email, typedEmail)).join("\n")
+    : listed(customer?.emails, "email");
+  return [
+    [t("gaveName"), customer?.name && visitorName !== customer.name && visitorName],
+    [
+      t("email"),
+      typedEmail && (
+        <>
+          {typedEmail} <Badge tone="warning">{t("unverified")}</Badge>
+        </>
+      ),
+    ],
+    [t(typedEmail ? "emailOnRecord" : "email"), otherEmails],
+    [t("phone"), listed(customer?.phones, "phone") ?? conversation?.callback?.number],
+    [t("handle"), listed(customer?.handles, "handle")],
+    [t("externalId"), listed(customer?.externalIds, "externalId")],
+    ...[...textFields(customer?.attributes)].map(([name, value]): Fact => [labelOf(name), value]),
+  ];
+}

@@ -1,0 +1,67 @@
+import whyIcon from "icons/question-circle.svg";
+import treatmentIcon from "icons/stars.svg";
+import { formatDateTime } from "../../text";
+import { Banner, Button } from "../../ui";
+import { mediumOf } from "../media";
+import { type ConversationData, nameOf, textFields } from "../model/conversationData";
+import { labelOf, queueNameOf, topicOf } from "../model/identity";
+import { canLinkCustomer, type Work } from "../model/work";
+import { t } from "../texts";
+import { CustomerCard } from "./CustomerCard";
+import { DetailSection, type Fact, Facts } from "./DetailSection";
+import { Journey } from "./Journey";
+import "./CustomerDetails.css";
+
+interface CustomerDetailsProps {
+  work: Work;
+  onLink: () => void;
+  onExplain: () => void;
+}
+
+/** Who the customer is, how to treat them, what this conversation came with, and what happened before. */
+export function CustomerDetails({ work, onLink, onExplain }: CustomerDetailsProps) {
+  const { data } = work;
+  const treatment = data.conversation?.treatment;
+  const why = (
+    <Button size="small" variant="ghost" icon={whyIcon} onClick={onExplain}>
+      {t("whyMe")}
+    </Button>
+  );
+  return (
+    <aside id="customer-details" className="details" aria-label={t("customerDetails")} tabIndex={-1}>
+      <CustomerCard data={data} onLink={canLinkCustomer(work) ? onLink : undefined} />
+      {treatment && (
+        <DetailSection title={t("treatmentNamed", { name: labelOf(treatment.id) })}>
+          {treatment.agentMessage && <Banner icon={treatmentIcon}>{treatment.agentMessage}</Banner>}
+        </DetailSection>
+      )}
+      <DetailSection title={t("conversation")} action={why}>
+        <Facts facts={conversationFacts(data)} />
+      </DetailSection>
+      {data.conversation?.customerId && (
+        <DetailSection title={t("journey")}>
+          <Journey data={data} />
+        </DetailSection>
+      )}
+    </aside>
+  );
+}
+
+/** Attributes of the widget that the desktop shows elsewhere, or that mean nothing to an agent. */
+const shownElsewhere = ["channel", "deployment", "topic", "subject", "visitorName"];
+
+function conversationFacts(data: ConversationData): Fact[] {
+  const { conversation, names } = data;
+  if (!conversation) return [];
+  const skills = conversation.skills.map((request) => nameOf(names, "skills", textFields(request).get("skill") ?? ""));
+  const attributes = [...textFields(conversation.attributes)].filter(([name]) => !shownElsewhere.includes(name));
+  return [
+    [t("channel"), mediumOf(conversation.mediaType).label],
+    [t("topic"), topicOf(data)],
+    [t("queue"), queueNameOf(data)],
+    [t("skills"), skills.join(", ")],
+    [t("priority"), conversation.priority === 0 ? undefined : String(conversation.priority)],
+    [t("started"), formatDateTime(conversation.createdAt)],
+    ...attributes.map(([name, value]): Fact => [labelOf(name), value]),
+  ];
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from "react";
+import { TextContent } from "../thread/content/TextContent";
+
+export function DetailSection({ title, action, children }: { title: string; action?: ReactNode; children: ReactNode }) {
+  return (
+    <section className="details-section">
+      <div className="details-heading">
+        <h3>{title}</h3>
+        {action}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** A label and its value. A fact without a value is left out. */
+export type Fact = readonly [label: string, value: ReactNode];
+
+export function Facts({ facts }: { facts: readonly Fact[] }) {
+  return (
+    <dl className="details-facts">
+      {facts.map(
+        ([label, value], index) =>
+          value && (
+            // biome-ignore lint/suspicious/noArrayIndexKey: labels can repeat, and the rows hold no state
+            <div key={index}>
+              <dt>{label}</dt>
+              <dd>{typeof value === "string" ? <TextContent text={value} /> : value}</dd>
+            </div>
+          ),
+      )}
+    </dl>
+  );
+}

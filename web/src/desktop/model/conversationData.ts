@@ -1,0 +1,41 @@
+import type { Conversation, Customer, Note, ReadMarks } from "../../api/generated";
+import type { Transcript } from "./transcript";
+
+/** Display names by id. */
+export type Names = Partial<Record<"agents" | "queues" | "skills" | "wrapUpCodes", Record<string, string>>>;
+
+/** Everything that the desktop has loaded about one conversation. A part is absent until it has arrived. */
+export interface ConversationData {
+  id: string;
+  conversation?: Conversation;
+  conversationError?: unknown;
+  names: Names;
+  /** The name of a work item. */
+  subject?: string;
+  customer?: Customer;
+  customerError?: unknown;
+  transcript?: Transcript;
+  transcriptError?: unknown;
+  notes?: readonly Note[];
+  notesError?: unknown;
+  /** How many of the notes the agent has seen. */
+  seenNotes?: number;
+  marks?: ReadMarks;
+  isCustomerTyping?: boolean;
+}
+
+/** Returns the display name, or the id of something that has been deleted since. */
+export function nameOf(names: Names, kind: keyof Names, id: string): string {
+  return textFields(names[kind]).get(id) ?? id;
+}
+
+/** Returns the text members of a JSON object whose schema is open, such as a conversation's attributes. */
+export function textFields(value: unknown): Map<string, string> {
+  const members = typeof value === "object" && value !== null ? Object.entries(value) : [];
+  return new Map(members.filter((member): member is [string, string] => typeof member[1] === "string"));
+}
+
+/** Returns whether customer and agent exchange messages in this medium. */
+export function isWritten(mediaType: string): boolean {
+  return ["chat", "message", "email", "social"].includes(mediaType);
+}

@@ -1,0 +1,26 @@
+import { basePath } from "../../api";
+import { t } from "../texts";
+
+/** The server's limits. It also checks that the content matches the extension. */
+export const fileExtensions = ["png", "jpg", "jpeg", "gif", "webp", "pdf", "txt", "csv", "docx", "xlsx"];
+const maxFileMegabytes = 10;
+const maxFilesPerMessage = 5;
+
+/** Returns why a file cannot be attached, which saves the upload. */
+export function fileRefusal({ name, size }: { name: string; size: number }, attached: number): string | undefined {
+  if (attached >= maxFilesPerMessage) return t("tooManyFiles", { count: maxFilesPerMessage });
+  if (!fileExtensions.some((extension) => name.toLowerCase().endsWith(`.${extension}`))) {
+    return t("fileType", { name, types: fileExtensions.join(", ") });
+  }
+  return size > maxFileMegabytes * 2 ** 20 ? t("fileTooLarge", { name, limit: maxFileMegabytes }) : undefined;
+}
+
+/** Returns the address at which the agent reads a file of our own store, or nothing for an outside link. */
+export function storedFileAddress(conversation: string, reference: string): string | undefined {
+  const id = /^https:\/\/files\.tandem\.invalid\/([\w-]+)$/.exec(reference)?.[1];
+  return id && `${basePath}/conversations/${encodeURIComponent(conversation)}/files/${id}`;
+}
+
+export function isImage(contentType: string): boolean {
+  return /^image\/(png|jpeg|gif|webp)$/.test(contentType);
+}

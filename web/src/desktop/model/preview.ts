@@ -1,0 +1,25 @@
+import type { Message, Note } from "../../api/generated";
+import { t } from "../texts";
+import type { ConversationData } from "./conversationData";
+import type { Outgoing } from "./outgoing";
+
+function summary({ text, attachments }: Pick<Message, "text"> & Pick<Outgoing, "attachments">): string {
+  return text || attachments.map(({ name }) => name).join(", ");
+}
+
+/** Returns the customer's opening message since an agent last replied, and the newest note of a colleague. */
+export function offerPreview({ transcript, notes }: ConversationData): { message?: string; note?: Note } {
+  const messages = transcript?.messages ?? [];
+  const lastReply = messages.filter(({ from }) => from === "agent").at(-1)?.number ?? 0;
+  const written = messages.filter(({ from }) => from === "customer");
+  const message = written.find(({ number }) => number > lastReply) ?? written[0];
+  return { message: message && summary(message), note: notes?.at(-1) };
+}
+
+/** Returns the last thing that the customer or an agent wrote, for the list of work. */
+export function lastWritten({ transcript }: ConversationData, me: string): { text: string; time: string } | undefined {
+  const message = transcript?.messages.filter(({ from }) => from !== "system").at(-1);
+  if (!message) return undefined;
+  const text = summary(message);
+  return { text: message.agent === me ? t("prefixed", { prefix: t("you"), text }) : text, time: message.time };
+}

@@ -1,0 +1,126 @@
+import acceptIcon from "icons/check2.svg";
+import treatmentIcon from "icons/stars.svg";
+import declineIcon from "icons/x-lg.svg";
+import { useEffect, useState } from "react";
+import { hasStatus, serverNow, useAction, useServerNow } from "../../api";
+import type { Offer } from "../../api/generated";
+import { navigate } from "../../router";
+import { Avatar, Badge, Button, Icon, KeyHint, toast, toastError, useCommands } from "../../ui";
+import { Countdown } from "../Countdown";
+import { WhyMe } from "../customer/WhyMe";
+import { mediumOf } from "../media";
+import { type ConversationData, nameOf } from "../model/conversationData";
+import { labelOf, personName, titleOf, topicOf, unverifiedEmail } from "../model/identity";
+import { offerPreview } from "../model/preview";
+import { conversationPath } from "../paths";
+import { shortcuts } from "../shortcuts";
+import { useConversationData, useDesktop } from "../state/context";
+import { t } from "../texts";
+
+/** One offer with its context. The shortcuts answer the first one. */
+export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }) {
+  const desktop = useDesktop();
+  const data = useConversationData(offer.conversation);
+  const [isExplained, setExplained] = useState(false);
+  const answer = useAction(async (isAccepted: boolean) => {
+    try {
+      await (isAccepted ? desktop.accept(offer) : desktop.decline(offer));
+      if (isAccepted) navigate(conversationPath(offer.conversation));
+    } catch (error) {
+      if (hasStatus(error, 410)) toast(t("offerOver"), "warning");
+      else toastError(error);
+    }
+  });
+  const accept = () => answer.run(true);
+  const decline = () => answer.run(false);
+  const group = t("offers");
+  const commands = [
+    { id: "desktop.accept", label: t("acceptOffer"), group, icon: acceptIcon, shortcut: shortcuts.accept, run: accept },
+    {
+      id: "desktop.decline",
+      label: t("declineOffer"),
+      group,
+      icon: declineIcon,
+      shortcut: shortcuts.decline,
+      run: decline,
+    },
+  ];
+  useCommands(isFirst ? commands : []);
+
+  const kind = kindOf(offer, data);
+  const name = offer.customer?.name || titleOf(data);
+  const preview = offerPreview(data);
+  const context = data.conversation && [topicOf(data), nameOf(data.names, "queues", offer.queue)].filter(Boolean);
+  const [title, body] = [`${kind}: ${name}`, preview.message ?? context?.join(" · ") ?? ""];
+  useEffect(() => {
+    const notification = desktop.alerts.notify(offer.offerId, title, body);
+    return () => notification?.close();
+  }, [desktop, offer.offerId, title, body]);
+
+  return (
+    <article className="offer ui-floating" data-tone="accent" data-conversation={offer.conversation} aria-label={title}>
+      <TimeBar until={offer.alertUntil} />
+      <div className="offer-kind">
+        <Icon icon={mediumOf(offer.mediaType).icon} />
+        <span className="truncate">{kind}</span>
+        <Countdown until={offer.alertUntil} label={t("timeToAnswer")} />
+      </div>
+      <div className="row">
+        <Avatar name={offer.customer?.name ?? personName(data)} />
+        <div className="offer-customer">
+          <strong className="truncate">{name}</strong>
+          <span className="muted">{context?.join(" · ") ?? "…"}</span>
+        </div>
+      </div>
+      <CustomerBadges offer={offer} isUnverified={!!unverifiedEmail(data)} />
+      {preview.message && <blockquote dir="auto">{preview.message}</blockquote>}
+      {preview.note && (
+        <blockquote data-tone="warning" dir="auto">
+          {t("prefixed", { prefix: preview.note.author.name, text: preview.note.text })}
+        </blockquote>
+      )}
+      {offer.agentMessage && (
+        <p className="offer-treatment">
+          <Icon icon={treatmentIcon} /> {offer.agentMessage}
+        </p>
+      )}
+      {offer.degraded && <p className="muted">{t("degraded")}</p>}
+      {isExplained && <WhyMe data={data} />}
+      <div className="offer-buttons">
+        <Button variant="ghost" size="small" aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
+          {t("whyMe")}
+        </Button>
+        <Button onClick={decline}>{t("decline")}</Button>
+        <Button variant="primary" busy={answer.busy} onClick={accept}>
+          {t("accept")}
+          {isFirst && <KeyHint shortcut={shortcuts.accept} decorative />}
+        </Button>
+      </div>
+    </article>
+  );
+}
+
+function kindOf({ role, mediaType }: Offer, { conversation, names }: ConversationData): string {
+  if (role === "owner") return t("incoming", { medium: mediumOf(mediaType).label.toLowerCase() });
+  const agent = conversation?.owner ? nameOf(names, "agents", conversation.owner) : t("colleague");
+  return t(role === "consult" ? "consultFrom" : "invitationFrom", { agent });
+}
+
+function CustomerBadges({ offer: { customer }, isUnverified }: { offer: Offer; isUnverified: boolean }) {
+  const repeats = customer?.facts?.repeatContacts ?? 0;
+  return (
+    <div className="offer-badges">
+      {customer?.segment && <Badge tone="accent">{labelOf(customer.segment)}</Badge>}
+      {repeats > 0 && <Badge>{t("recentContacts", { count: repeats })}</Badge>}
+      {customer && isUnverified && <Badge tone="warning">{t("unverified")}</Badge>}
+    </div>
+  );
+}
+
+/** Shrinks from the moment the offer appeared until it ends. */
+function TimeBar({ until }: { until: string }) {
+  const [shownAt] = useState(serverNow);
+  const end = Date.parse(until);
+  const share = Math.max(0, end - useServerNow(250)) / Math.max(1, end - shownAt);
+  return <span className="offer-time" style={{ scale: `${share} 1` }} />;
+}

@@ -1,0 +1,23 @@
+import { matchPath, navigate, usePath } from "../router";
+import type { Desktop } from "./state/Desktop";
+
+export const desktopPath = "/desktop";
+
+export function conversationPath(id: string): string {
+  return `${desktopPath}/${encodeURIComponent(id)}`;
+}
+
+/** Returns the id of the conversation that the URL names. */
+export function useSelectedId(): string | undefined {
+  return matchPath("/desktop/{id}", usePath())?.id;
+}
+
+/** Closes a finished conversation and, if it is on screen, moves on to the work that needs the agent most. */
+export function closeAndMoveOn(desktop: Desktop, id: string): void {
+  if (location.pathname === conversationPath(id)) {
+    const others = desktop.work.get().filter((work) => work.id !== id);
+    const next = others.find(({ unread }) => unread > 0) ?? others.find(({ segment }) => segment) ?? others[0];
+    navigate(next ? conversationPath(next.id) : desktopPath, { replace: true });
+  }
+  desktop.close(id);
+}

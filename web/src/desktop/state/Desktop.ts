@@ -1,0 +1,253 @@
+import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEvent } from "../../api";
+import type { Offer } from "../../api/generated";
+import { Store } from "../../state";
+import type { ConversationData } from "../model/conversationData";
+import { describeWork, type Slot, type Work } from "../model/work";
+import { Alerts } from "./Alerts";
+import { Drafts } from "./Drafts";
+import { LiveAgent } from "./LiveAgent";
+import { LiveConversation } from "./LiveConversation";
+import { Outbox } from "./Outbox";
+import { SavedValues } from "./SavedValues";
+
+/** Queue counts have no events, and a failed load needs another attempt. */
+const pollMs = 10_000;
+/** A conversation's event can arrive before the agent's own shard has applied the change. */
+const settleMs = 500;
+const maxFinished = 20;
+
+/** Something that the agent should notice. */
+export type Signal = { type: "assigned" | "message"; conversation: string } | { type: "offerWithdrawn" };
+
+/** The desktop's state for one signed-in agent. It follows the event stream and decides what is loaded and watched. */
+export class Desktop {
+  readonly agent: LiveAgent;
+  readonly alerts: Alerts;
+  readonly drafts: Drafts;
+  readonly outbox: Outbox;
+  /** The conversations in My work, the oldest first. Finished ones stay until the agent closes them. */
+  readonly work = new Store<readonly Work[]>([]);
+  /** All loaded conversations: those in My work, those on offer, and the one on screen. */
+  readonly conversations = new Store<ReadonlyMap<string, ConversationData>>(new Map());
+  onSignal: (signal: Signal) => void = () => undefined;
+
+  private readonly live = new Map<string, LiveConversation>();
+  private readonly savedOpen: SavedValues<number>;
+  private open: string[];
+  private viewed: string | undefined;
+  private watched: readonly string[] = [];
+  private slots: readonly Slot[] | undefined;
+  /** Conversations whose offer this tab is accepting, so that they are not announced as assigned. */
+  private readonly accepting = new Set<string>();
+  /** Segments that the agent has closed, while their slots are still listed. */
+  private closedSegments: string[] = [];
+  private settleTimer: number | undefined;
+
+  constructor(readonly me: string) {
+    this.agent = new LiveAgent(me);
+    this.alerts = new Alerts(me);
+    this.drafts = new Drafts(me);
+    this.outbox = new Outbox(me, (id) => this.live.get(id));
+    this.savedOpen = new SavedValues(me, "open");
+    this.open = [...this.savedOpen.readAll()].sort((a, b) => a[1] - b[1]).map(([id]) => id);
+  }
+
+  /** Starts loading and returns the function that stops it. */
+  start(): () => void {
+    const subscriptions = [
+      events.subscribe((frame) => this.receive(frame)),
+      this.agent.data.subscribe(() => this.followAgent()),
+    ];
+    const poll = setInterval(() => this.poll(), pollMs);
+    this.agent.start();
+    this.outbox.start();
+    this.reloadAll();
+    this.track();
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+      clearInterval(poll);
+      clearTimeout(this.settleTimer);
+      this.agent.stop();
+      this.outbox.stop();
+      events.watch([]);
+    };
+  }
+
+  conversation(id: string): LiveConversation | undefined {
+    return this.live.get(id);
+  }
+
+  describe(data: ConversationData): Work {
+    return describeWork(data, this.slots ?? [], this.me);
+  }
+
+  /** Loads the conversation that the URL names, even if it is not in My work. */
+  view(id: string | undefined): void {
+    this.viewed = id;
+    this.track();
+  }
+
+  async accept({ offerId, conversation }: Offer): Promise<void> {
+    this.accepting.add(conversation);
+    try {
+      await api.post("/offers/{id}/accept", { path: { id: offerId } });
+    } catch (error) {
+      this.accepting.delete(conversation);
+      this.agent.reload();
+      throw error;
+    }
+    this.addToWork(conversation);
+    this.agent.removeOffer(offerId);
+    await this.reloadAfterChange(conversation);
+  }
+
+  async decline({ offerId }: Offer): Promise<void> {
+    await api.post("/offers/{id}/decline", { path: { id: offerId } }).finally(this.agent.reload);
+    this.agent.removeOffer(offerId);
+  }
+
+  async reloadAfterChange(id: string): Promise<void> {
+    clearTimeout(this.settleTimer);
+    this.settleTimer = window.setTimeout(this.agent.reload, settleMs);
+    await Promise.all([this.live.get(id)?.reloadConversation(), this.agent.reload()]);
+  }
+
+  /** Removes a finished conversation from My work, with its draft and the messages that failed. */
+  close(id: string): void {
+    const finished = this.live.get(id)?.data.conversation?.segments.filter(({ endedAt }) => endedAt) ?? [];
+    this.closedSegments.push(...finished.map((segment) => segment.id));
+    this.open = this.open.filter((each) => each !== id);
+    this.savedOpen.delete(id);
+    this.drafts.discard(id);
+    for (const { key, state } of this.outbox.of(id)) if (state !== "sending") this.outbox.remove(key);
+    this.track();
+  }
+
+  private receive(frame: ServerEvent): void {
+    if (frame.type === "ready" || frame.type === "reset") this.reloadAll();
+    else if (frame.type === "event") this.receiveEvent(frame.event);
+    else if (frame.type === "note") this.live.get(frame.conversation)?.reloadNotes();
+    else if (frame.type === "read") this.live.get(frame.conversation)?.reloadMarks();
+    else if (frame.type === "typing" && frame.from === "customer") {
+      this.live.get(frame.conversation)?.setCustomerTyping(true);
+    } else if (frame.type === "watching") {
+      // Anything that happened between the first load and the start of the watch had no event.
+      for (const id of frame.conversations) if (!this.watched.includes(id)) this.live.get(id)?.reloadAll();
+      this.watched = frame.conversations;
+    }
+  }
+
+  private receiveEvent({ type, subject = "", data = {} }: CloudEvent): void {
+    const [entity, id = ""] = subject.split("/");
+    if (entity !== "conversation") {
+      if (type === "com.tandem.offer.ended.v1") this.endOffer(String(data.offerId), data.outcome);
+      this.agent.reload();
+      this.agent.reloadQueues();
+    } else if (type === "com.tandem.conversation.messagePosted.v1") {
+      this.receiveMessage(id, Number(data.number), data.from === "customer");
+    } else {
+      this.reloadAfterChange(id);
+    }
+  }
+
+  private endOffer(id: string, outcome: unknown): void {
+    const wasShown = this.agent.data.get().offers.some(({ offerId }) => offerId === id);
+    // An accepted offer stays until the reload that brings its slot, so that its conversation stays loaded.
+    if (outcome !== "accepted") this.agent.removeOffer(id);
+    if (wasShown && outcome === "withdrawn") this.onSignal({ type: "offerWithdrawn" });
+  }
+
+  private async receiveMessage(id: string, number: number, isFromCustomer: boolean): Promise<void> {
+    const live = this.live.get(id);
+    if (!live || number <= (live.data.transcript?.completeThrough ?? 0)) return;
+    await live.reloadMessages();
+    if (!isFromCustomer) return;
+    live.setCustomerTyping(false);
+    if (this.work.get().some((work) => work.id === id && work.segment)) {
+      this.onSignal({ type: "message", conversation: id });
+    }
+  }
+
+  private reloadAll(): void {
+    this.watched = [];
+    this.agent.reload();
+    this.agent.reloadQueues();
+    for (const live of this.live.values()) live.reloadAll();
+  }
+
+  private poll(): void {
+    if (connectionState.get() !== "live") return;
+    this.agent.reload();
+    if (!document.hidden) this.agent.reloadQueues();
+    for (const live of this.live.values()) live.reloadFailedParts();
+  }
+
+  /** Adds the agent's new slots to My work, and reloads each conversation whose slot has changed. */
+  private followAgent(): void {
+    const before = this.slots;
+    const slots = this.agent.data.get().agent?.inHand;
+    this.slots = slots;
+    if (slots && slots !== before) {
+      this.closedSegments = this.closedSegments.filter((id) => slots.some(({ segment }) => segment === id));
+      for (const slot of slots) {
+        if (slot.state === "alerting" || this.closedSegments.includes(slot.segment ?? "")) continue;
+        this.addToWork(slot.conversation);
+        const isKnown =
+          !before || before.some(({ segment, state }) => segment === slot.segment && state !== "alerting");
+        if (isKnown || this.accepting.delete(slot.conversation)) continue;
+        this.onSignal({ type: "assigned", conversation: slot.conversation });
+      }
+      for (const id of changedConversations(before ?? slots, slots)) this.live.get(id)?.reloadConversation();
+    }
+    this.track();
+  }
+
+  private addToWork(id: string): void {
+    if (this.open.includes(id)) return;
+    this.open.push(id);
+    this.savedOpen.write(id, Date.now());
+  }
+
+  /** Loads and watches exactly the conversations that are needed now. */
+  private track(): void {
+    const offered = this.agent.data.get().offers.map(({ conversation }) => conversation);
+    const needed = new Set([...offered, ...this.open, ...(this.viewed ? [this.viewed] : [])]);
+    for (const id of this.live.keys()) if (!needed.has(id)) this.live.delete(id);
+    for (const id of needed) {
+      if (this.live.has(id)) continue;
+      const live = new LiveConversation(id, () => this.publish());
+      this.live.set(id, live);
+      live.reloadAll();
+    }
+    this.watched = this.watched.filter((id) => needed.has(id));
+    events.watch([...needed]);
+    this.publish();
+  }
+
+  private publish(): void {
+    const work = this.open.flatMap((id) => {
+      const data = this.live.get(id)?.data;
+      return data ? [this.describe(data)] : [];
+    });
+    this.conversations.set(new Map([...this.live].map(([id, { data }]) => [id, data])));
+    this.work.set(work);
+    this.outbox.removeEchoed();
+    const obsolete = findObsolete(work, this.slots, this.viewed);
+    if (obsolete) this.close(obsolete.id);
+  }
+}
+
+function changedConversations(before: readonly Slot[], after: readonly Slot[]): Set<string> {
+  const missingFrom = (list: readonly Slot[]) => (slot: Slot) =>
+    !list.some(({ segment, state }) => segment === slot.segment && state === slot.state);
+  const changed = [...before.filter(missingFrom(after)), ...after.filter(missingFrom(before))];
+  return new Set(changed.map(({ conversation }) => conversation));
+}
+
+/** Returns a conversation that no longer exists, or the oldest finished one if too many have piled up. */
+function findObsolete(work: readonly Work[], slots: readonly Slot[] | undefined, viewed: string | undefined) {
+  const idle = work.filter(({ id }) => slots && !slots.some(({ conversation }) => conversation === id));
+  const finished = idle.filter(({ id, state }) => id !== viewed && (state === "ended" || state === "left"));
+  const gone = idle.find(({ data }) => hasStatus(data.conversationError, 404));
+  return gone ?? (finished.length > maxFinished ? finished[0] : undefined);
+}

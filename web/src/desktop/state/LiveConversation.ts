@@ -1,0 +1,155 @@
+import { api } from "../../api";
+import type { Conversation, Message, Note } from "../../api/generated";
+import { type ConversationData, isWritten } from "../model/conversationData";
+import { withMessages, withNewest, withOlder } from "../model/transcript";
+import { reloader } from "./reloader";
+
+const pageSize = 50;
+const typingMs = 5000;
+
+/** Loads the parts of one conversation and keeps them current. Events are only hints about which part to reload. */
+export class LiveConversation {
+  data: ConversationData;
+  private readonly path: { id: string };
+  private namesLoadedFor = "";
+  private typingTimer: number | undefined;
+  private haveMarksFailed = false;
+
+  constructor(
+    id: string,
+    private readonly onChange: () => void,
+  ) {
+    this.data = { id, names: {} };
+    this.path = { id };
+  }
+
+  async reloadAll(): Promise<void> {
+    await Promise.all([this.reloadConversation(), this.reloadMessages(), this.reloadNotes(), this.reloadMarks()]);
+  }
+
+  reloadFailedParts(): void {
+    const { conversationError, customerError, transcriptError, notesError } = this.data;
+    if (conversationError) this.reloadConversation();
+    if (customerError) this.reloadCustomer();
+    if (transcriptError) this.reloadMessages();
+    if (notesError) this.reloadNotes();
+    if (this.haveMarksFailed) this.reloadMarks();
+  }
+
+  readonly reloadConversation = reloader(
+    async () => {
+      const conversation = await api.get("/conversations/{id}", { path: this.path });
+      const [names, subject] = await Promise.all([this.loadNames(conversation), this.loadSubject(conversation)]);
+      const hasNewCustomer = conversation.customerId !== this.data.conversation?.customerId;
+      this.update({ conversation, names, subject, conversationError: undefined });
+      if (hasNewCustomer) this.reloadCustomer();
+    },
+    (conversationError) => this.update({ conversationError }),
+  );
+
+  readonly reloadCustomer = reloader(
+    async () => {
+      const isKnown = this.data.conversation?.customerId;
+      const customer = isKnown ? await api.get("/conversations/{id}/customer", { path: this.path }) : undefined;
+      this.update({ customer, customerError: undefined });
+    },
+    (customerError) => this.update({ customerError }),
+  );
+
+  readonly reloadMessages = reloader(
+    async () => {
+      const { conversation, transcript } = this.data;
+      if (transcript && conversation && !isWritten(conversation.mediaType)) return;
+      const query = { after: transcript?.completeThrough, limit: pageSize };
+      const page = await api.get("/conversations/{id}/messages", { path: this.path, query });
+      this.update({ transcript: withNewest(this.data.transcript, page), transcriptError: undefined });
+    },
+    (transcriptError) => this.update({ transcriptError }),
+  );
+
+  readonly reloadNotes = reloader(
+    async () => {
+      const { items } = await api.get("/conversations/{id}/notes", { path: this.path });
+      // A note that this tab added during the request is not in the response yet.
+      const added = this.data.notes?.filter((note) => !items.some(({ id }) => id === note.id)) ?? [];
+      const seenNotes = this.data.seenNotes ?? items.length;
+      this.update({ notes: [...items, ...added], seenNotes, notesError: undefined });
+    },
+    (notesError) => this.update({ notesError }),
+  );
+
+  readonly reloadMarks = reloader(
+    async () => {
+      const marks = await api.get("/conversations/{id}/read-marks", { path: this.path });
+      this.haveMarksFailed = false;
+      this.update({ marks: { ...marks, agent: Math.max(marks.agent, this.data.marks?.agent ?? 0) } });
+      if (marks.agent < (this.data.marks?.agent ?? 0)) this.saveReadMark();
+    },
+    () => {
+      this.haveMarksFailed = true;
+    },
+  );
+
+  private readonly saveReadMark = reloader(
+    async () => {
+      const body = { number: this.data.marks?.agent ?? 0 };
+      await api.put("/conversations/{id}/read-marks", { path: this.path, body });
+    },
+    () => {
+      this.haveMarksFailed = true;
+    },
+  );
+
+  async loadOlder(): Promise<void> {
+    const cursor = this.data.transcript?.olderCursor;
+    if (!cursor) return;
+    const page = await api.get("/conversations/{id}/messages", { path: this.path, query: { cursor, limit: pageSize } });
+    if (this.data.transcript) this.update({ transcript: withOlder(this.data.transcript, cursor, page) });
+  }
+
+  addMessage(message: Message): void {
+    if (this.data.transcript) this.update({ transcript: withMessages(this.data.transcript, [message]) });
+    if (this.data.transcript?.completeThrough !== message.number) this.reloadMessages();
+  }
+
+  addNote(note: Note): void {
+    const { notes } = this.data;
+    if (!notes) this.reloadNotes();
+    else if (!notes.some(({ id }) => id === note.id)) this.update({ notes: [...notes, note] });
+  }
+
+  /** Records that the agent has seen the thread. `tellCustomer` also moves the read mark that the customer sees. */
+  markSeen(tellCustomer: boolean): void {
+    const { notes, seenNotes, marks, transcript } = this.data;
+    if (notes && notes.length !== seenNotes) this.update({ seenNotes: notes.length });
+    const newest = transcript?.messages.filter(({ from }) => from === "customer").at(-1)?.number ?? 0;
+    if (!tellCustomer || newest <= (marks?.agent ?? 0)) return;
+    this.update({ marks: { customer: marks?.customer ?? 0, agent: newest } });
+    this.saveReadMark();
+  }
+
+  setCustomerTyping(isCustomerTyping: boolean): void {
+    clearTimeout(this.typingTimer);
+    if (isCustomerTyping) this.typingTimer = window.setTimeout(() => this.setCustomerTyping(false), typingMs);
+    if (isCustomerTyping !== !!this.data.isCustomerTyping) this.update({ isCustomerTyping });
+  }
+
+  /** Names change only when the conversation meets another queue, agent or customer. Ids stand in after a failure. */
+  private async loadNames({ queue, segments, participants, customerId }: Conversation) {
+    const mentioned = JSON.stringify([queue, segments.map(({ id }) => id), participants, customerId]);
+    if (mentioned === this.namesLoadedFor) return this.data.names;
+    const names = await api.get("/conversations/{id}/names", { path: this.path }).catch(() => undefined);
+    if (names) this.namesLoadedFor = mentioned;
+    return names ?? this.data.names;
+  }
+
+  private async loadSubject({ mediaType }: Conversation): Promise<string | undefined> {
+    if (mediaType !== "workitem" || this.data.subject) return this.data.subject;
+    return (await api.get("/workitems/{id}", { path: this.path })).name;
+  }
+
+  private update(change: Partial<ConversationData>): void {
+    this.data = { ...this.data, ...change };
+    this.onChange();
+  }
+}

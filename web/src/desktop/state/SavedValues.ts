@@ -1,0 +1,47 @@
+const maxAgeMs = 7 * 86_400_000;
+
+interface Envelope<T> {
+  savedAt: number;
+  value: T;
+}
+
+/**
+ * One user's values of one kind in the browser's local storage, for seven days. Each value has its own key, so that
+ * tabs do not overwrite each other's. Without storage the desktop still works, but a reload loses these values.
+ */
+export class SavedValues<T> {
+  private readonly prefix: string;
+
+  constructor(user: string, kind: string) {
+    this.prefix = `tandem.desktop.v1/${encodeURIComponent(user)}/${kind}/`;
+  }
+
+  /** Returns all values by key, and deletes those that have expired or are unreadable. */
+  readAll(): Map<string, T> {
+    const values = new Map<string, T>();
+    const names = attempt(() => Object.keys(localStorage)) ?? [];
+    for (const key of names.flatMap((name) => (name.startsWith(this.prefix) ? [name.slice(this.prefix.length)] : []))) {
+      const envelope = attempt((): Envelope<T> | null => JSON.parse(localStorage.getItem(this.prefix + key) ?? ""));
+      if (envelope?.value && Date.now() - envelope.savedAt < maxAgeMs) values.set(key, envelope.value);
+      else this.delete(key);
+    }
+    return values;
+  }
+
+  write(key: string, value: T): void {
+    const envelope: Envelope<T> = { savedAt: Date.now(), value };
+    attempt(() => localStorage.setItem(this.prefix + key, JSON.stringify(envelope)));
+  }
+
+  delete(key: string): void {
+    attempt(() => localStorage.removeItem(this.prefix + key));
+  }
+}
+
+function attempt<T>(use: () => T): T | undefined {
+  try {
+    return use();
+  } catch {
+    return undefined;
+  }
+}

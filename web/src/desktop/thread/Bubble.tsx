@@ -1,0 +1,50 @@
+import lockIcon from "icons/lock-fill.svg";
+import consultIcon from "icons/people-fill.svg";
+import type { ReactNode } from "react";
+import { formatDateTime, formatTime } from "../../text";
+import { Icon } from "../../ui";
+import type { Attachment } from "../model/outgoing";
+import { t } from "../texts";
+import { AttachmentContent } from "./content/AttachmentContent";
+import { TextContent } from "./content/TextContent";
+import "./Bubble.css";
+
+interface BubbleProps {
+  from: "customer" | "agent" | "system" | "note" | "consult";
+  author: string;
+  isMine?: boolean;
+  time: string | number;
+  /** Continues the previous bubble's group, so the author is not shown again. */
+  isGrouped: boolean;
+  text: string;
+  files?: { conversation: string; attachments: readonly Attachment[] };
+  delivery?: "sending" | "sent" | "read" | "failed";
+  footer?: ReactNode;
+}
+
+/** The frame that every message and note shares. */
+export function Bubble({ from, author, isMine, time, isGrouped, text, files, delivery, footer }: BubbleProps) {
+  const isInternal = from === "note" || from === "consult";
+  return (
+    <div className="message" data-from={from} data-mine={isMine} data-grouped={isGrouped} data-delivery={delivery}>
+      <p className={isGrouped ? "visually-hidden" : "message-author"}>
+        <strong className="truncate">{author}</strong>
+        {isInternal && (
+          <span className="message-kind">
+            <Icon icon={from === "note" ? lockIcon : consultIcon} size={10} /> {t(`kind.${from}`)}
+          </span>
+        )}
+        <time dateTime={new Date(time).toISOString()}>{formatTime(time)}</time>
+      </p>
+      {text && (
+        <div className="message-bubble" title={formatDateTime(time)}>
+          <TextContent text={text} />
+        </div>
+      )}
+      {files?.attachments.map((attachment) => (
+        <AttachmentContent key={attachment.url} conversation={files.conversation} attachment={attachment} />
+      ))}
+      {footer && <div className="message-footer">{footer}</div>}
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import { useState } from "react";
+import { safeUrl } from "../../../text/links";
+import { isImage, storedFileAddress } from "../../model/files";
+import type { Attachment } from "../../model/outgoing";
+import { FileContent } from "./FileContent";
+import { ImageContent } from "./ImageContent";
+import "./Attachments.css";
+
+/** Shows images from our own store. Everything else is a link, so that nothing loads from another host. */
+export function AttachmentContent({ conversation, attachment }: { conversation: string; attachment: Attachment }) {
+  const { name, contentType, url } = attachment;
+  const [isBroken, setBroken] = useState(false);
+  const stored = storedFileAddress(conversation, url);
+  if (stored && isImage(contentType) && !isBroken) {
+    return <ImageContent name={name} address={stored} onError={() => setBroken(true)} />;
+  }
+  return <FileContent name={name} address={stored ?? safeUrl(url)} isOutside={!stored} />;
+}

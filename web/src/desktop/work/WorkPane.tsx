@@ -1,0 +1,104 @@
+import downIcon from "icons/arrow-down.svg";
+import upIcon from "icons/arrow-up.svg";
+import waitingIcon from "icons/cup-hot.svg";
+import queueIcon from "icons/headset.svg";
+import unknownIcon from "icons/person-x.svg";
+import { hasStatus } from "../../api";
+import { navigate } from "../../router";
+import { useStore } from "../../state";
+import { Button, EmptyState, ErrorState, Skeleton, Switch, useCommands } from "../../ui";
+import { mediumOf } from "../media";
+import { titleOf } from "../model/identity";
+import { takesOffers } from "../model/presence";
+import type { Work } from "../model/work";
+import { conversationPath } from "../paths";
+import { usePresence } from "../presence/usePresence";
+import { shortcuts } from "../shortcuts";
+import { useAgent, useDesktop } from "../state/context";
+import { t } from "../texts";
+import { MyQueues } from "./MyQueues";
+import { WorkRow } from "./WorkRow";
+import "./WorkPane.css";
+
+/** The left pane: the on-queue switch, the agent's conversations and the agent's queues. */
+export function WorkPane({ selected }: { selected: string | undefined }) {
+  const work = useStore(useDesktop().work);
+  const { agent } = useAgent();
+  const { setOnQueue } = usePresence();
+  useWorkCommands(work, selected);
+  return (
+    <div className="work-pane">
+      <div className="work-pane-header">
+        <h1>{t("myWork")}</h1>
+        <Switch label={t("onQueue")} checked={!!agent && takesOffers(agent)} disabled={!agent} onChange={setOnQueue} />
+      </div>
+      <nav className="work-list" aria-label={t("myWork")}>
+        {work.length === 0 ? (
+          <NoWork />
+        ) : (
+          <ul>
+            {work.map((each) => (
+              <WorkRow key={each.id} work={each} isSelected={each.id === selected} />
+            ))}
+          </ul>
+        )}
+      </nav>
+      <MyQueues />
+    </div>
+  );
+}
+
+function NoWork() {
+  const desktop = useDesktop();
+  const { agent, error } = useAgent();
+  const { setOnQueue } = usePresence();
+  if (hasStatus(error, 404)) {
+    return <EmptyState icon={unknownIcon} title={t("noAgent")} description={t("noAgentHint", { id: desktop.me })} />;
+  }
+  if (!agent) return error === undefined ? <Skeleton /> : <ErrorState error={error} onRetry={desktop.agent.reload} />;
+  if (takesOffers(agent)) return <EmptyState icon={waitingIcon} title={t("waiting")} description={t("waitingHint")} />;
+  return (
+    <EmptyState
+      icon={queueIcon}
+      title={t("noOffers")}
+      description={t("noOffersHint")}
+      action={
+        <Button variant="primary" onClick={() => setOnQueue(true)}>
+          {t("goOnQueue")}
+        </Button>
+      }
+    />
+  );
+}
+
+function useWorkCommands(work: readonly Work[], selected: string | undefined): void {
+  const group = t("myWork");
+  const open = (target: Work | undefined) => target && navigate(conversationPath(target.id));
+  const index = work.findIndex(({ id }) => id === selected);
+  const steps = [
+    {
+      id: "desktop.next",
+      label: t("nextConversation"),
+      group,
+      icon: downIcon,
+      shortcut: shortcuts.next,
+      run: () => open(work[index + 1] ?? work[0]),
+    },
+    {
+      id: "desktop.previous",
+      label: t("previousConversation"),
+      group,
+      icon: upIcon,
+      shortcut: shortcuts.previous,
+      run: () => open(work[index - 1] ?? work.at(-1)),
+    },
+  ];
+  const direct = work.map((each) => ({
+    id: `desktop.open.${each.id}`,
+    label: t("openConversation", { title: titleOf(each.data) }),
+    group,
+    icon: mediumOf(each.data.conversation?.mediaType).icon,
+    run: () => open(each),
+  }));
+  useCommands(work.length > 0 ? [...steps, ...direct] : []);
+}
