@@ -7,14 +7,13 @@ const maxRetryAfterSeconds = 300;
 interface Problem {
   title?: string;
   detail?: string;
-  errors?: { pointer: string; detail: string }[];
 }
 
 /** A refused or failed request. Status 0 means that no response arrived, so the outcome is unknown. */
 export class ApiError extends Error {
   constructor(
     readonly status: number,
-    readonly problem: Problem = {},
+    problem: Problem = {},
     readonly retryAfterMs = 0,
   ) {
     super(problem.detail ?? problem.title ?? texts.unreachable);

@@ -1,5 +1,5 @@
 import { type Api, ApiError, reasonOf } from "./api";
-import { lengthRefusal, outboxRefusal } from "./logic/limits";
+import { lengthRefusal, maxPageLength, outboxRefusal } from "./logic/limits";
 import { acknowledge, newEntry, nextToSend, notInThread, type Outgoing } from "./logic/outbox";
 import { newStatus, type Screen, screen } from "./logic/screen";
 import { type Row, rows, unread } from "./logic/thread";
@@ -172,7 +172,8 @@ export class Chat {
 
   private async createSession(): Promise<Session> {
     // The query and the fragment are left out because they often hold secrets.
-    const json = { ...this.visitor, page: location.origin + location.pathname, attributes: this.attributes };
+    const page = (location.origin + location.pathname).slice(0, maxPageLength);
+    const json = { ...this.visitor, page, attributes: this.attributes };
     const { token } = await this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, {
       method: "POST",
       json,

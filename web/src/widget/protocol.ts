@@ -2,15 +2,15 @@
 
 export interface Settings {
   mode: "chat" | "messaging";
-  title?: string;
-  welcomeMessage?: string;
-  color?: string;
-  position?: "left" | "right";
+  title: string;
+  welcomeMessage: string;
+  color: string;
+  position: "left" | "right";
   askName: boolean;
   askEmail: boolean;
   topics: { id: string; label: string }[];
   open: boolean;
-  closedMessage?: string;
+  closedMessage: string;
   allowFiles: boolean;
   maxMessageLength: number;
   maxFileBytes: number;

@@ -1,6 +1,9 @@
+import { emailPattern, maxEmailLength, maxNameLength } from "./logic/limits";
 import type { Visitor } from "./protocol";
 
 const maxAttributes = 20;
+const maxAttributeNameLength = 64;
+const maxAttributeLength = 500;
 
 export interface WidgetState {
   isAvailable: boolean;
@@ -51,6 +54,13 @@ export function withDetails(current: Visitor, changes: Visitor, topics: string[]
     throw new RangeError(`Tandem chat: unknown topic "${changes.topic}". The topics are ${topics.join(", ")}.`);
   }
   const { name, email, topic } = { ...current, ...changes };
+  // The server would refuse the whole session for these, and the visitor may have no field to correct them in.
+  if (name && name.length > maxNameLength) {
+    throw new RangeError(`Tandem chat: a name has at most ${maxNameLength} characters.`);
+  }
+  if (email && (email.length > maxEmailLength || !emailPattern.test(email))) {
+    throw new RangeError(`Tandem chat: "${email}" is not an email address.`);
+  }
   return { name: name || undefined, email: email || undefined, topic: topic || undefined };
 }
 
@@ -61,6 +71,10 @@ export function withAttributes(current: Record<string, string>, changes: object)
     if (value == null) attributes.delete(name);
     else if (["string", "number", "boolean"].includes(typeof value)) attributes.set(name, String(value));
     else throw new TypeError(`Tandem chat: the attribute "${name}" must be a string, a number or a boolean.`);
+    if (!name || name.length > maxAttributeNameLength || String(value).length > maxAttributeLength) {
+      const limits = `a name of 1 to ${maxAttributeNameLength} characters and a value of at most ${maxAttributeLength}`;
+      throw new RangeError(`Tandem chat: the attribute "${name}" needs ${limits}.`);
+    }
   }
   if (attributes.size > maxAttributes) throw new RangeError(`Tandem chat: at most ${maxAttributes} attributes.`);
   return Object.fromEntries(attributes);

@@ -1,6 +1,5 @@
 /** Every text that the widget shows or announces. */
 export const texts = {
-  defaultTitle: "Chat with us",
   open: (unread: number): string =>
     unread === 0 ? "Open chat" : `Open chat, ${unread} unread ${unread === 1 ? "message" : "messages"}`,
   hide: "Hide chat",
@@ -33,8 +32,7 @@ export const texts = {
   conversationEnded: "Write again at any time",
 
   reconnecting: "Reconnecting… Your messages will be sent when you are back online.",
-  closedChat: "We are closed right now. Please come back during our opening hours.",
-  closedMessaging: "We are closed right now. Leave a message and we will reply when we are back.",
+  leaveMessage: (closedMessage: string): string => `${closedMessage}\nYou can still leave us a message.`,
   expired: "Your earlier conversation has expired. You can start a new one.",
   unreachable: "We could not reach the chat service. Check your connection and try again.",
 

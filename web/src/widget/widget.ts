@@ -35,7 +35,8 @@ export class Widget {
 
   constructor(private readonly options: Options) {
     const { api, settings, deploymentPath, storagePrefix } = options;
-    const storage = new BrowserStorage(`${storagePrefix}site:`, "site");
+    // A session keeps the mode in which it began, so it is left behind when the deployment's mode changes.
+    const storage = new BrowserStorage(`${storagePrefix}${settings.mode}:`, "site");
     this.tabStorage = new BrowserStorage(`${storagePrefix}tab:`, "tab");
     this.chat = new Chat(settings, deploymentPath, api, new SavedState(storage), () => this.queueRender());
     storage.watch(() => this.chat.adoptSavedSession());

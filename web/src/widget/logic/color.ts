@@ -1,4 +1,3 @@
-const defaultColor = "#2563eb";
 /** WCAG 2.2 AA for normal text. */
 const minimumContrast = 4.5;
 /** The darkest neutral background of the widget. */
@@ -36,8 +35,7 @@ function darken(color: string): string {
 }
 
 /** Derives readable colours from a deployment's colour. White or black reaches 4.5:1 on any background. */
-export function palette(color: string | undefined): Palette {
-  const brand = color && /^#[0-9a-f]{6}$/i.test(color) ? color : defaultColor;
+export function palette(brand: string): Palette {
   let accent = brand;
   while (contrast(accent, surface) < minimumContrast) accent = darken(accent);
   return { brand, onBrand: contrast(brand, "#ffffff") >= minimumContrast ? "#ffffff" : "#000000", accent };

@@ -1,6 +1,12 @@
 import type { Settings } from "../protocol";
 import { texts } from "../texts";
 
+export const maxNameLength = 100;
+export const maxEmailLength = 254;
+export const maxPageLength = 2048;
+/** The server's rule. A browser's own check also accepts a domain without a dot. */
+export const emailPattern = /^[^@\s]+@[^@\s]+\.[^@\s]+$/;
+
 const maxFilesPerMessage = 5;
 const maxUnsentMessages = 50;
 

@@ -62,7 +62,7 @@ export function screen({ settings, session, status, hasMessages, isReconnecting,
   const showsClosed = !settings.open && (isChat ? !isInProgress : status.state !== "connected");
   let notice = "";
   if (isReconnecting) notice = texts.reconnecting;
-  else if (showsClosed) notice = settings.closedMessage || (isChat ? texts.closedChat : texts.closedMessaging);
+  else if (showsClosed) notice = isChat ? settings.closedMessage : texts.leaveMessage(settings.closedMessage);
   else if (hasExpired) notice = texts.expired;
 
   return {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { splitLinks } from "../logic/links";
+import { splitLinks } from "../../text/links";
 import { forSeeds } from "./seeded";
 
 const links = (text) => splitLinks(text).flatMap((part) => part.href ?? []);

@@ -1,5 +1,5 @@
+import { safeUrl } from "../../text/links";
 import { reasonOf } from "../api";
-import { safeUrl } from "../logic/links";
 import type { Attachment } from "../protocol";
 import type { Session } from "../session";
 import { texts } from "../texts";

@@ -1,4 +1,4 @@
-import { splitLinks } from "../logic/links";
+import { splitLinks } from "../../text/links";
 
 type Child = Node | string;
 

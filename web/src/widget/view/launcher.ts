@@ -49,7 +49,7 @@ export class Launcher {
     const shown = latest?.id === this.dismissedId ? undefined : latest;
     const text = shown?.text || shown?.attachments[0]?.name || "";
     this.preview.hidden = !shown;
-    setText(this.previewSender, shown ? (shown.agentName ?? this.chat.settings.title ?? texts.agent) : "");
+    setText(this.previewSender, shown ? (shown.agentName ?? this.chat.settings.title) : "");
     setText(this.previewText, [...text].slice(0, maxPreviewLength).join(""));
   }
 }

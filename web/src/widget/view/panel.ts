@@ -98,7 +98,7 @@ export class Panel {
   render(): void {
     const { settings, status, screen } = this.chat;
     const focused = this.element.querySelector<HTMLElement>(":focus");
-    setText(this.title, settings.title || texts.defaultTitle);
+    setText(this.title, settings.title);
     setText(this.status, screen.statusLines.join("\n"));
     setText(this.notice, screen.notice);
     const letter = status.state === "connected" || status.state === "held" ? initial(status.agentName ?? "") : "";

@@ -1,5 +1,6 @@
-import { ApiError, reasonOf } from "../api";
+import { reasonOf } from "../api";
 import type { Chat } from "../chat";
+import { emailPattern, maxEmailLength, maxNameLength } from "../logic/limits";
 import type { Visitor } from "../protocol";
 import { texts } from "../texts";
 import { element, setText } from "./dom";
@@ -41,13 +42,18 @@ export class StartForm {
   private readonly name = new Field(
     "name",
     texts.name,
-    element("input", { autocomplete: "name", required: "", maxlength: "100", dir: "auto" }),
+    element("input", { autocomplete: "name", required: "", maxlength: String(maxNameLength), dir: "auto" }),
     texts.nameMissing,
   );
   private readonly email = new Field(
     "email",
     texts.email,
-    element("input", { type: "email", autocomplete: "email", maxlength: "254" }),
+    element("input", {
+      type: "email",
+      autocomplete: "email",
+      maxlength: String(maxEmailLength),
+      pattern: emailPattern.source,
+    }),
     texts.emailInvalid,
   );
   private readonly topic = new Field("topic", texts.topic, element("select", { required: "" }), texts.topicMissing);
@@ -103,11 +109,7 @@ export class StartForm {
     try {
       await this.chat.start();
     } catch (error) {
-      const [first] = (error instanceof ApiError && error.problem.errors) || [];
-      const field = asked.find(({ key }) => first?.pointer.endsWith(`/${key}`));
-      if (!first || !field) return setText(this.error, reasonOf(error));
-      field.showError(first.detail);
-      field.control.focus();
+      setText(this.error, reasonOf(error));
     }
   }
 }

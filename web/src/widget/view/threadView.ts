@@ -74,7 +74,7 @@ export class ThreadView {
       this.views.clear();
       this.isFollowing = true;
     }
-    const welcome = settings.welcomeMessage ?? "";
+    const welcome = settings.welcomeMessage;
     if (this.welcome.textContent !== welcome) this.welcome.replaceChildren(...textWithLinks(welcome));
 
     // The history that arrives with the first load is not news to announce.
