@@ -45,16 +45,18 @@ struct Dev: AsyncParsableCommand {
 
     func run() async throws {
         StopSignal.install()
-        let request = DevState.Request(nodes: nodes, port: port, sample: sample, testClock: testClock)
         do {
             let installation = try Installation.current(web: web)
-            let sample = sample ? try Sample(directory: try installation.sampleDirectory()) : nil
+            let sampleFiles = sample ? try Sample(directory: try installation.sampleDirectory()) : nil
             let folder = try DevFolder(locking: dir)
             defer { folder.unlock() }
-            let state = try DevState.resolve(request, stored: try folder.readState(), folder: folder.path)
+            let state = try DevState.resolve(
+                stored: try folder.readState(), nodes: nodes, sample: sample, folder: folder.path)
             let layout = DevLayout(directory: folder.path, port: port, nodeCount: state.nodes)
-            try await DevStack(folder: folder, layout: layout, installation: installation, state: state, sample: sample)
-                .run()
+            let stack = DevStack(
+                folder: folder, layout: layout, installation: installation, state: state, sample: sampleFiles,
+                testClock: testClock)
+            try await stack.run()
         } catch {
             throw CommandFailure(error, doing: "Tandem could not run in \(dir)")
         }

@@ -58,6 +58,6 @@ struct DevFolder: Sendable {
     /// Adopts the data of nodes that ran with `cluster-config/three-nodes`, as in earlier releases of `make run`.
     private func stateOfUnmanagedNodes() -> DevState? {
         guard FileManager.default.fileExists(atPath: dataDirectory + "/n1") else { return nil }
-        return DevState(nodes: 3, port: 8080, sample: .pending, testClock: false)
+        return DevState(nodes: 3, sample: .pending)
     }
 }

@@ -60,7 +60,9 @@ package struct DevLayout: Sendable, Equatable {
               authority: \(Self.quoted(certificates.authority))
               certificate: \(Self.quoted(certificates.certificate(of: name)))
               key: \(Self.quoted(certificates.key(of: name)))
-            tokens: {jwks: \(Self.quoted(certificates.publicKeys))}
+            tokens:
+              jwks: \(Self.quoted(certificates.publicKeys))
+              developmentKey: \(Self.quoted(certificates.tokenKey))
             data: {directory: \(Self.quoted("\(directory)/data/\(name)"))}
             shards: {count: 64}
             loops: \(nodeCount == 1 ? 0 : 1)

@@ -19,18 +19,21 @@ struct DevStack: Sendable {
     private let nodes: [ProcessSupervisor]
     private let apps: ProcessSupervisor
 
-    init(folder: DevFolder, layout: DevLayout, installation: Installation, state: DevState, sample: Sample?) {
+    init(
+        folder: DevFolder, layout: DevLayout, installation: Installation, state: DevState, sample: Sample?,
+        testClock: Bool
+    ) {
         self.folder = folder
         self.layout = layout
         self.state = state
         self.sample = sample
         web = installation.web
-        credentials = DevCredentials(layout: layout, testClock: state.testClock)
+        credentials = DevCredentials(layout: layout, testClock: testClock)
         nodes = layout.nodeNames.map {
-            ProcessSupervisor(name: $0, program: installation.node, layout: layout, testClock: state.testClock)
+            ProcessSupervisor(name: $0, program: installation.node, layout: layout, testClock: testClock)
         }
         apps = ProcessSupervisor(
-            name: DevLayout.appsName, program: installation.apps, layout: layout, testClock: state.testClock)
+            name: DevLayout.appsName, program: installation.apps, layout: layout, testClock: testClock)
     }
 
     /// Returns after a stop signal. Whether it returns or throws, no child is left running.
@@ -55,6 +58,8 @@ struct DevStack: Sendable {
             await stop()
             throw error
         }
+        // Not Console.say, which exits if standard output is closed.
+        Console.complain(nodes.count > 1 ? "Stopping. This takes 10 s; press Ctrl-C again to hurry." : "Stopping")
         await stop()
         Console.say("Tandem has stopped. Its data stays in \(layout.directory)")
     }
@@ -188,7 +193,8 @@ struct DevStack: Sendable {
     private func stop() async {
         await apps.stop()
         await withDiscardingTaskGroup { group in
-            for node in nodes { group.addTask { await node.stop() } }
+            // A node has every acknowledged write on disk, so killing it loses nothing.
+            for node in nodes { group.addTask { await node.stop(isUrgent: { StopSignal.isRepeated }) } }
         }
     }
 

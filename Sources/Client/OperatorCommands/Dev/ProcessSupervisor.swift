@@ -2,8 +2,8 @@ import Foundation
 
 /// Runs one child process, and restarts it when it exits.
 actor ProcessSupervisor {
-    /// The time between SIGTERM and SIGKILL.
-    static let stopTimeout: Duration = .seconds(15)
+    /// The time between SIGTERM and SIGKILL. A node limits its own shutdown to 20 s.
+    static let stopTimeout: Duration = .seconds(25)
 
     private enum Phase {
         case stopped
@@ -67,7 +67,8 @@ actor ProcessSupervisor {
     }
 
     /// Stops the process and waits for it, even if the calling task is cancelled.
-    func stop() async {
+    /// - Parameter isUrgent: returns true to kill the process without waiting any longer.
+    func stop(isUrgent: @escaping @Sendable () -> Bool = { false }) async {
         let previous = phase
         phase = .stopped
         hasBeenReady = false
@@ -76,8 +77,8 @@ actor ProcessSupervisor {
         let wait = Task { [name] in
             var deadline: ContinuousClock.Instant? = .now + Self.stopTimeout
             while process.reap() == nil {
-                if let time = deadline, time <= .now {
-                    Console.complain("\(name) did not stop within \(Self.stopTimeout), and is killed.")
+                if let time = deadline, time <= .now || isUrgent() {
+                    Console.complain("\(name) has not stopped yet, and is killed.")
                     process.killGroup()
                     deadline = nil
                 }

@@ -3,14 +3,15 @@ import Synchronization
 
 /// Records SIGINT, SIGTERM and SIGHUP, so that the stack can stop in order.
 enum StopSignal {
-    private static let received = Atomic<Bool>(false)
+    private static let received = Atomic<Int>(0)
 
-    static var isReceived: Bool { received.load(ordering: .relaxed) }
+    static var isReceived: Bool { received.load(ordering: .relaxed) > 0 }
+    static var isRepeated: Bool { received.load(ordering: .relaxed) > 1 }
 
     static func install() {
-        // Initializes the flag now: that is not safe in a signal handler.
-        received.store(false, ordering: .relaxed)
-        let handler: @convention(c) (Int32) -> Void = { _ in StopSignal.received.store(true, ordering: .relaxed) }
+        // Initializes the counter now: that is not safe in a signal handler.
+        received.store(0, ordering: .relaxed)
+        let handler: @convention(c) (Int32) -> Void = { _ in StopSignal.received.add(1, ordering: .relaxed) }
         signal(SIGINT, handler)
         signal(SIGTERM, handler)
         // Only the default disposition is null. Under nohup, SIGHUP stays ignored.
