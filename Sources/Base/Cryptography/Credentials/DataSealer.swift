@@ -11,18 +11,11 @@ public struct DataSealer: Sealer {
 
     public init() {}
 
-    public func newKey() -> [UInt8] { Self.random(Self.keySize) }
-
-    private static func random(_ count: Int) -> [UInt8] {
-        var bytes = [UInt8](repeating: 0, count: count)
-        // Whoever went on with what is no secret would seal nothing.
-        precondition(RAND_bytes(&bytes, CInt(count)) == 1, "the system gives no randomness")
-        return bytes
-    }
+    public func newKey() -> [UInt8] { Secrets.random(Self.keySize) }
 
     public func seal(_ content: [UInt8], with key: [UInt8]) -> [UInt8] {
         precondition(key.count == Self.keySize, "a key of \(key.count) bytes")
-        let nonce = Self.random(Self.nonceSize)
+        let nonce = Secrets.random(Self.nonceSize)
         var (sealed, proof) = (
             [UInt8](repeating: 0, count: content.count), [UInt8](repeating: 0, count: Self.proofSize)
         )

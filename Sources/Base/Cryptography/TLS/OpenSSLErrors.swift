@@ -2,7 +2,7 @@ import COpenSSL
 
 /// Reads this thread's OpenSSL error queue. One loop thread serves many connections, so the queue is emptied before
 /// each call and read straight after it.
-package enum OpenSSLErrors {
+enum OpenSSLErrors {
     struct Entry {
         var reason: Int32
         var isTLS: Bool
@@ -21,7 +21,7 @@ package enum OpenSSLErrors {
         }
     }
 
-    package static func drainText() -> String {
+    static func drainText() -> String {
         let entries = drain()
         return entries.isEmpty ? "no reason given" : entries.map(\.text).joined(separator: ", ")
     }
