@@ -93,15 +93,34 @@ public final class APIClient: Sendable {
     ///   - path: path and query, percent-encoded, beginning with `/`.
     ///   - lastEventID: sent as `Last-Event-ID`.
     public func events(_ path: String, lastEventID: String? = nil) -> AsyncThrowingStream<ServerSentEvent, any Error> {
-        AsyncThrowingStream(bufferingPolicy: .bufferingOldest(ClientLimits.unreadEvents)) { events in
+        var headers = [("Accept", "text/event-stream"), ("Cache-Control", "no-store")]
+        if let lastEventID { headers.append(("Last-Event-ID", lastEventID)) }
+        return stream(path, headers: headers, silence: ClientLimits.streamSilence) { EventStreamHandler(events: $0) }
+    }
+
+    /// Sends a GET on a connection of its own and streams the response, whatever its status.
+    ///
+    /// Stop reading (or cancel the reading task) to close it. It throws ``APIClientError``: `timedOut` after `silence`
+    /// without a byte, `tooLarge` if ``ClientLimits/unreadEvents`` chunks were not read.
+    public func stream(
+        _ path: String, headers: [(String, String)], silence: Duration = ClientLimits.streamSilence
+    ) -> AsyncThrowingStream<ResponsePart, any Error> {
+        stream(path, headers: headers, silence: silence) { ResponseStreamHandler(parts: $0) }
+    }
+
+    private func stream<Item: Sendable>(
+        _ path: String, headers: [(String, String)], silence: Duration,
+        handler: @escaping @Sendable (AsyncThrowingStream<Item, any Error>.Continuation) -> any ChannelHandler
+    ) -> AsyncThrowingStream<Item, any Error> {
+        AsyncThrowingStream(bufferingPolicy: .bufferingOldest(ClientLimits.unreadEvents)) { items in
             let task = Task {
                 do {
-                    try await self.stream(path, lastEventID, into: events)
+                    try await self.runStream(path, headers, silence: TimeAmount(silence)) { handler(items) }
                 } catch {
-                    events.finish(throwing: error)
+                    items.finish(throwing: error)
                 }
             }
-            events.onTermination = { _ in task.cancel() }
+            items.onTermination = { _ in task.cancel() }
         }
     }
 
@@ -136,22 +155,19 @@ public final class APIClient: Sendable {
         }
     }
 
-    private func stream(
-        _ path: String, _ lastEventID: String?,
-        into events: AsyncThrowingStream<ServerSentEvent, any Error>.Continuation
+    private func runStream(
+        _ path: String, _ headers: [(String, String)], silence: TimeAmount,
+        handler: @escaping @Sendable () -> any ChannelHandler
     ) async throws {
         let deadline = NIODeadline.now() + TimeAmount(timeout)
         var failures: [String] = []
         for server in try serversInTurn() {
-            var headers = [("Accept", "text/event-stream"), ("Cache-Control", "no-store")]
-            if let lastEventID { headers.append(("Last-Event-ID", lastEventID)) }
             let head = try head("GET", path, of: server.dialer.address, headers, length: nil)
             let channel: any Channel
             do {
                 channel = try await server.dialer.open(until: deadline) { channel in
-                    let silence = TimeAmount(ClientLimits.streamSilence)
                     try channel.pipeline.syncOperations.addHandler(IdleStateHandler(readTimeout: silence))
-                    try channel.pipeline.syncOperations.addHandler(EventStreamHandler(events: events))
+                    try channel.pipeline.syncOperations.addHandler(handler())
                 }
             } catch APIClientError.notReachable(let reason) {
                 failures.append(reason)

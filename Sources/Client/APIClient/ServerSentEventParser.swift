@@ -1,9 +1,12 @@
 /// Cuts the bytes of an event stream into events (HTML Living Standard, section 9.2.6).
 ///
 /// Lines end with LF, CR or CRLF, also when the two bytes come in different reads. Comments and `retry` are dropped.
-struct ServerSentEventParser {
+package struct ServerSentEventParser {
     /// A line or an event grew beyond the limit. The parser is of no further use.
-    struct TooLarge: Error {}
+    package struct TooLarge: Error {}
+
+    /// The last identifier of a complete block, including blocks without data such as heartbeats.
+    package private(set) var resumeID: String?
 
     private let limit: Int
     private var line: [UInt8] = []
@@ -15,12 +18,12 @@ struct ServerSentEventParser {
     private var hasData = false
 
     /// - Parameter limit: most bytes of one line and of one event's data.
-    init(limit: Int = ClientLimits.eventBytes) {
+    package init(limit: Int = ClientLimits.eventBytes) {
         self.limit = limit
     }
 
     /// Takes the next bytes and returns the events that they complete.
-    mutating func consume(_ bytes: some Sequence<UInt8>) throws(TooLarge) -> [ServerSentEvent] {
+    package mutating func consume(_ bytes: some Sequence<UInt8>) throws(TooLarge) -> [ServerSentEvent] {
         var events: [ServerSentEvent] = []
         for byte in bytes {
             let followsCarriageReturn = lastWasCarriageReturn
@@ -79,6 +82,7 @@ struct ServerSentEventParser {
             data.removeAll(keepingCapacity: true)
             hasData = false
         }
+        resumeID = lastID
         guard hasData else { return nil }
         let text = String(decoding: data, as: UTF8.self)
         return ServerSentEvent(id: lastID, event: type.isEmpty ? "message" : type, data: text)

@@ -1,0 +1,37 @@
+public import Foundation
+
+public struct Agent: Decodable, Sendable {
+    /// A conversation that is assigned to the agent.
+    public struct Assignment: Decodable, Sendable {
+        public let conversation: String
+        public let queue: String
+        public let mediaType: String
+        /// `alerting`, `connected`, `held`, `parked` or `wrapUp`.
+        public let state: String
+        public let segment: String?
+    }
+
+    public let id: String
+    public let name: String
+    public let queues: [String]
+    public let presence: String
+    public let onQueue: Bool
+    /// `offQueue`, `idle`, `interacting`, `communicating` or `notResponding`.
+    public let routingStatus: String
+    public let inHand: [Assignment]
+}
+
+/// Work that alerts at an agent.
+public struct Offer: Decodable, Sendable {
+    public let offerId: String
+    public let conversation: String
+    public let queue: String
+    public let mediaType: String
+    public let alertUntil: Date
+    public let agentMessage: String?
+}
+
+public struct AcceptedOffer: Decodable, Sendable {
+    public let conversation: String
+    public let segment: String
+}

@@ -1,0 +1,63 @@
+public import Foundation
+
+/// A conversation. States and reasons are text, because later releases may add values.
+public struct Conversation: Decodable, Sendable {
+    /// An estimated wait time with its likely range.
+    public struct EstimatedWait: Decodable, Sendable {
+        public let seconds: Double
+        public let low: Double
+        public let high: Double
+    }
+
+    /// The treatment that the customer's classification selected.
+    public struct Treatment: Decodable, Sendable {
+        public let id: String
+        /// The greeting for the customer.
+        public let message: String?
+        public let agentMessage: String?
+    }
+
+    public let id: String
+    public let division: String
+    public let mediaType: String
+    public let queue: String
+    /// `new`, `scheduled`, `waiting`, `alerting`, `dialing`, `connected`, `held`, `parked` or `ended`.
+    public let state: String
+    public let endReason: String?
+    public let createdAt: Date
+    public let endedAt: Date?
+    /// The connected agent.
+    public let owner: String?
+    /// The position in the queue, from 1, while the conversation waits.
+    public let position: Int?
+    public let ewt: EstimatedWait?
+    public let customerId: String?
+    public let treatment: Treatment?
+    public let attributes: [String: String]
+    public let segments: [Segment]
+}
+
+/// One agent's part in a conversation.
+public struct Segment: Decodable, Sendable {
+    public let id: String
+    public let queue: String
+    public let agent: String
+    public let role: String
+    public let state: String
+    public let connectedAt: Date?
+    public let endedAt: Date?
+    public let wrapUpCode: String?
+}
+
+public enum TransferTarget: Sendable {
+    case queue(String)
+    case agent(String)
+}
+
+/// How a service line receives customers at one moment.
+public struct Reception: Decodable, Sendable {
+    /// `open`, `closed`, `specialDay` or `emergency`.
+    public let state: String
+    /// When the state changes next.
+    public let until: Date?
+}

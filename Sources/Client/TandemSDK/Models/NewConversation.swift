@@ -1,0 +1,44 @@
+/// A request to create a conversation. Set either `queue` or `serviceLine`.
+public struct NewConversation: Encodable, Sendable {
+    /// Identifiers by which the cluster finds or creates the customer.
+    public struct Contact: Encodable, Sendable {
+        public var email: String?
+        public var phone: String?
+        public var handle: String?
+        public var externalId: String?
+
+        public init(email: String? = nil, phone: String? = nil, handle: String? = nil, externalId: String? = nil) {
+            (self.email, self.phone, self.handle, self.externalId) = (email, phone, handle, externalId)
+        }
+    }
+
+    public var mediaType: String
+    public var queue: String?
+    public var serviceLine: String?
+    public var skills: [SkillRequest]?
+    public var language: String?
+    public var priority: Int?
+    public var customer: Contact?
+    public var attributes: [String: String]?
+    /// The caller's own name for the conversation; a second request with it returns the first conversation.
+    public var externalId: String?
+    /// The customer's thread; later requests with it continue the conversation within the queue's threading window.
+    public var threadKey: String?
+
+    public init(mediaType: String, queue: String? = nil, serviceLine: String? = nil) {
+        (self.mediaType, self.queue, self.serviceLine) = (mediaType, queue, serviceLine)
+    }
+}
+
+/// A skill that the agent must have, optionally within a range of proficiency from 0 to 5.
+public struct SkillRequest: Codable, Sendable {
+    public var skill: String
+    public var minimumProficiency: Double?
+    public var maximumProficiency: Double?
+
+    public init(_ skill: String, minimumProficiency: Double? = nil, maximumProficiency: Double? = nil) {
+        self.skill = skill
+        self.minimumProficiency = minimumProficiency
+        self.maximumProficiency = maximumProficiency
+    }
+}

@@ -1,0 +1,119 @@
+public import APIClient
+import NIOCore
+
+extension TandemClient {
+    /// An open response: its head, and its body as it arrives.
+    public struct StreamedResponse: Sendable {
+        public let head: APIResponse
+        /// Only ``ResponsePart/body(_:)`` parts remain. The connection closes when this value is released.
+        public let parts: AsyncThrowingStream<ResponsePart, any Error>
+        let node: Int
+    }
+
+    /// A node sends a heartbeat every 15 s, so a stream that is silent for this long is lost.
+    private static let streamSilence = Duration.seconds(25)
+    /// The pauses between attempts to reconnect; the last one repeats.
+    private static let reconnectPauses: [Duration] = [.milliseconds(50), .milliseconds(500), .seconds(1), .seconds(2)]
+    /// How long a replaced stream stays open, so that the cluster registers the new session before the old one ends.
+    private static let handOver = Duration.seconds(2)
+    /// The most bytes that are read of a refusal's body.
+    private static let refusalBytes = 64 << 10
+
+    /// Sends a GET to the first node that responds, and streams the response whatever its status.
+    public func stream(_ target: String, headers: [(String, String)] = []) async throws -> StreamedResponse {
+        let headers = headers + (try authorization())
+        var reason = "the response is empty"
+        for _ in nodes.clients {
+            let node = nodes.next()
+            let parts = nodes.clients[node].stream(target, headers: headers, silence: Self.streamSilence)
+            do {
+                var iterator = parts.makeAsyncIterator()
+                if case .head(let head) = try await iterator.next() {
+                    return StreamedResponse(head: head, parts: parts, node: node)
+                }
+            } catch let error as APIClientError {
+                nodes.avoid(node)
+                reason = error.description
+            }
+            try Task.checkCancellation()
+        }
+        throw TandemError.unavailable(reason)
+    }
+
+    /// Follows topics such as `agent:amelia` or `conversation:*` until the task is cancelled.
+    ///
+    /// A lost stream is resumed after its last event, on any node. An agent's stream of its own topic is its session.
+    /// - Parameters:
+    ///   - after: the ``TandemEvent/position`` to start after; nil starts now.
+    ///   - renewEvery: replaces the stream this often with one that has a fresh token. The new one opens first, because
+    ///     closing an agent's last stream withdraws its offers.
+    /// - Throws: ``TandemError/refused(_:)`` if the server refuses the token or the topics; `CancellationError`.
+    public func follow(
+        _ topics: [String], after: String? = nil, renewEvery: Duration? = nil,
+        _ handle: (StreamUpdate) async throws -> Void
+    ) async throws -> Never {
+        let target = Self.target(["events"], query: ["topics": topics.joined(separator: ",")])
+        var position = after
+        var failures = 0
+        while true {
+            var opened: StreamedResponse?
+            do {
+                opened = try await openEvents(target, after: position)
+            } catch let error as TandemError where error.status == nil {
+                try await handle(.unavailable(error.description))
+            }
+            if var stream = opened.take() {
+                failures = 0
+                try await handle(.opened)
+                while let renewed = try await read(stream, target, &position, renewEvery, handle) {
+                    Task { [stream] in
+                        try? await Task.sleep(for: Self.handOver)
+                        withExtendedLifetime(stream) {}
+                    }
+                    stream = renewed
+                }
+            }
+            try await Task.sleep(for: Self.reconnectPauses[min(failures, Self.reconnectPauses.count - 1)])
+            failures += 1
+        }
+    }
+
+    private func openEvents(_ target: String, after position: String?) async throws -> StreamedResponse {
+        let resume = position.map { [("Last-Event-ID", $0)] } ?? []
+        let stream = try await stream(target, headers: [("Accept", "text/event-stream")] + resume)
+        guard stream.head.status != 200 else { return stream }
+        var body: [UInt8] = []
+        var iterator = stream.parts.makeAsyncIterator()
+        while body.count < Self.refusalBytes, case .body(let chunk) = try? await iterator.next() {
+            body += chunk.readableBytesView
+        }
+        throw TandemError(APIResponse(status: stream.head.status, headers: stream.head.headers, body: body))
+    }
+
+    /// Reads a stream until it ends, and returns nil; or until it is replaced, and returns the replacement.
+    private func read(
+        _ stream: StreamedResponse, _ target: String, _ position: inout String?, _ renewEvery: Duration?,
+        _ handle: (StreamUpdate) async throws -> Void
+    ) async throws -> StreamedResponse? {
+        let renewAt = renewEvery.map { ContinuousClock.now + $0 }
+        var parser = ServerSentEventParser()
+        var iterator = stream.parts.makeAsyncIterator()
+        while true {
+            let events: [ServerSentEvent]
+            do {
+                guard case .body(let chunk) = try await iterator.next() else { return nil }
+                events = try parser.consume(chunk.readableBytesView)
+            } catch {
+                nodes.avoid(stream.node)
+                return nil
+            }
+            for event in events {
+                try await handle(event.event == "reset" ? .reset : .event(try TandemEvent(event)))
+            }
+            position = parser.resumeID ?? position
+            if let renewAt, renewAt <= .now, let renewed = try? await openEvents(target, after: position) {
+                return renewed
+            }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+public import APIClient
+import Foundation
+
+/// A typed client of Tandem's HTTP API, with failover between nodes.
+///
+/// A request moves to another node when it was certainly not executed. If its outcome is unknown it is repeated only
+/// when that is safe: a GET, or a request with an idempotency key. Copies share their connections.
+public struct TandemClient: Sendable {
+    /// Returns the bearer token for the next request, or nil to send none.
+    public typealias TokenSource = @Sendable () throws -> String?
+
+    public static let basePath = "/api/v1"
+    /// No further attempt starts after this time.
+    private static let retryWindow = Duration.seconds(10)
+    /// The pause before each round of attempts after the first; a round tries each node once.
+    private static let pauses: [Duration] = [.milliseconds(250), .seconds(1)]
+
+    let nodes: NodePool
+    private var token: TokenSource
+
+    /// - Parameters:
+    ///   - servers: addresses of nodes or of `tandem-apps`, as `http://host:port` or `https://host:port`.
+    ///   - authorityFile: PEM file of the authority that signed the servers' certificates; required for `https`.
+    public init(servers: [String], token: String? = nil, authorityFile: String? = nil) {
+        nodes = NodePool(servers: servers, authorityFile: authorityFile)
+        self.token = { token }
+    }
+
+    /// Returns a client on the same connections that uses other credentials.
+    public func authorized(by token: @escaping TokenSource) -> TandemClient {
+        var copy = self
+        copy.token = token
+        return copy
+    }
+
+    /// Sends a request and returns the response, whatever its status.
+    /// - Parameter target: the full path and query, percent-encoded.
+    /// - Throws: ``TandemError`` if no node responded.
+    public func send(
+        _ method: String, _ target: String, body: [UInt8]? = nil, headers: [(String, String)] = []
+    ) async throws -> APIResponse {
+        let isRepeatable = method == "GET" || headers.contains { $0.0.lowercased() == "idempotency-key" }
+        let headers = headers + (try authorization())
+        let deadline = ContinuousClock.now + Self.retryWindow
+        var notExecuted: Result<APIResponse, TandemError> = .failure(.unavailable("no attempt was made"))
+        // Once an attempt may have been executed, a later "not executed" must not hide that.
+        var unknown: Result<APIResponse, TandemError>?
+        for pause in [.zero] + Self.pauses where ContinuousClock.now < deadline {
+            if pause > .zero { try await Task.sleep(for: pause) }
+            for _ in nodes.clients where ContinuousClock.now < deadline {
+                let node = nodes.next()
+                do {
+                    let response = try await nodes.clients[node].send(method, target, body: body, headers: headers)
+                    switch response.status {
+                    case 503: notExecuted = .success(response)
+                    case 504: unknown = .success(response)
+                    default: return response
+                    }
+                } catch APIClientError.notReachable(let reason) {
+                    nodes.avoid(node)
+                    notExecuted = .failure(.unavailable(reason))
+                } catch let error as APIClientError {
+                    guard error.isOfConnection || error == .timedOut else {
+                        throw TandemError.unexpectedResponse(error.description)
+                    }
+                    nodes.avoid(node)
+                    unknown = .failure(.outcomeUnknown(error.description))
+                }
+                if let unknown, !isRepeatable { return try unknown.get() }
+            }
+        }
+        return try (unknown ?? notExecuted).get()
+    }
+
+    /// Reads any resource. `path` is relative to ``basePath``, one element for each segment.
+    public func get<Output: Decodable>(
+        _ path: [String], query: KeyValuePairs<String, String?> = [:], as type: Output.Type = Output.self
+    ) async throws -> Output {
+        try Self.decode(try await send("GET", Self.target(path, query: query)))
+    }
+
+    /// Creates or replaces any resource.
+    @discardableResult
+    public func put<Output: Decodable>(
+        _ path: [String], _ body: some Encodable, as type: Output.Type = Output.self
+    ) async throws -> Output {
+        try Self.decode(try await send("PUT", Self.target(path), body: try TandemJSON.encode(body)))
+    }
+
+    /// Sends any command. Without a `key` it uses a random one, so that its own retries have one effect.
+    @discardableResult
+    public func post<Output: Decodable>(
+        _ path: [String], _ body: some Encodable = Empty(), key: String? = nil, as type: Output.Type = Output.self
+    ) async throws -> Output {
+        let headers = [("Idempotency-Key", key ?? UUID().uuidString)]
+        return try Self.decode(
+            try await send("POST", Self.target(path), body: try TandemJSON.encode(body), headers: headers))
+    }
+
+    func authorization() throws -> [(String, String)] {
+        try token().map { [("Authorization", "Bearer \($0)")] } ?? []
+    }
+
+    static func target(_ path: [String], query: KeyValuePairs<String, String?> = [:]) -> String {
+        let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
+        return ([basePath] + path.map(escaped)).joined(separator: "/")
+            + (pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&"))
+    }
+
+    /// Percent-encodes everything but the unreserved characters of RFC 3986.
+    private static func escaped(_ text: String) -> String {
+        var result = ""
+        for byte in text.utf8 {
+            switch Unicode.Scalar(byte) {
+            case "a"..."z", "A"..."Z", "0"..."9", "-", ".", "_", "~": result.unicodeScalars.append(Unicode.Scalar(byte))
+            default: result += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+            }
+        }
+        return result
+    }
+
+    private static func decode<Output: Decodable>(_ response: APIResponse) throws -> Output {
+        guard response.status < 300 else { throw TandemError(response) }
+        do {
+            return try TandemJSON.decode(from: response.body.isEmpty ? Array("{}".utf8) : response.body)
+        } catch {
+            throw TandemError.unexpectedResponse("\(error)")
+        }
+    }
+}

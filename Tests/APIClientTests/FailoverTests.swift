@@ -1,0 +1,92 @@
+import NIOPosix
+import Synchronization
+import TandemSDK
+import Testing
+
+/// The SDK against servers that fail at a chosen moment.
+@Suite(.timeLimit(.minutes(5))) struct FailoverTests {
+    private struct Done: Error {}
+
+    private static let streamHead = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n"
+
+    private static func response(_ status: Int, _ body: String = "{}") -> [ScriptedServer.Step] {
+        [.send("HTTP/1.1 \(status) X\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)")]
+    }
+
+    private static func event(_ id: String) -> String {
+        "id: \(id)\nevent: e\ndata: {\"subject\":\"agent/\(id)\",\"time\":\"2026-01-31T08:00:00Z\"}\n\n"
+    }
+
+    /// Two servers that share one script: the nth request to either gets the nth response, and later ones the last.
+    private func servers(_ script: [ScriptedServer.Step]...) async throws -> (TandemClient, [ScriptedServer]) {
+        let count = Atomic(0)
+        var servers: [ScriptedServer] = []
+        for _ in 0..<2 {
+            servers.append(
+                try await ScriptedServer.start(on: MultiThreadedEventLoopGroup.singleton) { _ in
+                    script[min(count.add(1, ordering: .relaxed).oldValue, script.count - 1)]
+                })
+        }
+        return (TandemClient(servers: servers.map(\.url)), servers)
+    }
+
+    @Test func `a command whose response is lost goes to the other node under the same key`() async throws {
+        let (client, servers) = try await servers([.close], Self.response(200))
+        try await client.declineOffer("a/b c")
+        #expect(servers.map(\.requests.count) == [1, 1])
+        let requests = servers.flatMap(\.requests)
+        #expect(requests[0].headers["idempotency-key"] != nil && requests[0].path == "/api/v1/offers/a%2Fb%20c/decline")
+        #expect(requests[0].headers["idempotency-key"] == requests[1].headers["idempotency-key"])
+    }
+
+    @Test func `a request without a key is repeated only if it was not executed`() async throws {
+        let (client, servers) = try await servers(Self.response(503), [.close], Self.response(200))
+        let error = await #expect(throws: TandemError.self) { try await client.send("POST", "/x") }
+        #expect(error?.description.contains("unknown") == true)
+        #expect(servers.flatMap(\.requests).count == 2)
+    }
+
+    @Test func `a later 503 does not hide an unknown outcome`() async throws {
+        let (client, _) = try await servers(Self.response(504), Self.response(503))
+        #expect(try await client.send("POST", "/x", headers: [("Idempotency-Key", "k")]).status == 504)
+    }
+
+    @Test func `a lost stream resumes after its last complete event`() async throws {
+        let (client, servers) = try await servers(
+            [.send(Self.streamHead + Self.event("1") + "id: 2\nevent: e\ndata: {\"sub"), .close],
+            [.send(Self.streamHead + Self.event("2"))])
+        var subjects: [String] = []
+        await #expect(throws: Done.self) {
+            try await client.follow(["agent:*"]) { update in
+                if case .event(let event) = update { subjects.append(event.subject) }
+                if subjects.count == 2 { throw Done() }
+            }
+        }
+        #expect(subjects == ["agent/1", "agent/2"])
+        #expect(Set(servers.flatMap(\.requests).map { $0.headers["last-event-id"] }) == [nil, "1"])
+    }
+
+    @Test func `a stream is renewed with a fresh token, without a gap`() async throws {
+        let (client, servers) = try await servers(
+            [.send(Self.streamHead + Self.event("1"))], [.send(Self.streamHead + Self.event("2"))])
+        let tokens = Atomic(0)
+        var openings = 0
+        await #expect(throws: Done.self) {
+            try await client.authorized { "t\(tokens.add(1, ordering: .relaxed).newValue)" }.follow(
+                ["agent:a"], renewEvery: .zero
+            ) { update in
+                if case .opened = update { openings += 1 }
+                if case .event(let event) = update, event.position == "2" { throw Done() }
+            }
+        }
+        let renewal = servers.flatMap(\.requests).first { $0.headers["authorization"] == "Bearer t2" }
+        #expect(openings == 1 && renewal?.headers["last-event-id"] == "1")
+    }
+
+    @Test func `a refused stream ends with the reason`() async throws {
+        let (client, _) = try await servers(
+            Self.response(403, #"{"type":"forbidden","title":"No","status":403,"detail":"Not yours."}"#))
+        let error = await #expect(throws: TandemError.self) { try await client.follow(["agent:b"]) { _ in } }
+        #expect(error?.status == 403 && error?.description == "Not yours.")
+    }
+}

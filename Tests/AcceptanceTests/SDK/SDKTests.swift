@@ -1,0 +1,54 @@
+import TandemSDK
+import Testing
+
+/// The SDK's typed calls against a real node.
+@Suite(.oneNode(9, agents: ["ann", "bob"]), .timeLimit(.minutes(2)))
+struct SDKTests {
+    private struct Offered: Error {
+        let offer: Offer
+    }
+
+    @Test func `a chat goes from its creation to its wrap-up`() async throws {
+        let centre = try Centre.running
+        try await centre.agents("ann", "bob")
+        try await centre.queue(
+            "help", ["wrapUpCodes": ["solved"], "afterContactWork": ["kind": "mandatory"]], of: ["ann", "bob"])
+        let (channel, ann, bob) = (
+            try centre.sdk("integration"), try centre.sdk("agent:ann"), try centre.sdk("agent:bob")
+        )
+        var request = NewConversation(mediaType: "chat", queue: "help")
+        request.attributes = ["topic": "Returns"]
+        let id = try await channel.createConversation(request).id
+        for text in ["one", "two", "two", "three"] {
+            try await channel.postMessage(NewMessage(text), in: id, key: text)
+        }
+
+        let offered = await #expect(throws: Offered.self) {
+            try await ann.follow(["agent:ann"]) { update in
+                if case .opened = update { try await ann.setPresence(of: "ann", to: "available", onQueue: true) }
+                guard case .event(let event) = update, event.type == "com.tandem.offer.alerting.v1" else { return }
+                let offer: Offer = try event.data()
+                #expect(try await ann.offers(to: "ann").map(\.offerId) == [offer.offerId])
+                try await ann.acceptOffer(offer.offerId)
+                throw Offered(offer: offer)
+            }
+        }
+        #expect(offered?.offer.conversation == id)
+        try await ann.postMessage(NewMessage("Hello"), in: id)
+        #expect(try await channel.messages(in: id).map(\.text) == ["one", "two", "three", "Hello"])
+        #expect(try await channel.messages(in: id, after: 1, limit: 2).map(\.from) == ["customer", "agent"])
+        let connected = try await ann.conversation(id)
+        #expect(connected.owner == "ann" && connected.attributes["topic"] == "Returns")
+        #expect(try await ann.agent("ann").inHand.map(\.conversation) == [id])
+
+        try await ann.transferConversation(id, to: .queue("help"))
+        try await centre.wait("the transfer", "/conversations/\(id)") { $0["owner"] == nil }
+        let segment = try #require(connected.segments.first).id
+        #expect(try await ann.wrapUp(segment: segment, code: "solved").wrapUpCode == "solved")
+        #expect(await #expect(throws: TandemError.self) { try await bob.conversation("c-unknown") }?.status == 404)
+        try await channel.endConversation(id)
+        #expect(
+            await #expect(throws: TandemError.self) { try await channel.postMessage(NewMessage("late"), in: id) }?
+                .status == 409)
+    }
+}
