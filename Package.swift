@@ -53,6 +53,11 @@ func library(
         swiftSettings: group == "Apps" ? applications : strict)
 }
 
+/// A feature of the applications.
+func feature(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
+    library("Apps", name, ["AppCore", "Database", "JSONDocuments", "TandemSDK"] + dependencies)
+}
+
 /// A program in `Sources/<group>/<name>`.
 func program(_ group: String, _ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
@@ -141,6 +146,34 @@ let package = Package(
                 "Cluster", "NodeIO", "NodeLog", "Routing", nio, nioPosix, arguments,
             ]),
 
+        system("Apps", "CPostgres", pkgConfig: "libpq", apt: "libpq-dev"),
+        system("Apps", "CArgon2", pkgConfig: "libargon2", apt: "libargon2-dev"),
+        system("Apps", "CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
+        .target(name: "CSpawn", path: "Sources/Apps/CSpawn", exclude: ["README.md"]),
+        library("Apps", "Database", ["CPostgres", "CSpawn", logging]),
+        library("Apps", "FileStorage", ["CCurl", "Cryptography", nioPosix]),
+        library(
+            "Apps", "AppCore",
+            [
+                "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments", "Primitives",
+                hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
+            ]),
+        feature("Accounts", ["CArgon2", "Cryptography", nioPosix]),
+        feature("Messaging", [hummingbird]),
+        feature("Desktop", ["Messaging"]),
+        feature("WebChat", ["Messaging"]),
+        program(
+            "Apps", "tandem-apps",
+            [
+                "AppCore", "Accounts", "Messaging", "Desktop", "WebChat", "JSONDocuments", arguments, lifecycle,
+                logging, yams,
+            ]),
+
+        // Lets Scripts/build compile the programs in one parallel build.
+        .target(
+            name: "Programs", dependencies: ["tandem-node", "tandem-apps", "tandemctl", "tandem-lab"],
+            path: "Scripts/Programs"),
+
         // benchmarks
         .executableTarget(
             name: "bench-calls-node",
@@ -227,9 +260,14 @@ let package = Package(
             ], swiftSettings: tests),
         .testTarget(name: "NodeConfigurationTests", dependencies: ["NodeIO", "Primitives"], swiftSettings: tests),
         .testTarget(
-            name: "APIClientTests", dependencies: ["APIClient", "Cryptography", "Primitives", nio, nioPosix],
+            name: "APIClientTests",
+            dependencies: ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix],
             swiftSettings: tests),
-        .testTarget(name: "AcceptanceTests", dependencies: ["APIClient", nioPosix], swiftSettings: tests),
+        .testTarget(
+            name: "AppsTests",
+            dependencies: ["AppCore", "Database", "Messaging", "WebChat", "JSONDocuments", "Primitives", logging],
+            swiftSettings: tests),
+        .testTarget(name: "AcceptanceTests", dependencies: ["APIClient", "TandemSDK", nioPosix], swiftSettings: tests),
         // No tests of its own, so that it is optimized like what it is held against.
         .target(
             name: "ScenarioReference", dependencies: ["Scenarios", "Routing", "Primitives"],

@@ -4,7 +4,8 @@
 /// allowed. A new target, or a new import, is entered here first: that is the moment to ask whether it belongs.
 enum ImportTable {
     struct Row {
-        /// 0 base, 1 pure, 2 application, 3 transport, 4 adapters and clients of the API, 5 the whole node, 6 executables.
+        /// 0 base, 1 pure, 2 application, 3 transport, 4 adapters and clients of the API, 5 the whole node, 6 executables;
+        /// 7 the core of the applications, 8 and 9 their features, 10 their executable.
         let height: Int
         let imports: Set<String>
 
@@ -13,6 +14,8 @@ enum ImportTable {
             self.imports = Set(imports.split(separator: " ").map(String.init))
         }
     }
+
+    private static let feature = "AppCore Database JSONDocuments TandemSDK Foundation Synchronization"
 
     static let rows: [String: Row] = [
         "Primitives": Row(0, ""),
@@ -53,6 +56,26 @@ enum ImportTable {
             "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc "
                 + "Synchronization"),
         "tandemctl": Row(6, "OperatorCommands"),
+        "TandemSDK": Row(5, "APIClient NIOCore NIOPosix Foundation Synchronization"),
+        "CPostgres": Row(0, ""),
+        "CArgon2": Row(0, ""),
+        "CCurl": Row(0, ""),
+        "CSpawn": Row(0, ""),
+        "Database": Row(4, "CPostgres CSpawn Logging Foundation Synchronization"),
+        "FileStorage": Row(4, "CCurl Cryptography NIOPosix Foundation"),
+        "AppCore": Row(
+            7,
+            "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
+                + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
+                + "Foundation Synchronization"),
+        "Accounts": Row(8, feature + " CArgon2 Cryptography NIOPosix"),
+        "Messaging": Row(8, feature + " Hummingbird"),
+        "Desktop": Row(9, feature + " Messaging"),
+        "WebChat": Row(9, feature + " Messaging"),
+        "tandem-apps": Row(
+            10,
+            "AppCore Accounts Messaging Desktop WebChat JSONDocuments ArgumentParser ServiceLifecycle Logging Yams Foundation"
+        ),
         "tandem-lab": Row(
             6,
             "Primitives NodeLog Routing Cluster NodeIO Simulation Scenarios JSONDocuments APIClient History Linearizability NIOCore NIOPosix "
@@ -102,7 +125,7 @@ enum ImportTable {
         file.codeLines.enumerated().compactMap { index, line in
             guard let module = module(imported: line) else { return nil }
             let names = rows.keys.map { $0.replacing("-", with: "_") }
-            guard names.contains(module), module != "APIClient" else { return nil }
+            guard names.contains(module), !["APIClient", "TandemSDK"].contains(module) else { return nil }
             return Finding(file.path, index + 1, "an acceptance test may not import \(module)")
         }
     }

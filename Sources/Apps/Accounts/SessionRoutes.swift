@@ -1,0 +1,120 @@
+import AppCore
+import Foundation
+
+/// The signed-in user, as the web app sees it.
+struct Session: APIModel {
+    struct SessionUser: APIModel {
+        let id: String
+        let name: String
+        let username: String
+    }
+
+    static let rules = ["now": FieldRule(note: "The server's time, for countdowns.")]
+
+    let user: SessionUser
+    let roles: [String]
+    let clusterRoles: [ClusterRole]
+    let divisions: [String]
+    let permissions: [String]
+    let now: Date
+
+    /// - Parameter cookie: nil for the bearer of a token.
+    init(_ principal: Principal, cookie: SessionCookie?, now: Date) {
+        user = SessionUser(id: principal.id, name: principal.name, username: cookie?.username ?? principal.id)
+        roles = cookie?.roles ?? principal.clusterRoles.map(\.rawValue)
+        (clusterRoles, divisions, permissions) = (principal.clusterRoles, principal.divisions, principal.permissions)
+        self.now = now
+    }
+}
+
+/// Signing in and out, and changing one's password.
+struct SessionRoutes: Sendable {
+    private struct Credentials: APIModel {
+        static let rules = ["username": FieldRule(.text(1...200)), "password": FieldRule(.text(1...256))]
+        let username: String
+        let password: String
+    }
+
+    private struct PasswordChange: APIModel {
+        static let rules = ["currentPassword": FieldRule(.text(1...256)), "newPassword": FieldRule(Passwords.schema)]
+        let currentPassword: String
+        let newPassword: String
+    }
+
+    let users: Users
+    let sessions: Sessions
+    // Only failures count. The strictest limit is per address, so that one stranger cannot lock a user out.
+    private let failuresByUserAndAddress = RateLimiter(10, per: 600, of: "failed sign-ins")
+    private let failuresByAddress = RateLimiter(100, per: 600, of: "failed sign-ins from this address")
+    private let failuresByUser = RateLimiter(100, per: 600, of: "failed sign-ins for this user")
+
+    init(users: Users, sessions: Sessions) { (self.users, self.sessions) = (users, sessions) }
+
+    var routes: [Route] {
+        [
+            Route(.post, "/session", "Sign in with a password", access: .open, handler: signIn),
+            Route(.get, "/session", "Read the signed-in user", access: .signedIn, handler: read),
+            Route(.delete, "/session", "Sign out", access: .open) { call, _ in
+                try await sessions.end(call)
+                return NoContent()
+            },
+            Route(.put, "/session/password", "Change your password", access: .signedIn, handler: changePassword),
+        ]
+    }
+
+    @Sendable private func signIn(_ call: Call, _: Void, _ credentials: Credentials) async throws -> Session {
+        let found = try await users.find(username: credentials.username)
+        guard try await verify(credentials.password, of: found, named: credentials.username, call),
+            let user = found?.user
+        else {
+            throw Problem(401, "wrong-credentials", "Sign-in failed", "The username or the password is wrong.")
+        }
+        let cookie = try await sessions.begin(for: user, call)
+        return Session(cookie.principal, cookie: cookie, now: call.services.now)
+    }
+
+    @Sendable private func read(_ call: Call, _ principal: Principal) async throws -> Session {
+        var cookie: SessionCookie?
+        if call.bearerToken == nil, let text = call.sessionCookie { cookie = try await sessions.check(text).current }
+        return Session(principal, cookie: cookie, now: call.services.now)
+    }
+
+    @Sendable private func changePassword(
+        _ call: Call, _ principal: Principal, _ change: PasswordChange
+    ) async throws -> NoContent {
+        guard call.bearerToken == nil, let found = try await users.find(id: principal.id) else {
+            throw Problem.forbidden("Only a user who signed in with a password can change it.")
+        }
+        let user = found.user
+        guard try await verify(change.currentPassword, of: found, named: user.username, call) else {
+            throw Problem.invalid("/currentPassword", "is wrong")
+        }
+        let input = UserInput(
+            username: user.username, name: user.name, roles: user.roles, divisions: user.divisions, disabled: false,
+            password: change.newPassword)
+        try await users.change(user.id, to: input, by: principal) { current, _ in
+            guard current?.version == found.version else {
+                throw Problem.conflict("Your account has just changed. Try again.")
+            }
+        }
+        _ = try await sessions.begin(for: user, call)
+        return NoContent()
+    }
+
+    /// Charges the attempt before hashing, so that parallel guesses cannot pass the limits, and refunds it on success.
+    private func verify(
+        _ password: String, of stored: StoredUser?, named username: String, _ call: Call
+    ) async throws -> Bool {
+        let name = (stored?.user.username ?? username.cleaned).lowercased()
+        let limits = [
+            (failuresByUserAndAddress, "\(call.client) \(name)"), (failuresByAddress, call.client),
+            (failuresByUser, name),
+        ]
+        for (limiter, key) in limits { try limiter.take(key, now: call.services.now) }
+        guard try await Passwords.verify(password, against: stored?.passwordHash), stored?.user.disabled == false else {
+            return false
+        }
+        for (limiter, key) in limits { limiter.refund(key) }
+        return true
+    }
+}

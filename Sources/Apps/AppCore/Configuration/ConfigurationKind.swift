@@ -1,0 +1,46 @@
+import JSONDocuments
+
+/// A kind of configuration document. Storage, validation, routes, OpenAPI, audit and the default form follow from this type.
+///
+/// Stored documents must stay readable: give a new field a default, or make it optional.
+package protocol ConfigurationKind: APIModel {
+    static var info: KindInfo { get }
+    /// The division that owns the document; nil shares it with all.
+    var division: String? { get }
+    /// Checks the id under which a document is saved.
+    static func problems(ofID id: String) -> [FieldProblem]
+    /// Checks references to other things when the document is saved.
+    func problems(checkedWith services: Services) async throws -> [FieldProblem]
+}
+
+extension ConfigurationKind {
+    package var division: String? { nil }
+    package static func problems(ofID id: String) -> [FieldProblem] { [] }
+    package func problems(checkedWith services: Services) async throws -> [FieldProblem] { [] }
+}
+
+/// The names and permissions of a configuration kind.
+package struct KindInfo: Sendable {
+    /// The path of its list, as `standard-responses`. It never changes.
+    let path: String
+    let title: String
+    let singular: String
+    let description: String
+    let read: Permission
+    let write: Permission
+
+    package init(
+        path: String, title: String, singular: String, description: String, read: Permission, write: Permission
+    ) {
+        (self.path, self.title, self.singular, self.description) = (path, title, singular, description)
+        (self.read, self.write) = (read, write)
+    }
+}
+
+/// A kind with the schema of its form.
+struct KindDescription: Sendable {
+    let info: KindInfo
+    let form: JSONValue
+
+    init<Kind: ConfigurationKind>(_ kind: Kind.Type) { (info, form) = (kind.info, FormSchema.of(kind)) }
+}

@@ -1,0 +1,124 @@
+import Database
+import Foundation
+import Synchronization
+import TandemSDK
+
+/// A transient notification between the parts of the applications, on all instances. It carries ids, never content.
+package struct Signal: Codable, Sendable {
+    package let topic: String
+    package let name: String
+    package let details: [String: String]
+
+    package init(_ name: String, on topic: String, _ details: [String: String] = [:]) {
+        (self.topic, self.name, self.details) = (topic, name, details)
+    }
+}
+
+/// Delivers the cluster's conversation events, and signals, to this instance's subscribers by topic.
+package final class Hub: Sendable {
+    package enum Update: Sendable {
+        case event(TandemEvent)
+        case signal(Signal)
+        /// Events or signals may have been missed.
+        case reset
+    }
+
+    /// Receives updates for as long as it is retained.
+    package final class Subscription: Sendable {
+        private let hub: Hub
+        private let topic: String
+
+        fileprivate init(hub: Hub, topic: String) { (self.hub, self.topic) = (hub, topic) }
+
+        deinit {
+            let removed = hub.subscribers.withLock { subscribers in
+                defer { if subscribers[topic]?.isEmpty ?? false { subscribers[topic] = nil } }
+                return subscribers[topic]?.removeValue(forKey: ObjectIdentifier(self))
+            }
+            // The receiver may own further subscriptions, so it is released outside the lock.
+            withExtendedLifetime(removed) {}
+        }
+    }
+
+    private struct Envelope: Codable {
+        let instance: String
+        let signal: Signal
+    }
+
+    /// Signals that wait to be sent to other instances; beyond it the oldest are dropped.
+    private static let outboxLimit = 10_000
+
+    private let instance = Signer.randomID()
+    private let listener: NotificationListener
+    private let subscribers = Mutex<[String: [ObjectIdentifier: @Sendable (Update) -> Void]]>([:])
+    private let outbox = AsyncStream.makeStream(of: Signal.self, bufferingPolicy: .bufferingNewest(outboxLimit))
+    private let isFollowing = Atomic(false)
+
+    init(listener: NotificationListener) { self.listener = listener }
+
+    /// The topic of a conversation's events and signals.
+    package static func topic(conversation id: String) -> String { "conversation/\(id)" }
+
+    var isFollowingCluster: Bool { isFollowing.load(ordering: .relaxed) }
+
+    /// - Parameter receive: called on the publisher's task, so it must not block.
+    package func subscribe(to topic: String, _ receive: @escaping @Sendable (Update) -> Void) -> Subscription {
+        let subscription = Subscription(hub: self, topic: topic)
+        subscribers.withLock { $0[topic, default: [:]][ObjectIdentifier(subscription)] = receive }
+        return subscription
+    }
+
+    /// Delivers a signal here at once, and to other instances as soon as PostgreSQL passes it on.
+    package func publish(_ signal: Signal) {
+        deliver(.signal(signal), to: signal.topic)
+        outbox.continuation.yield(signal)
+    }
+
+    /// Sends and receives signals until the task is cancelled.
+    @Sendable func exchangeSignals() async {
+        async let receiving: Void = listener.listen(reconnected: resetAll) { payload in
+            guard let envelope = try? TandemJSON.decode(Envelope.self, from: Array(payload.utf8)),
+                envelope.instance != instance
+            else { return }
+            deliver(.signal(envelope.signal), to: envelope.signal.topic)
+        }
+        for await signal in outbox.stream {
+            // During an outage the other instances lose their connections too, and reset when they are back.
+            try? await listener.publish(
+                String(decoding: TandemJSON.encode(Envelope(instance: instance, signal: signal)), as: UTF8.self))
+        }
+        await receiving
+    }
+
+    /// Follows all conversations on one stream until the task is cancelled.
+    func followConversations(_ client: TandemClient, _ failures: FailureLog) async {
+        repeat {
+            var hasOpened = false
+            do {
+                try await client.follow(["conversation:*"], renewEvery: ClusterGateway.streamRenewal) { update in
+                    switch update {
+                    case .event(let event): deliver(.event(event), to: event.subject)
+                    case .reset: resetAll()
+                    case .unavailable: isFollowing.store(false, ordering: .relaxed)
+                    case .opened:
+                        isFollowing.store(true, ordering: .relaxed)
+                        // Later openings resume, but the first has no position to resume from.
+                        if !hasOpened { resetAll() }
+                        hasOpened = true
+                    }
+                }
+            } catch {
+                isFollowing.store(false, ordering: .relaxed)
+                if !Task.isCancelled { failures.report("the cluster refused the event stream", error) }
+            }
+        } while (try? await Task.sleep(for: .seconds(1))) != nil
+    }
+
+    private func deliver(_ update: Update, to topic: String) {
+        for receive in subscribers.withLock({ Array(($0[topic] ?? [:]).values) }) { receive(update) }
+    }
+
+    private func resetAll() {
+        for receive in subscribers.withLock({ $0.values.flatMap(\.values) }) { receive(.reset) }
+    }
+}

@@ -1,0 +1,103 @@
+import Foundation
+import HTTPTypes
+import Hummingbird
+import JSONDocuments
+import NIOCore
+
+/// One request in progress, with the headers to add to its response.
+package final class Call {
+    /// The most bytes of a JSON body.
+    package static let jsonLimit = 256 << 10
+
+    package let services: Services
+    package let request: Request
+    /// The client's network address, behind any trusted proxy; for IPv6 its /64 network.
+    package let client: String
+    package var responseHeaders = HTTPFields()
+    /// Replaces the route's usual status.
+    package var status: Int?
+    var pathParameters: [String: String] = [:]
+    /// The query parameters that the route declares, after validation.
+    package private(set) var query: [String: String] = [:]
+
+    init(_ request: Request, from peer: SocketAddress?, services: Services) {
+        self.request = request
+        self.services = services
+        client = ClientAddress.resolve(
+            peer: peer?.ipAddress ?? "unknown", forwardedFor: request.headers[values: .forwardedFor],
+            trustedProxies: services.settings.trustedProxies)
+    }
+
+    package subscript(parameter: String) -> String { pathParameters[parameter] ?? "" }
+
+    /// The size of a page; see ``Route/paging``.
+    package var limit: Int { query["limit"].flatMap { Int($0) } ?? 50 }
+
+    /// Whether `origin` is this server's own, by its public URL or by the host that the request names.
+    package func isOwn(origin: String) -> Bool {
+        let host = request.head.authority ?? ""
+        return [services.settings.publicUrl, "https://\(host)", isSecure ? nil : "http://\(host)"].contains(origin)
+    }
+
+    /// Whether browsers reach this server by HTTPS.
+    package var isSecure: Bool { services.settings.baseURL.hasPrefix("https:") }
+
+    /// Reads the whole body.
+    package func bytes(limit: Int) async throws -> [UInt8] {
+        let size = limit >= 1 << 20 ? "\(limit >> 20) MB" : "\(limit >> 10) KB"
+        let tooLarge = Problem.tooLarge("The content is larger than the limit of \(size).")
+        guard request.headers[.contentLength].flatMap({ Int($0) }) ?? 0 <= limit else { throw tooLarge }
+        var body: [UInt8] = []
+        for try await chunk in request.body {
+            guard body.count + chunk.readableBytes <= limit else { throw tooLarge }
+            chunk.withUnsafeReadableBytes { body += $0 }
+        }
+        return body
+    }
+
+    package func json() async throws -> JSONValue {
+        let type = request.headers[.contentType]?.prefix { $0 != ";" }.trimmingCharacters(in: .whitespaces)
+        guard type?.lowercased() == "application/json" else {
+            throw Problem(415, "unsupported-media-type", "The body has another type", "Send application/json in UTF-8.")
+        }
+        let body = try await bytes(limit: Self.jsonLimit)
+        do {
+            return try JSONParser.parse(body.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(body.dropFirst(3)) : body)
+        } catch {
+            throw Problem(400, "malformed-json", "The body is not valid JSON", "The body is not valid JSON: \(error).")
+        }
+    }
+
+    /// Checks the query against the route's parameters.
+    func readQuery(_ fields: [Schema.Field]) throws {
+        for pair in (request.uri.query ?? "").split(separator: "&") {
+            let sides = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            guard let field = fields.first(where: { $0.name == sides[0] }) else {
+                throw Problem.malformed("The query parameter '\(sides[0].prefix(64))' is unknown.")
+            }
+            let raw = sides.count == 2 ? sides[1].replacing("+", with: " ") : ""
+            guard let text = raw.removingPercentEncoding, !text.utf8.contains(0) else {
+                throw Problem.malformed("The query parameter '\(field.name)' is not valid text.")
+            }
+            var value = JSONValue.text(text)
+            if case .integer = field.schema, let number = Int64(text) { value = .integer(number) }
+            if let problem = field.schema.problems(of: value).first {
+                throw Problem.malformed("The query parameter '\(field.name)' \(problem.detail).")
+            }
+            query[field.name] = text
+        }
+        if let missing = fields.first(where: { $0.isRequired && query[$0.name] == nil }) {
+            throw Problem.malformed("The query parameter '\(missing.name)' is required.")
+        }
+    }
+}
+
+extension HTTPField.Name {
+    static let forwardedFor = named("X-Forwarded-For")
+
+    /// A name that is written in the source, and so is known to be valid.
+    package static func named(_ name: StaticString) -> Self {
+        guard let valid = Self(name.description) else { preconditionFailure("\(name) is no header name") }
+        return valid
+    }
+}

@@ -1,0 +1,85 @@
+import APIClient
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import ServiceLifecycle
+import TandemSDK
+
+/// Passes a request for one of the cluster's routes to a live node, with the caller's own rights.
+enum Forwarder {
+    /// The limit for a caller whose credentials this server has verified; batches can be this large.
+    private static let bodyLimit = 16 << 20
+    private static let unverifiedBodyLimit = 1 << 20
+    private static let requestHeaders: Set<String> = [
+        "accept", "content-type", "idempotency-key", "if-match", "if-none-match", "last-event-id", "tandem-position",
+        "traceparent", "tracestate",
+    ]
+    /// Headers that describe the connection to the node, not the response.
+    private static let hopHeaders: Set<String> = [
+        "connection", "content-length", "date", "keep-alive", "transfer-encoding",
+    ]
+
+    static func forward(_ call: Call) async throws -> Response {
+        let request = call.request
+        let target = request.uri.string
+        guard target.hasPrefix("/"), target.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
+            throw Problem.malformed("The path and query must be percent-encoded ASCII.")
+        }
+        let (client, limit) = try await client(for: call)
+        let headers = request.headers.filter { requestHeaders.contains($0.name.canonicalName) }
+            .map { ($0.name.rawName, $0.value) }
+        if request.method == .get, request.uri.path == TandemClient.basePath + "/events" {
+            return stream(try await client.stream(target, headers: headers), until: request.body)
+        }
+        let body = try await call.bytes(limit: limit)
+        let method = request.method == .head ? .get : request.method
+        let response = try await client.send(method.rawValue, target, body: body.isEmpty ? nil : body, headers: headers)
+        return Response(
+            status: .init(code: response.status), headers: fields(of: response),
+            body: .init(byteBuffer: ByteBuffer(bytes: response.body)))
+    }
+
+    /// The nodes decide about a bearer token themselves, since they may trust keys that this server does not know.
+    private static func client(for call: Call) async throws -> (TandemClient, limit: Int) {
+        guard let token = call.bearerToken else {
+            return (call.services.cluster.client(for: try await call.principal()), bodyLimit)
+        }
+        let isVerified = (try? await call.principal()) != nil
+        return (call.services.cluster.client(token: token), isVerified ? bodyLimit : unverifiedBodyLimit)
+    }
+
+    /// Ends as soon as the client leaves, because an agent's event stream is its session.
+    private static func stream(_ upstream: TandemClient.StreamedResponse, until requestBody: RequestBody) -> Response {
+        let body = ResponseBody { writer in
+            let (chunks, sink) = AsyncStream.makeStream(of: ByteBuffer.self, bufferingPolicy: .bufferingOldest(256))
+            let reading = Task {
+                defer { sink.finish() }
+                for try await case .body(let chunk) in upstream.parts {
+                    guard case .enqueued = sink.yield(chunk) else { return }
+                }
+            }
+            defer { reading.cancel() }
+            var out = writer
+            try await withGracefulShutdownHandler {
+                try await requestBody.consumeWithInboundCloseHandler { _ in
+                    for await chunk in chunks { try await out.write(chunk) }
+                } onInboundClosed: {
+                    sink.finish()
+                }
+            } onGracefulShutdown: {
+                sink.finish()
+            }
+            try await out.finish(nil)
+        }
+        return Response(status: .init(code: upstream.head.status), headers: fields(of: upstream.head), body: body)
+    }
+
+    private static func fields(of response: APIResponse) -> HTTPFields {
+        var fields = HTTPFields()
+        for (name, value) in response.headers {
+            guard let name = HTTPField.Name(name), !hopHeaders.contains(name.canonicalName) else { continue }
+            fields.append(HTTPField(name: name, value: value))
+        }
+        return fields
+    }
+}

@@ -1,0 +1,26 @@
+import Hummingbird
+import JSONDocuments
+
+/// `/livez`, `/readyz` and `/metrics`.
+enum Monitoring {
+    /// Returns nil for any other path.
+    static func respond(to call: Call) async throws -> Response? {
+        let services = call.services
+        switch call.request.uri.path {
+        case "/livez": return Response(200, JSONValue.fields(["status": "alive"]).encoded)
+        case "/readyz":
+            try await services.database.query("SELECT 1")
+            guard services.hub.isFollowingCluster, try await services.cluster.isReady() else {
+                throw Problem.unavailable("No node of the cluster is ready.")
+            }
+            return Response(200, JSONValue.fields(["status": "ready"]).encoded)
+        case "/metrics":
+            // Unlike a node, this server faces the internet.
+            try await call.principal().require(.readMetrics)
+            let text = services.metrics.text(
+                jobs: try? await services.jobs.counts(), isFollowingCluster: services.hub.isFollowingCluster)
+            return Response(200, Array(text.utf8), type: "text/plain; version=0.0.4; charset=utf-8")
+        default: return nil
+        }
+    }
+}

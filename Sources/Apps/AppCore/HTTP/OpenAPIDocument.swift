@@ -1,0 +1,102 @@
+import Hummingbird
+import JSONDocuments
+import TandemSDK
+
+/// The union of a node's OpenAPI document and the applications' routes.
+enum OpenAPIDocument {
+    static func route(describing routes: [Route]) -> Route {
+        let cache = ExpiringCache<Bool, [UInt8]>(lifetime: 60, capacity: 1)
+        return Route(.get, "/openapi.json", "Read this document", access: .open, output: .json(.anything)) { call, _ in
+            let document = try await cache.value(for: true, now: call.services.now) {
+                let node = try await call.services.cluster.client(token: nil)
+                    .send("GET", TandemClient.basePath + "/openapi.json")
+                guard node.status == 200 else { throw TandemError(node) }
+                return merge(routes, into: try JSONParser.parse(node.body, valueLimit: 1_000_000)).encoded
+            }
+            return Response(200, document)
+        }
+    }
+
+    private static func merge(_ routes: [Route], into document: JSONValue) -> JSONValue {
+        var paths = document["paths"] ?? [:]
+        for route in routes {
+            let path = TandemClient.basePath + route.path
+            let item = (paths[path] ?? [:]).setting(route.method.rawValue.lowercased(), to: operation(route))
+            paths = paths.setting(path, to: item)
+        }
+        let components = document["components"] ?? [:]
+        var schemas = components["schemas"] ?? [:]
+        for (name, schema) in Schema.either(routes.flatMap { [$0.input.schema, $0.output.schema] }).namedSchemas {
+            schemas = schemas.setting(name, to: schema.openAPI)
+        }
+        let schemes = (components["securitySchemes"] ?? [:])
+            .setting("session", to: ["type": "apiKey", "in": "cookie", "name": .text(Call.sessionCookie)])
+            .setting("widgetToken", to: ["type": "http", "scheme": "bearer"])
+        return document.setting("paths", to: paths)
+            .setting(
+                "components", to: components.setting("schemas", to: schemas).setting("securitySchemes", to: schemes))
+    }
+
+    private static func operation(_ route: Route) -> JSONValue {
+        let segments = route.path.split(separator: "/")
+        let inPath: [JSONValue] = segments.filter { $0.hasPrefix("{") }.map {
+            [
+                "name": .text(String($0.dropFirst().dropLast())), "in": "path", "required": true,
+                "schema": Schema.identifier.openAPI,
+            ]
+        }
+        let inQuery: [JSONValue] = route.query.map {
+            .fields([
+                "name": .text($0.name), "in": "query", "required": .flag($0.isRequired),
+                "description": $0.note.map { .text($0) }, "schema": $0.schema.openAPI,
+            ])
+        }
+        let problem: JSONValue = [
+            "description": "The request was refused or failed.",
+            "content": ["application/problem+json": ["schema": ["$ref": "#/components/schemas/Problem"]]],
+        ]
+        let responses = route.statuses.map { status in
+            let description = JSONValue.text(HTTPResponse.Status(code: status).reasonPhrase)
+            return JSONValue.Member(
+                "\(status)", .fields(["description": description, "content": route.output.openAPI]))
+        }
+        let words = route.path.replacing("{", with: "by-").split { !$0.isLetter }.map {
+            $0.prefix(1).uppercased() + $0.dropFirst()
+        }
+        let operation = JSONValue.fields([
+            "operationId": .text(route.method.rawValue.lowercased() + words.joined()), "summary": .text(route.summary),
+            "tags": ["applications"], "parameters": .list(inPath + inQuery),
+            "requestBody": route.input.openAPI.map { ["required": true, "content": $0] },
+            "responses": .object(responses + [.init("default", problem)]),
+        ])
+        return .object((operation.members ?? []) + (security(route.security).members ?? []))
+    }
+
+    private static func security(_ security: Security) -> JSONValue {
+        let user: JSONValue = [["token": []], ["session": []]]
+        return switch security {
+        case .open, .widget(needsToken: false): ["security": []]
+        case .widget(needsToken: true): ["security": [["widgetToken": []]]]
+        case .signedIn: ["security": user, "x-roles": .list(ClusterRole.allCases.map { .text($0.rawValue) })]
+        case .permission(let permission):
+            [
+                "security": user, "x-permission": .text(permission.id),
+                "x-roles": .list(permission.roles.map { .text($0.rawValue) }),
+            ]
+        }
+    }
+}
+
+extension Route.Content {
+    fileprivate var schema: Schema {
+        if case .json(let schema) = self { schema } else { .anything }
+    }
+
+    fileprivate var openAPI: JSONValue? {
+        switch self {
+        case .none: nil
+        case .json(let schema): ["application/json": ["schema": schema.openAPI]]
+        case .bytes: ["application/octet-stream": [:]]
+        }
+    }
+}

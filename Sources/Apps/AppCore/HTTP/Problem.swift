@@ -1,0 +1,103 @@
+import Database
+import FileStorage
+import Hummingbird
+import JSONDocuments
+import TandemSDK
+
+/// An error response (RFC 9457). Types that the cluster also has keep the cluster's names.
+package struct Problem: Error, Sendable, CustomStringConvertible {
+    package let status: Int
+    package let type: String
+    package let title: String
+    package let detail: String
+    package var fields: [FieldProblem] = []
+    var headers = HTTPFields()
+
+    package init(_ status: Int, _ type: String, _ title: String, _ detail: String) {
+        (self.status, self.type, self.title, self.detail) = (status, type, title, detail)
+        if status == 401 { headers[.wwwAuthenticate] = "Bearer realm=\"tandem\"" }
+        if status == 503 { headers[.retryAfter] = "1" }
+    }
+
+    package var description: String {
+        fields.isEmpty ? detail : fields.map { "\($0.pointer) \($0.detail)" }.joined(separator: "; ")
+    }
+
+    package static func malformed(_ detail: String) -> Problem {
+        Problem(400, "malformed-request", "The request cannot be read", detail)
+    }
+
+    package static func unauthorized(_ detail: String) -> Problem {
+        Problem(401, "unauthorized", "Credentials are required", detail)
+    }
+
+    package static func forbidden(_ detail: String) -> Problem { Problem(403, "forbidden", "Not allowed", detail) }
+
+    package static func notFound(_ thing: String) -> Problem {
+        Problem(404, "not-found", "Not found", "There is no \(thing), or you may not see it.")
+    }
+
+    package static func conflict(_ detail: String) -> Problem {
+        Problem(409, "conflict", "The current state does not allow this", detail)
+    }
+
+    package static func tooLarge(_ detail: String) -> Problem {
+        Problem(413, "content-too-large", "The content is too large", detail)
+    }
+
+    package static func invalid(_ fields: [FieldProblem]) -> Problem {
+        let first = fields.first.map {
+            "\($0.pointer.isEmpty ? "The body" : String($0.pointer.dropFirst())) \($0.detail)"
+        }
+        let more = fields.count > 1 ? ", and \(fields.count - 1) more; see errors" : ""
+        var problem = Problem(422, "invalid-fields", "The content breaks a rule", "\(first ?? "")\(more).")
+        problem.fields = Array(fields.prefix(Schema.problemLimit))
+        return problem
+    }
+
+    package static func invalid(_ pointer: String, _ detail: String) -> Problem {
+        .invalid([FieldProblem(pointer, detail)])
+    }
+
+    package static func unavailable(_ detail: String) -> Problem {
+        Problem(503, "not-executed", "The service is not available", detail)
+    }
+
+    /// Maps an error to the response that the client gets. Internal details stay out of it.
+    package init(_ error: any Error) {
+        switch error {
+        case let problem as Problem: self = problem
+        case DatabaseError.unavailable: self = .unavailable("The database is not available. Try again.")
+        case is FileStoreError: self = .unavailable("The file store is not available. Try again.")
+        case TandemError.unavailable: self = .unavailable("The cluster is not available. Nothing changed. Try again.")
+        case TandemError.outcomeUnknown, is CancellationError:
+            self.init(
+                504, "outcome-unknown", "The outcome is unknown",
+                "The request may have been executed. Repeat it with the same key.")
+        case TandemError.refused(let refusal):
+            self.init(refusal.status, refusal.type, refusal.title, refusal.detail)
+            fields = (refusal.errors ?? []).map { FieldProblem($0.pointer, $0.detail) }
+        default:
+            self.init(500, "internal-error", "The request failed", "The server's log has the cause under the trace id.")
+        }
+    }
+
+    func response(trace: String) -> Response {
+        let body = JSONValue.fields([
+            "type": .text(type), "title": .text(title), "status": .integer(Int64(status)), "detail": .text(detail),
+            "traceId": .text(trace),
+            "errors": fields.isEmpty
+                ? nil : .list(fields.map { ["pointer": .text($0.pointer), "detail": .text($0.detail)] }),
+        ])
+        var response = Response(status, body.encoded, type: "application/problem+json")
+        response.headers.append(contentsOf: headers)
+        return response
+    }
+}
+
+extension Response {
+    package init(_ status: Int, _ body: [UInt8], type: String = "application/json") {
+        self.init(
+            status: .init(code: status), headers: [.contentType: type], body: .init(byteBuffer: .init(bytes: body)))
+    }
+}

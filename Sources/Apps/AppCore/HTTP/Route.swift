@@ -1,0 +1,100 @@
+import Hummingbird
+import JSONDocuments
+import TandemSDK
+
+/// One operation of the applications' API: its documentation, its access rule and its handler.
+package struct Route: Sendable {
+    /// The content of a request or response.
+    package enum Content: Sendable {
+        case none
+        case json(Schema)
+        case bytes
+    }
+
+    /// The query parameters of a list.
+    package static let paging: [Schema.Field] = [
+        .optional("limit", .integer(1...500), standard: 50),
+        .optional("cursor", .text(1...256), "The nextCursor of the previous page."),
+    ]
+    package static let search = Schema.Field.optional("q", .text(0...200), "Text to search for, in any case.")
+
+    let method: HTTPRequest.Method
+    /// Below `/api/v1`, with parameters in braces.
+    let path: String
+    let summary: String
+    let security: Security
+    let query: [Schema.Field]
+    let input: Content
+    let output: Content
+    let statuses: [Int]
+    let handle: @Sendable (Call) async throws -> Response
+
+    /// A route whose handler reads the body and builds the response itself.
+    package init<Identity>(
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access<Identity>,
+        query: [Schema.Field] = [], input: Content = .none, output: Content, statuses: [Int] = [200],
+        handler: @escaping @Sendable (Call, Identity) async throws -> Response
+    ) {
+        (self.method, self.path, self.summary, security) = (method, path, summary, access.security)
+        (self.query, self.input, self.output, self.statuses) = (query, input, output, statuses)
+        handle = { call in
+            let identity = try await access.check(call)
+            try call.readQuery(query)
+            return try await handler(call, identity)
+        }
+    }
+
+    /// A route without a JSON body in its request.
+    package init<Identity, Output: APIModel>(
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access<Identity>,
+        query: [Schema.Field] = [], input: Content = .none, statuses: [Int] = [200],
+        handler: @escaping @Sendable (Call, Identity) async throws -> Output
+    ) {
+        let isEmpty = Output.self == NoContent.self
+        self.init(
+            method, path, summary, access: access, query: query, input: input,
+            output: isEmpty ? .none : .json(Output.schema), statuses: isEmpty ? [204] : statuses
+        ) { call, identity in
+            let output = try await handler(call, identity)
+            return isEmpty
+                ? Response(status: .noContent) : Response(call.status ?? statuses[0], try TandemJSON.encode(output))
+        }
+    }
+
+    /// A route with a JSON body, which is validated after the access check.
+    package init<Identity, Input: APIModel, Output: APIModel>(
+        _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access<Identity>,
+        statuses: [Int] = [200], handler: @escaping @Sendable (Call, Identity, Input) async throws -> Output
+    ) {
+        let schema = Input.schema
+        self.init(method, path, summary, access: access, input: .json(schema), statuses: statuses) { call, identity in
+            try await handler(call, identity, Input(json: call.json(), schema: schema))
+        }
+    }
+}
+
+/// The result of a handler that responds with 204.
+package struct NoContent: APIModel {
+    package init() {}
+}
+
+/// Finds the route of a request.
+struct RouteTable: Sendable {
+    private let routes: [(segments: [Substring], route: Route)]
+
+    init(_ routes: [Route]) { self.routes = routes.map { ($0.path.split(separator: "/"), $0) } }
+
+    /// Returns the routes of all methods at this path, with its parameters. Parameters are identifiers, so need no decoding.
+    func matches(_ path: Substring) -> [(route: Route, parameters: [String: String])] {
+        let segments = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
+        return routes.compactMap { template, route in
+            guard template.count == segments.count else { return nil }
+            var parameters: [String: String] = [:]
+            for (expected, actual) in zip(template, segments) where expected != actual || expected.hasPrefix("{") {
+                guard expected.hasPrefix("{") else { return nil }
+                parameters[String(expected.dropFirst().dropLast())] = String(actual)
+            }
+            return (route, parameters)
+        }
+    }
+}

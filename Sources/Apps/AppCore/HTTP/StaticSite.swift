@@ -1,0 +1,57 @@
+import HTTPTypes
+import Hummingbird
+
+/// Serves the web app, the widget's script and the demo shop from the web directory.
+struct StaticSite: Sendable {
+    private static let contentSecurityPolicy =
+        "default-src 'self'; img-src 'self' blob: data:; media-src 'self' blob: data:; object-src 'none'; "
+        + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+    /// The types that the build also writes compressed, as `NAME.gz`.
+    private static let compressedTypes = [
+        "js": "text/javascript; charset=utf-8", "css": "text/css; charset=utf-8", "html": "text/html; charset=utf-8",
+        "svg": "image/svg+xml", "ttf": "font/ttf",
+    ]
+
+    private let files: FileMiddleware<AppContext, LocalFileSystem>?
+    private let servesDemo: Bool
+
+    init(_ settings: Settings.Web?) {
+        files = settings.map { FileMiddleware($0.directory) }
+        servesDemo = settings?.demo ?? false
+    }
+
+    func respond(to request: Request, context: AppContext) async throws -> Response {
+        let missing = Problem.notFound("such page or file")
+        guard let path = file(for: request.uri.path) else { throw missing }
+        let type = path.split(separator: ".").last.flatMap { Self.compressedTypes[String($0)] }
+        var found: Response?
+        if type != nil, request.headers[.acceptEncoding]?.contains("gzip") ?? false {
+            found = await read(path + ".gz", request, context)
+            found?.headers[.contentEncoding] = "gzip"
+        }
+        if found == nil { found = await read(path, request, context) }
+        guard var response = found else { throw missing }
+        if let type { response.headers[.contentType] = type }
+        response.headers[.vary] = "Accept-Encoding"
+        // The app's bundles have a hash of their content in their names.
+        response.headers[.cacheControl] = path.hasPrefix("/assets/app-") ? "max-age=31536000, immutable" : "no-cache"
+        response.headers[.contentSecurityPolicy] = Self.contentSecurityPolicy
+        response.headers[.named("Referrer-Policy")] = "same-origin"
+        return response
+    }
+
+    /// Every path that names no file is a view of the web app.
+    private func file(for path: String) -> String? {
+        if path == "/demo" || path == "/demo/" { return servesDemo ? "/demo.html" : nil }
+        if path.hasPrefix("/assets/") || ["/widget.js", "/favicon.ico"].contains(path) { return path }
+        return path.hasPrefix("/api/") ? nil : "/index.html"
+    }
+
+    private func read(_ path: String, _ request: Request, _ context: AppContext) async -> Response? {
+        var head = request.head
+        (head.path, head.method) = (path, .get)
+        return try? await files?.handle(Request(head: head, body: request.body), context: context) { _, _ in
+            throw HTTPError(.notFound)
+        }
+    }
+}

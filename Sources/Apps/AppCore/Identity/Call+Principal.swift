@@ -1,0 +1,48 @@
+import Hummingbird
+
+/// Resolves session cookies. The accounts feature provides it.
+package protocol SessionAuthenticator: Sendable {
+    /// Returns the session's user, and a new cookie value if the browser's should be replaced.
+    /// - Throws: a 401 ``Problem`` if the session is not valid.
+    func authenticate(cookie: String) async throws -> (principal: Principal, renewedCookie: String?)
+}
+
+extension Call {
+    package static let sessionCookie = "tandem_session"
+
+    package var bearerToken: String? {
+        guard let header = request.headers[.authorization], header.prefix(7).lowercased() == "bearer " else {
+            return nil
+        }
+        return String(header.dropFirst(7).drop { $0 == " " })
+    }
+
+    package var sessionCookie: String? { request.cookies[Self.sessionCookie]?.value }
+
+    /// Authenticates the caller by its bearer token or, if it has none, by its session cookie.
+    package func principal() async throws -> Principal {
+        if let bearerToken { return try services.cluster.principal(of: bearerToken, permissions: services.permissions) }
+        guard let cookie = sessionCookie else { throw Problem.unauthorized("Sign in, or send a bearer token.") }
+        if ![.get, .head].contains(request.method) { try requireOwnOrigin() }
+        let (principal, renewed) = try await services.sessions.authenticate(cookie: cookie)
+        if let renewed { setSessionCookie(renewed) }
+        return principal
+    }
+
+    /// Refuses a request that another site may have made a browser send.
+    package func requireOwnOrigin() throws {
+        guard let origin = request.headers[.origin], isOwn(origin: origin) else {
+            throw Problem(
+                403, "origin-not-allowed", "The origin is not allowed",
+                "The Origin header must name this server. Behind a proxy, pass the Host header on or set publicUrl.")
+        }
+    }
+
+    /// Nil removes the cookie.
+    package func setSessionCookie(_ value: String?) {
+        let cookie = Cookie(
+            name: Self.sessionCookie, value: value ?? "", maxAge: value == nil ? 0 : nil, path: "/", secure: isSecure,
+            httpOnly: true, sameSite: .lax)
+        responseHeaders[.setCookie] = cookie.description
+    }
+}

@@ -1,0 +1,85 @@
+import Cryptography
+import Foundation
+import Primitives
+import TandemSDK
+
+/// Access to the cluster, with tokens that carry exactly the rights of the user or channel that is acting.
+package struct ClusterGateway: Sendable {
+    /// A token is reused for five minutes and valid for fifteen, so a stream that is renewed every five never outlives it.
+    package static let streamRenewal = Duration.seconds(300)
+    private static let tokenReuse: TimeInterval = 300
+    private static let tokenLifetime: TimeInterval = 900
+
+    private let nodes: TandemClient
+    private let key: TokenKey
+    private let verifier: TokenVerifier
+    private let clock: AppClock
+    private let tokens = ExpiringCache<Principal, String>(lifetime: tokenReuse, capacity: 50_000)
+
+    init(_ settings: Settings, clock: AppClock) throws {
+        nodes = TandemClient(servers: settings.cluster.nodes, authorityFile: settings.cluster.authority)
+        self.clock = clock
+        do {
+            key = try TokenKey(file: settings.keys.signing)
+            verifier = try TokenVerifier(keySet: Settings.secret(in: settings.keys.jwks))
+        } catch {
+            throw StartupError("keys.signing or keys.jwks cannot be used: \(error)")
+        }
+        let trial = try key.sign(
+            TokenClaims(subject: "trial", roles: [], divisions: [], expires: Instant(clock.now + 60)))
+        guard (try? verifier.verify(trial, now: Instant(clock.now))) != nil else {
+            throw StartupError("The public key of \(settings.keys.signing) is not in \(settings.keys.jwks).")
+        }
+    }
+
+    package func client(for principal: Principal) -> TandemClient {
+        nodes.authorized { try principal.bearerToken ?? token(for: principal) }
+    }
+
+    /// A client for a channel, in all divisions. Never rename a channel: conversation and thread ids derive from its name.
+    package func client(forChannel name: String) -> TandemClient {
+        client(
+            for: Principal(
+                id: "apps:\(name)", name: name, clusterRoles: [.integration], divisions: ["*"], permissions: []))
+    }
+
+    func client(token: String?) -> TandemClient { nodes.authorized { token } }
+
+    func isReady() async throws -> Bool { try await nodes.send("GET", "/readyz").status == 200 }
+
+    func principal(of token: String, permissions: [Permission]) throws -> Principal {
+        let claims: TokenClaims
+        do {
+            claims = try verifier.verify(token, now: Instant(clock.now))
+        } catch {
+            throw Problem.unauthorized("The bearer token is not valid: \(error).")
+        }
+        let roles = claims.roles.compactMap(ClusterRole.init(rawValue:))
+        var principal = Principal(
+            id: claims.subject, name: claims.subject, clusterRoles: roles, divisions: claims.divisions,
+            permissions: permissions.filter { $0.roles.contains(where: roles.contains) }.map(\.id))
+        principal.bearerToken = token
+        return principal
+    }
+
+    /// A token of the test clock's own, valid whatever offset a node has.
+    func testClockToken() throws -> String {
+        let expires = Instant(clock.now + 100 * 365 * 86_400)
+        return try key.sign(TokenClaims(subject: "apps:test-clock", roles: ["admin"], divisions: [], expires: expires))
+    }
+
+    private func token(for principal: Principal) throws -> String {
+        let now = clock.now
+        if let token = tokens.value(for: principal, now: now) { return token }
+        let token = try key.sign(
+            TokenClaims(
+                subject: principal.id, roles: principal.clusterRoles.map(\.rawValue), divisions: principal.divisions,
+                expires: Instant(now + Self.tokenLifetime)))
+        tokens.set(token, for: principal, now: now)
+        return token
+    }
+}
+
+extension Instant {
+    fileprivate init(_ date: Date) { self.init(microseconds: Int64(date.timeIntervalSince1970 * 1_000_000)) }
+}

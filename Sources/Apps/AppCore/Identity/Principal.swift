@@ -1,0 +1,45 @@
+/// The roles that the cluster knows. Each is also a built-in role of the applications.
+package enum ClusterRole: String, Choice {
+    case admin, supervisor, agent, integration, reporting, compliance
+}
+
+/// The right to use some of the applications' routes.
+package struct Permission: Sendable {
+    package let id: String
+    /// The built-in roles that have it.
+    package let roles: [ClusterRole]
+
+    package init(_ id: String, roles: [ClusterRole]) { (self.id, self.roles) = (id, roles) }
+
+    package static let readAudit = Permission("audit.read", roles: [.admin])
+    package static let readMetrics = Permission("metrics.read", roles: [.admin, .reporting])
+    static let moveTestClock = Permission("testClock.move", roles: [.admin])
+}
+
+/// A signed-in user, or the bearer of a token.
+package struct Principal: Codable, Sendable, Hashable {
+    /// The subject of the user's tokens. For an agent it is the agent's id in the cluster.
+    package let id: String
+    package let name: String
+    package let clusterRoles: [ClusterRole]
+    /// `*` stands for all divisions.
+    package let divisions: [String]
+    package let permissions: [String]
+    /// The token that the caller presented, if it did not sign in.
+    var bearerToken: String?
+
+    package init(id: String, name: String, clusterRoles: [ClusterRole], divisions: [String], permissions: [String]) {
+        (self.id, self.name, self.clusterRoles) = (id, name, clusterRoles)
+        (self.divisions, self.permissions) = (divisions, permissions)
+    }
+
+    package var seesAllDivisions: Bool { clusterRoles.contains(.admin) || divisions.contains("*") }
+
+    package func has(_ permission: Permission) -> Bool { permissions.contains(permission.id) }
+
+    package func require(_ permission: Permission) throws {
+        guard has(permission) else {
+            throw Problem.forbidden("Your roles do not have the permission \(permission.id).")
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import Foundation
+
+/// A type of background work, with its guarantee and its handler.
+package struct JobKind: Sendable {
+    package enum Guarantee: Sendable {
+        /// Retried with back-off, then dead-lettered. The handler must be safe to repeat.
+        case atLeastOnce(attempts: Int)
+        /// Never repeated. A run that fails or is interrupted leaves the job in the state `unknown`.
+        case atMostOnce
+    }
+
+    package enum Outcome: Sendable, Equatable {
+        case done
+        /// Runs the job again at this time; for timers whose deadline has moved.
+        case again(at: Date)
+    }
+
+    /// The next state of a job whose run failed.
+    package enum AfterFailure: Equatable {
+        case retry(at: Date)
+        case dead
+        case unknown
+    }
+
+    private static let longestBackOff: TimeInterval = 3_600
+
+    let name: String
+    let guarantee: Guarantee
+    let run: @Sendable (Job) async throws -> Outcome
+
+    package init(_ name: String, _ guarantee: Guarantee, run: @escaping @Sendable (Job) async throws -> Outcome) {
+        (self.name, self.guarantee, self.run) = (name, guarantee, run)
+    }
+
+    /// The pause doubles from 2 s up to an hour.
+    /// - Parameter jitter: from 0 to 1; lengthens the pause by up to a quarter, so that retries spread out.
+    package func afterFailure(attempt: Int, now: Date, jitter: Double) -> AfterFailure {
+        guard case .atLeastOnce(let attempts) = guarantee else { return .unknown }
+        guard attempt < attempts else { return .dead }
+        return .retry(at: now + min(Self.longestBackOff, pow(2, Double(attempt))) * (1 + jitter / 4))
+    }
+
+    /// Whether a claim may run. It may not if earlier runs were interrupted and have used up the attempts.
+    func allows(attempt: Int) -> Bool {
+        if case .atLeastOnce(let attempts) = guarantee { attempt <= attempts } else { attempt == 1 }
+    }
+}
+
+/// A claimed job.
+package struct Job: Sendable {
+    /// The same in every attempt, so it can serve as an idempotency key.
+    package let id: Int
+    package let kind: String
+    /// The thing that the job is about, such as a session or a file.
+    package let key: String
+    package let attempt: Int
+    /// Rises when the job is scheduled again while it is pending.
+    let revision: Int
+    let lease: Date
+}

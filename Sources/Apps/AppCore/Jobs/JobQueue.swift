@@ -1,0 +1,113 @@
+import Database
+import Foundation
+
+/// The jobs table: timers and sends that must survive a restart. Any instance may run any job.
+package struct JobQueue: Sendable {
+    package static let schema = """
+        CREATE TABLE jobs (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            kind text NOT NULL,
+            key text NOT NULL,
+            conversation text,
+            state text NOT NULL DEFAULT 'pending' CHECK (state IN ('pending', 'dead', 'unknown')),
+            run_at timestamptz NOT NULL,
+            lease_until timestamptz,
+            attempts integer NOT NULL DEFAULT 0,
+            revision integer NOT NULL DEFAULT 0,
+            last_error text
+        );
+        CREATE UNIQUE INDEX jobs_by_key ON jobs (kind, key) WHERE state = 'pending';
+        CREATE INDEX jobs_due ON jobs (run_at) WHERE state = 'pending';
+        CREATE INDEX jobs_by_conversation ON jobs (conversation, id) WHERE state = 'pending' AND conversation IS NOT NULL;
+        """
+
+    /// Another instance takes a job over after this long.
+    package static let lease: TimeInterval = 60
+
+    private let database: Database
+    let clock: AppClock
+
+    package init(database: Database, clock: AppClock) { (self.database, self.clock) = (database, clock) }
+
+    /// Adds a job. If one of this kind and key is pending, that one runs no later than `time` instead.
+    /// - Parameters:
+    ///   - conversation: jobs of one conversation run one at a time, oldest first. Leave it out for timers.
+    ///   - transaction: commits the job together with its cause.
+    package func schedule(
+        _ kind: String, key: String, at time: Date, conversation: String? = nil,
+        in transaction: (any SQLExecutor)? = nil
+    ) async throws {
+        try await (transaction ?? database).query(
+            """
+            INSERT INTO jobs (kind, key, conversation, run_at) VALUES (\(kind), \(key), \(conversation), \(time))
+            ON CONFLICT (kind, key) WHERE state = 'pending'
+            DO UPDATE SET run_at = least(jobs.run_at, excluded.run_at), revision = jobs.revision + 1
+            """)
+    }
+
+    /// Leases due jobs. The lease is committed before they run.
+    package func claim(kinds: [String], limit: Int) async throws -> [Job] {
+        let now = clock.now
+        let rows = try await database.query(
+            """
+            WITH due AS MATERIALIZED (
+                SELECT id FROM jobs job
+                WHERE state = 'pending' AND kind = ANY(\(kinds)) AND run_at <= \(now)
+                  AND (lease_until IS NULL OR lease_until <= \(now))
+                  AND NOT EXISTS (
+                    SELECT FROM jobs older
+                    WHERE older.conversation = job.conversation AND older.id < job.id AND older.state = 'pending')
+                ORDER BY run_at LIMIT \(limit) FOR UPDATE SKIP LOCKED)
+            UPDATE jobs SET lease_until = \(now + Self.lease), attempts = attempts + 1 FROM due WHERE jobs.id = due.id
+            RETURNING jobs.id, kind, key, attempts, revision
+            """)
+        return try rows.map {
+            Job(
+                id: try $0.get("id"), kind: try $0.get("kind"), key: try $0.get("key"), attempt: try $0.get("attempts"),
+                revision: try $0.get("revision"), lease: now + Self.lease)
+        }
+    }
+
+    /// Records a successful run. A job that was scheduled again meanwhile stays due. Has no effect once another claim holds it.
+    package func finish(_ job: Job, _ outcome: JobKind.Outcome) async throws {
+        var next: Date?
+        switch outcome {
+        case .again(let time): next = time
+        case .done:
+            let deleted = try await database.query(
+                "DELETE FROM jobs WHERE id = \(job.id) AND lease_until = \(job.lease) AND revision = \(job.revision) RETURNING id"
+            )
+            guard deleted.isEmpty else { return }
+        }
+        try await database.query(
+            """
+            UPDATE jobs SET lease_until = NULL, attempts = 0, last_error = NULL,
+                run_at = CASE WHEN revision = \(job.revision) THEN \(next) ELSE run_at END
+            WHERE id = \(job.id) AND lease_until = \(job.lease)
+            """)
+    }
+
+    package func fail(_ job: Job, _ next: JobKind.AfterFailure, error: String) async throws {
+        let (state, time): (String, Date?) =
+            switch next {
+            case .retry(let time): ("pending", time)
+            case .dead: ("dead", nil)
+            case .unknown: ("unknown", nil)
+            }
+        try await database.query(
+            """
+            UPDATE jobs SET state = \(state), run_at = coalesce(\(time), run_at), lease_until = NULL,
+                last_error = \(String(error.prefix(1_000)))
+            WHERE id = \(job.id) AND lease_until = \(job.lease)
+            """)
+    }
+
+    /// Returns the number of jobs in each state.
+    package func counts() async throws -> [String: Int] {
+        var counts = ["pending": 0, "dead": 0, "unknown": 0]
+        for row in try await database.query("SELECT state, count(*) FROM jobs GROUP BY state") {
+            counts[try row.get("state")] = try row.get("count", as: Int.self)
+        }
+        return counts
+    }
+}

@@ -1,0 +1,121 @@
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// A JSON body. Its schema is derived from its `Codable` fields and their `rules`.
+package protocol APIModel: Codable, Sendable {
+    /// The name in the OpenAPI document; by default the type's name.
+    static var schemaName: String { get }
+    /// Limits, defaults and descriptions by field name. A field without a rule accepts any value of its type.
+    static var rules: [String: FieldRule] { get }
+    /// Checks what a schema cannot express. Only the outermost model of a body is asked.
+    func problems() -> [FieldProblem]
+}
+
+extension APIModel {
+    package static var schemaName: String { String(describing: self) }
+    package static var rules: [String: FieldRule] { [:] }
+    package func problems() -> [FieldProblem] { [] }
+
+    /// Derives the schema on each call; store the result where it is needed often.
+    package static var schema: Schema { SchemaProbe().schema(of: self) }
+
+    /// Validates a value, fills in its defaults and decodes it.
+    package init(json: JSONValue, schema: Schema = Self.schema) throws {
+        let invalid = schema.problems(of: json) + json.nulCharacters(at: "")
+        guard invalid.isEmpty else { throw Problem.invalid(invalid) }
+        self = try TandemJSON.decode(from: schema.fillingDefaults(json).encoded)
+        let problems = problems()
+        guard problems.isEmpty else { throw Problem.invalid(problems) }
+    }
+
+    package func json() throws -> JSONValue { try JSONParser.parse(TandemJSON.encode(self)) }
+}
+
+/// The limits, default and description of one field of an ``APIModel``.
+package struct FieldRule: Sendable {
+    /// How a generated form shows the field.
+    package enum Widget: String, Sendable {
+        case multiline, color
+    }
+
+    let schema: Schema?
+    let note: String?
+    let standard: JSONValue?
+    let count: ClosedRange<Int>?
+    let unique: String?
+    let hints: [JSONValue.Member]
+
+    /// - Parameters:
+    ///   - schema: replaces the derived schema; for a list or a dictionary, that of its values.
+    ///   - standard: the default, which makes the field optional in requests.
+    ///   - count: the number of items of a list or a dictionary.
+    ///   - unique: the field that no two items of a list share; empty for the items themselves.
+    ///   - references: the list route, such as `queues`, whose ids this field takes.
+    package init(
+        _ schema: Schema? = nil, note: String? = nil, standard: JSONValue? = nil, count: ClosedRange<Int>? = nil,
+        unique: String? = nil, widget: Widget? = nil, references: String? = nil
+    ) {
+        (self.schema, self.note, self.standard, self.count, self.unique) = (schema, note, standard, count, unique)
+        hints =
+            JSONValue.fields([
+                "x-widget": widget.map { .text($0.rawValue) }, "x-references": references.map { .text($0) },
+            ]).members ?? []
+    }
+
+    func applied(to derived: Schema) -> Schema {
+        switch derived {
+        case .list(let item, let range, _): .list(schema ?? item, count ?? range, unique: unique)
+        case .map(let names, let value, let maximum):
+            .map(names, schema ?? value, maximum: count?.upperBound ?? maximum)
+        default: schema ?? derived
+        }
+    }
+}
+
+/// A page of a list.
+package struct ItemList<Item: APIModel>: APIModel {
+    package static var schemaName: String { "\(Item.schemaName)List" }
+
+    package let items: [Item]
+    package let nextCursor: String?
+
+    package init(_ items: [Item]) { (self.items, nextCursor) = (items, nil) }
+
+    /// Makes a page from up to `limit + 1` items; the extra one shows that more follow.
+    package init(_ items: [Item], limit: Int, cursor: (Item) -> String) {
+        self.items = Array(items.prefix(limit))
+        nextCursor = items.count > limit ? self.items.last.map(cursor) : nil
+    }
+}
+
+extension JSONValue {
+    /// PostgreSQL and C strings cannot hold NUL.
+    fileprivate func nulCharacters(at pointer: String) -> [FieldProblem] {
+        switch self {
+        case .text(let text) where text.utf8.contains(0): [FieldProblem(pointer, "must not contain the NUL character")]
+        case .list(let items): items.enumerated().flatMap { $1.nulCharacters(at: "\(pointer)/\($0)") }
+        case .object(let members):
+            members.flatMap {
+                JSONValue.text($0.name).nulCharacters(at: pointer)
+                    + $0.value.nulCharacters(at: "\(pointer)/\($0.name.pointerEscaped)")
+            }
+        default: []
+        }
+    }
+}
+
+extension Schema {
+    /// Returns the value with the defaults of absent fields, without null fields, in the schema's order.
+    func fillingDefaults(_ value: JSONValue) -> JSONValue {
+        switch (unwrapped, value) {
+        case (.object(let fields), .object):
+            .object(
+                fields.compactMap { field in
+                    (value[field.name] ?? field.standard).map { .init(field.name, field.schema.fillingDefaults($0)) }
+                })
+        case (.list(let item, _, _), .list(let items)): .list(items.map(item.fillingDefaults))
+        default: value
+        }
+    }
+}

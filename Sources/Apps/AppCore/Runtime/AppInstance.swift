@@ -1,0 +1,88 @@
+import Database
+import Logging
+import ServiceLifecycle
+
+/// One running instance of the applications: its database, features, server and background work.
+package struct AppInstance: Service {
+    /// How long the start waits for PostgreSQL.
+    private static let databaseWait = Duration.seconds(60)
+
+    private let settings: Settings
+    private let features: [any Feature.Type]
+    private let hasTestClock: Bool
+    private let logger: Logger
+
+    package init(_ settings: Settings, features: [any Feature.Type], hasTestClock: Bool, logger: Logger) throws {
+        (self.settings, self.features, self.hasTestClock, self.logger) = (settings, features, hasTestClock, logger)
+        let names = features.map { $0.name }
+        if let unknown = settings.parts?.first(where: { !names.contains($0) }) {
+            throw StartupError("parts: '\(unknown)' is unknown. The parts are \(names.joined(separator: ", ")).")
+        }
+    }
+
+    package func run() async throws {
+        var postgres: PostgresServer?
+        if let directory = settings.database.directory {
+            postgres = try await PostgresServer(
+                directory: directory, programs: settings.database.programs, logger: logger)
+        }
+        let database = Database(
+            url: postgres?.url ?? settings.database.url ?? "", connections: settings.database.connections)
+        let permissions = [.readAudit, .readMetrics, .moveTestClock] + features.flatMap { $0.permissions }
+        let services = try Services(settings, database: database, permissions: permissions, logger: logger)
+        // PostgreSQL stops last: leaving this scope cancels it and waits for it.
+        async let _: Void? = { [postgres] in await postgres?.run() }()
+        try await cancelWhenGracefulShutdown { try await migrate(database) }
+        try await serve(try await install(services), services)
+    }
+
+    private func migrate(_ database: Database) async throws {
+        let core = Migrations(feature: "core", [JobQueue.schema, ConfigurationTables.schema])
+        let all = [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
+        let began = ContinuousClock.now
+        var hasWarned = false
+        while true {
+            do {
+                return try await Migrations.apply(all, to: database)
+            } catch DatabaseError.unavailable(let reason) where .now - began < Self.databaseWait {
+                if !hasWarned, .now - began > .seconds(3) {
+                    logger.warning("waiting for PostgreSQL", metadata: ["reason": "\(reason)"])
+                    hasWarned = true
+                }
+                try await Task.sleep(for: .milliseconds(100))
+            }
+        }
+    }
+
+    private func install(_ services: Services) async throws -> Registry {
+        var registry = Registry()
+        if hasTestClock {
+            let clock = try TestClock(services)
+            await clock.synchronize()
+            registry.routes.append(clock.route)
+            registry.backgroundTasks.append(clock.run)
+        }
+        for feature in features where feature.isRequired || settings.parts?.contains(feature.name) ?? true {
+            try await feature.install(in: &registry, services)
+        }
+        registry.routes += ConfigurationTables.routes(for: registry.configurationKinds)
+        registry.routes.append(OpenAPIDocument.route(describing: registry.routes))
+        let worker = JobWorker(queue: services.jobs, kinds: registry.jobs, failures: services.failures)
+        registry.backgroundTasks += [
+            worker.run, services.hub.exchangeSignals,
+            {
+                await services.hub.followConversations(services.cluster.client(forChannel: "events"), services.failures)
+            },
+        ]
+        return registry
+    }
+
+    private func serve(_ registry: Registry, _ services: Services) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for task in registry.backgroundTasks { group.addTask(operation: task) }
+            defer { group.cancelAll() }
+            try await AppServer.run(
+                routes: registry.routes, sockets: registry.sockets, services: services, logger: logger)
+        }
+    }
+}

@@ -1,0 +1,36 @@
+import Database
+
+/// A part of the applications. It owns its tables, routes and jobs, and registers them here.
+package protocol Feature: SendableMetatype {
+    /// The name in `parts:` and in the table of migrations. It never changes.
+    static var name: String { get }
+    /// Whether every instance runs it, whatever `parts:` says.
+    static var isRequired: Bool { get }
+    /// SQL scripts, in order. Released ones never change.
+    static var migrations: [String] { get }
+    static var permissions: [Permission] { get }
+
+    /// Runs once at start, after the migrations and before the server listens.
+    static func install(in registry: inout Registry, _ services: Services) async throws
+}
+
+extension Feature {
+    package static var isRequired: Bool { false }
+    package static var permissions: [Permission] { [] }
+}
+
+/// Everything that the features of one instance serve and run.
+package struct Registry {
+    package var routes: [Route] = []
+    package var sockets: [SocketRoute] = []
+    package var jobs: [JobKind] = []
+    /// Loops that run until they are cancelled.
+    package var backgroundTasks: [@Sendable () async -> Void] = []
+    private(set) var configurationKinds: [KindDescription] = []
+
+    /// Adds the routes, audit and default form of a configuration kind.
+    package mutating func add<Kind: ConfigurationKind>(_ store: ConfigurationStore<Kind>) {
+        routes += store.routes
+        configurationKinds.append(KindDescription(Kind.self))
+    }
+}

@@ -1,0 +1,55 @@
+import Database
+import FileStorage
+import Foundation
+import Logging
+import Synchronization
+
+/// The shared resources of one instance.
+package final class Services: Sendable {
+    package let settings: Settings
+    package let clock: AppClock
+    package let database: Database
+    package let files: any FileStore
+    package let cluster: ClusterGateway
+    package let signer: Signer
+    package let hub: Hub
+    package let jobs: JobQueue
+    package let failures: FailureLog
+    /// The permissions of all features.
+    package let permissions: [Permission]
+    let metrics = AppMetrics()
+    private let authenticator = Mutex<(any SessionAuthenticator)?>(nil)
+
+    init(_ settings: Settings, database: Database, permissions: [Permission], logger: Logger) throws {
+        self.settings = settings
+        self.database = database
+        self.permissions = permissions
+        clock = AppClock()
+        failures = FailureLog(logger: logger)
+        files = try Self.fileStore(settings.files)
+        cluster = try ClusterGateway(settings, clock: clock)
+        signer = try Signer(keyFile: settings.keys.secret)
+        hub = Hub(listener: NotificationListener(database))
+        jobs = JobQueue(database: database, clock: clock)
+    }
+
+    package var now: Date { clock.now }
+
+    /// Set once, by the accounts feature.
+    package var sessions: any SessionAuthenticator {
+        get {
+            guard let sessions = authenticator.withLock({ $0 }) else {
+                preconditionFailure("No feature provides sessions")
+            }
+            return sessions
+        }
+        set { authenticator.withLock { $0 = newValue } }
+    }
+
+    private static func fileStore(_ settings: Settings.Files) throws -> any FileStore {
+        guard let s3 = settings.s3 else { return try FolderStore(directory: settings.directory ?? "") }
+        return S3Store(
+            endpoint: s3.endpoint, region: s3.region, bucket: s3.bucket,
+            accessKey: try Settings.secret(in: s3.accessKeyFile), secretKey: try Settings.secret(in: s3.secretKeyFile))
+    }
+}

@@ -1,0 +1,136 @@
+import Foundation
+import JSONDocuments
+import Logging
+
+/// The configuration file of `tandem-apps`. `docs/operator/applications.md` describes each field.
+package struct Settings: APIModel {
+    package struct Listen: APIModel {
+        package static let rules = [
+            "host": FieldRule(.text(1...255), standard: "127.0.0.1"),
+            "port": FieldRule(.integer(1...65_535), standard: 8080),
+        ]
+        let host: String
+        let port: Int
+        let certificate: String?
+        let key: String?
+    }
+
+    package struct Cluster: APIModel {
+        package static let rules = ["nodes": FieldRule(count: 1...100, unique: "")]
+        let nodes: [String]
+        let authority: String?
+    }
+
+    package struct Keys: APIModel {
+        let signing: String
+        let jwks: String
+        let secret: String
+    }
+
+    package struct Postgres: APIModel {
+        package static let rules = ["connections": FieldRule(.integer(2...200), standard: 10)]
+        let directory: String?
+        let programs: String?
+        let url: String?
+        let connections: Int
+    }
+
+    package struct Files: APIModel {
+        let directory: String?
+        let s3: S3?
+    }
+
+    package struct S3: APIModel {
+        package static let rules = ["bucket": FieldRule(.identifier), "region": FieldRule(.identifier)]
+        let endpoint: String
+        let region: String
+        let bucket: String
+        let accessKeyFile: String
+        let secretKeyFile: String
+    }
+
+    package struct Web: APIModel {
+        package static let rules = ["demo": FieldRule(standard: false)]
+        let directory: String
+        let demo: Bool
+    }
+
+    package struct Log: APIModel {
+        package static let rules = [
+            "level": FieldRule(.choice(Logger.Level.allCases.map(\.rawValue)), standard: "info")
+        ]
+        package let level: String
+    }
+
+    package static let rules = [
+        "listen": FieldRule(standard: [:]), "log": FieldRule(standard: [:]),
+        "trustedProxies": FieldRule(standard: [], count: 0...100),
+    ]
+
+    let listen: Listen
+    let publicUrl: String?
+    let cluster: Cluster
+    let keys: Keys
+    let database: Postgres
+    let files: Files
+    let web: Web?
+    let trustedProxies: [String]
+    /// The features that this instance runs; nil is all of them.
+    let parts: [String]?
+    package let log: Log
+
+    /// The address at which browsers reach this server.
+    package var baseURL: String {
+        let host = listen.host.contains(":") ? "[\(listen.host)]" : listen.host
+        return publicUrl ?? "\(listen.certificate == nil ? "http" : "https")://\(host):\(listen.port)"
+    }
+
+    package func problems() -> [FieldProblem] {
+        var problems: [FieldProblem] = []
+        func expect(_ isMet: Bool, _ pointer: String, _ detail: String) {
+            if !isMet { problems.append(FieldProblem(pointer, detail)) }
+        }
+        let (origin, form) = (
+            "^https?://[^/?#@ ]+$", "must be http://host[:port] or https://host[:port], without a path"
+        )
+        expect(publicUrl?.fits(pattern: origin) ?? true, "/publicUrl", form)
+        for (index, node) in cluster.nodes.enumerated() {
+            expect(node.fits(pattern: origin), "/cluster/nodes/\(index)", form)
+        }
+        expect(
+            cluster.authority != nil || !cluster.nodes.contains { $0.hasPrefix("https:") }, "/cluster/authority",
+            "is required for https nodes")
+        expect(
+            (listen.certificate == nil) == (listen.key == nil), "/listen", "needs both certificate and key, or neither")
+        let isLoopback = ["localhost", "::1"].contains(listen.host) || listen.host.hasPrefix("127.")
+        expect(
+            isLoopback || listen.certificate != nil || !trustedProxies.isEmpty, "/listen/host",
+            "must be a loopback address, unless listen.certificate is set or a proxy in trustedProxies provides TLS")
+        expect((database.directory == nil) != (database.url == nil), "/database", "needs either directory or url")
+        expect((files.directory == nil) != (files.s3 == nil), "/files", "needs either directory or s3")
+        for (index, proxy) in trustedProxies.enumerated() {
+            expect(ClientAddress.isAddress(proxy), "/trustedProxies/\(index)", "must be an IP address")
+        }
+        if let web {
+            expect(
+                FileManager.default.fileExists(atPath: web.directory), "/web/directory",
+                "does not exist; web/build makes it")
+        }
+        return problems
+    }
+
+    /// Reads a file that holds a key, without a byte order mark or surrounding white space.
+    static func secret(in file: String) throws -> String {
+        guard let text = try? String(contentsOfFile: file, encoding: .utf8) else {
+            throw StartupError("\(file) cannot be read as text.")
+        }
+        return text.trimmingCharacters(in: CharacterSet.whitespacesAndNewlines.union(["\u{FEFF}"]))
+    }
+}
+
+/// A reason why `tandem-apps` cannot start.
+package struct StartupError: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(_ description: String) { self.description = description }
+}

@@ -1,0 +1,68 @@
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// Keeps the clocks of all nodes and of this instance at the same offset. Only `--test-clock` enables it.
+struct TestClock: Sendable {
+    private struct NodeClock: Codable {
+        let offsetSeconds: Double
+    }
+
+    private struct ClockAdvance: APIModel {
+        static let rules = ["advanceSeconds": FieldRule(.integer(0...31_536_000))]
+        let advanceSeconds: Int
+    }
+
+    private struct ApplicationClock: APIModel {
+        let offsetSeconds: Double
+        let now: Date
+    }
+
+    private static let path = ["cluster", "test-clock"]
+    private static let syncInterval = Duration.seconds(1)
+
+    private let services: Services
+    private let nodes: [TandemClient]
+
+    init(_ services: Services) throws {
+        self.services = services
+        let (token, cluster) = (try services.cluster.testClockToken(), services.settings.cluster)
+        nodes = cluster.nodes.map { TandemClient(servers: [$0], token: token, authorityFile: cluster.authority) }
+    }
+
+    var route: Route {
+        Route(.post, "/cluster/test-clock", "Move all clocks forward", access: .permission(.moveTestClock)) {
+            (_: Call, _: Principal, advance: ClockAdvance) in
+            guard await synchronize(advancing: Double(advance.advanceSeconds)) else {
+                throw Problem.unavailable("No node responded that runs with --test-clock.")
+            }
+            return ApplicationClock(offsetSeconds: services.clock.offsetSeconds, now: services.now)
+        }
+    }
+
+    /// Follows moves made through other instances, and brings restarted nodes up to date.
+    func run() async {
+        repeat { await synchronize() } while (try? await Task.sleep(for: Self.syncInterval)) != nil
+    }
+
+    /// Returns false if no node could be reached.
+    @discardableResult
+    func synchronize(advancing seconds: Double = 0) async -> Bool {
+        var reached: [(node: TandemClient, offset: Double)] = []
+        for node in nodes {
+            if let clock = try? await node.get(Self.path, as: NodeClock.self) {
+                reached.append((node, clock.offsetSeconds))
+            }
+        }
+        guard let highest = reached.map(\.offset).max() else { return false }
+        let target = max(highest, services.clock.offsetSeconds) + seconds
+        // This clock moves first, so that the tokens signed from now on are valid at the nodes' new time.
+        services.clock.move(toOffset: target)
+        await withDiscardingTaskGroup { group in
+            for (node, offset) in reached where offset < target {
+                group.addTask { _ = try? await node.post(Self.path, NodeClock(offsetSeconds: target), as: Empty.self) }
+            }
+        }
+        return true
+    }
+}

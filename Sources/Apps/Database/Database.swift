@@ -1,0 +1,100 @@
+import Synchronization
+
+/// Runs statements: the pool, or one transaction.
+package protocol SQLExecutor: Sendable {
+    @discardableResult
+    func query(_ sql: SQL) async throws -> [Row]
+}
+
+/// A bounded pool of connections to PostgreSQL.
+package final class Database: SQLExecutor {
+    /// Callers that may wait for a connection; more fail at once.
+    private static let waitingLimit = 2_000
+
+    private struct State {
+        var idle: [Connection]
+        var waiting: [CheckedContinuation<Connection, any Error>] = []
+    }
+
+    package let url: String
+    private let state: Mutex<State>
+
+    /// - Parameter url: a libpq connection string or URI. Connections open on first use.
+    package init(url: String, connections: Int = 10) {
+        self.url = url
+        state = Mutex(State(idle: (0..<connections).map { _ in Connection(url: url) }))
+    }
+
+    @discardableResult
+    package func query(_ sql: SQL) async throws -> [Row] {
+        try await withConnection { connection in
+            try await connection.perform {
+                try $0.ensureOpen()
+                return try $0.query(sql)
+            }
+        }
+    }
+
+    /// Commits if `body` returns and rolls back if it throws. `body` must use only the transaction that it is given.
+    package func transaction<Result>(_ body: (Transaction) async throws -> Result) async throws -> Result {
+        try await withConnection { connection in
+            try await connection.perform {
+                try $0.ensureOpen()
+                try $0.execute("BEGIN")
+            }
+            do {
+                let result = try await body(Transaction(connection: connection))
+                try await connection.perform { try $0.execute("COMMIT") }
+                return result
+            } catch {
+                try? await connection.perform { try $0.execute("ROLLBACK") }
+                throw error
+            }
+        }
+    }
+
+    private func withConnection<Result>(_ body: (Connection) async throws -> Result) async throws -> Result {
+        let connection = try await withCheckedThrowingContinuation { continuation in
+            state.withLock { state in
+                if let connection = state.idle.popLast() {
+                    continuation.resume(returning: connection)
+                } else if state.waiting.count < Self.waitingLimit {
+                    state.waiting.append(continuation)
+                } else {
+                    continuation.resume(throwing: DatabaseError.unavailable("too many requests are waiting"))
+                }
+            }
+        }
+        defer { release(connection) }
+        do {
+            return try await body(connection)
+        } catch DatabaseError.unavailable(let reason) {
+            // Otherwise each waiting caller would sit through its own timeout, one pool's worth at a time.
+            let waiting = state.withLock { state in
+                defer { state.waiting = [] }
+                return state.waiting
+            }
+            for caller in waiting { caller.resume(throwing: DatabaseError.unavailable(reason)) }
+            throw DatabaseError.unavailable(reason)
+        }
+    }
+
+    private func release(_ connection: Connection) {
+        state.withLock { state in
+            guard !state.waiting.isEmpty else { return state.idle.append(connection) }
+            state.waiting.removeFirst().resume(returning: connection)
+        }
+    }
+}
+
+package struct Transaction: SQLExecutor {
+    let connection: Connection
+
+    @discardableResult
+    package func query(_ sql: SQL) async throws -> [Row] { try await connection.perform { try $0.query(sql) } }
+
+    /// Waits for the lock of this name, which is released when the transaction ends.
+    package func lock(_ name: String) async throws {
+        try await query("SELECT pg_advisory_xact_lock(hashtextextended(\(name), 0))")
+    }
+}

@@ -1,0 +1,29 @@
+import AppCore
+import TandemSDK
+
+/// A user who may read a conversation's transcript, and therefore its notes, read marks and files.
+struct ConversationReader {
+    let user: Principal
+    let conversation: String
+    /// The number of the newest message.
+    let messageCount: Int
+
+    /// Lets the cluster decide, with the user's own token.
+    /// - Throws: the cluster's refusal.
+    init(_ user: Principal, of conversation: String, _ services: Services) async throws {
+        (self.user, self.conversation) = (user, conversation)
+        messageCount =
+            try await services.cluster.client(for: user).messages(in: conversation, limit: 1).last?.number ?? 0
+    }
+}
+
+extension Access where Identity == ConversationReader {
+    /// For routes below `/conversations/{id}`.
+    static func conversation(_ permission: Permission?) -> Access {
+        Access(permission.map { .permission($0) } ?? .signedIn) { call in
+            let user = try await call.principal()
+            if let permission { try user.require(permission) }
+            return try await ConversationReader(user, of: call["id"], call.services)
+        }
+    }
+}

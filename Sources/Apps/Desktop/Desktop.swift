@@ -1,0 +1,36 @@
+import AppCore
+
+/// The agent desktop's event connection, notes, read marks, files and standard responses.
+package enum Desktop: Feature {
+    package static let name = "desktop"
+    package static let permissions: [Permission] = [.useDesktop, .useNotes, .readResponses, .manageResponses]
+    package static let migrations = [
+        """
+        CREATE TABLE notes (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            conversation text NOT NULL,
+            author text NOT NULL,
+            author_name text NOT NULL,
+            client_id text NOT NULL,
+            kind text NOT NULL,
+            text text NOT NULL,
+            time timestamptz NOT NULL,
+            UNIQUE (conversation, author, client_id)
+        );
+        """
+    ]
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        registry.add(ConfigurationStore<StandardResponse>(services))
+        registry.routes += NoteRoutes.routes + ConversationRoutes().routes
+        registry.sockets.append(
+            SocketRoute("/session/events") { call, socket in try await TabConnection.serve(call, socket) })
+    }
+}
+
+extension Permission {
+    static let useDesktop = Permission("desktop.use", roles: [.agent])
+    static let useNotes = Permission("conversations.notes", roles: [.admin, .supervisor, .agent])
+    static let readResponses = Permission("responses.read", roles: [.admin, .supervisor, .agent])
+    static let manageResponses = Permission("responses.manage", roles: [.admin, .supervisor])
+}

@@ -1,0 +1,49 @@
+import Foundation
+import NIOPosix
+
+/// Files in a folder, spread over subfolders by the last two characters of their keys.
+package struct FolderStore: FileStore {
+    private let directory: URL
+
+    package init(directory: String) throws {
+        self.directory = URL(filePath: directory)
+        try FileManager.default.createDirectory(
+            at: self.directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    }
+
+    package func put(_ content: [UInt8], key: String) async throws {
+        try await onThread(key) { file in
+            let folder = file.deletingLastPathComponent()
+            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+            try Data(content).write(to: file)
+            for path in [file.path, folder.path, directory.path] {
+                let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+                defer { close(descriptor) }
+                guard fsync(descriptor) == 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
+            }
+        }
+    }
+
+    package func get(_ key: String) async throws -> [UInt8]? {
+        try await onThread(key) { file in
+            FileManager.default.fileExists(atPath: file.path) ? Array(try Data(contentsOf: file)) : nil
+        }
+    }
+
+    package func delete(_ key: String) async throws {
+        try await onThread(key) { file in
+            if FileManager.default.fileExists(atPath: file.path) { try FileManager.default.removeItem(at: file) }
+        }
+    }
+
+    private func onThread<Result: Sendable>(
+        _ key: String, _ body: @escaping @Sendable (URL) throws -> Result
+    ) async throws -> Result {
+        let file = directory.appending(components: String(key.suffix(2)), key)
+        do {
+            return try await NIOThreadPool.singleton.runIfActive { try body(file) }
+        } catch {
+            throw FileStoreError(description: "\(file.path): \(error.localizedDescription)")
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import AppCore
+import Database
+import Foundation
+import Hummingbird
+import JSONDocuments
+import TandemSDK
+
+package struct StoredFile: APIModel {
+    package static let rules = [
+        "url": FieldRule(note: "The reference to put into a message's attachments. It cannot be fetched.")
+    ]
+
+    package let id: String
+    let name: String
+    let contentType: String
+    let size: Int
+    let url: String
+}
+
+/// Files in conversations. A message holds only a reference; each read of the file is authorised through its conversation.
+package struct Attachments: Sendable {
+    package static let sizeLimit = 10 << 20
+    /// The query of an upload.
+    package static let uploadQuery: [Schema.Field] = [
+        .required("name", .text(1...255), "The file's name, with its extension.")
+    ]
+
+    /// The cluster accepts only https addresses, and the top-level domain `invalid` never resolves (RFC 2606).
+    private static let referencePrefix = "https://files.tandem.invalid/"
+    private static let discardKind = "files.discard"
+    /// A file that no conversation uses is deleted after this long.
+    private static let unusedLifetime: TimeInterval = 86_400
+
+    private let services: Services
+
+    package init(_ services: Services) { self.services = services }
+
+    /// Returns the id of the file that an attachment refers to, or nil for an outside address.
+    package static func fileID(of attachment: Attachment) -> String? {
+        attachment.url.hasPrefix(referencePrefix) ? String(attachment.url.dropFirst(referencePrefix.count)) : nil
+    }
+
+    /// Stores the body of an upload request.
+    package func upload(_ call: Call, owner: String) async throws -> StoredFile {
+        let name = FileType.safeName(call.query["name"] ?? "")
+        let content = try await call.bytes(limit: Self.sizeLimit)
+        let type = try FileType.of(name: name, content: content).contentType
+        let (id, now) = (Signer.randomID(), services.now)
+        // The row and its clean-up come first, so that no stored content is ever unaccounted for.
+        try await services.database.transaction { transaction in
+            try await transaction.query(
+                "INSERT INTO files VALUES (\(id), \(owner), \(name), \(type), \(content.count), \(now))")
+            try await services.jobs.schedule(Self.discardKind, key: id, at: now + Self.unusedLifetime, in: transaction)
+        }
+        try await services.files.put(content, key: id)
+        return StoredFile(id: id, name: name, contentType: type, size: content.count, url: Self.referencePrefix + id)
+    }
+
+    /// Returns the attachments for files that `owner` has uploaded.
+    /// - Throws: a 422 ``Problem`` at `/files/N` for any other id.
+    package func attachments(_ ids: [String], of owner: String) async throws -> [Attachment] {
+        guard !ids.isEmpty else { return [] }
+        let rows = try await services.database.query("SELECT * FROM files WHERE id = ANY(\(ids)) AND owner = \(owner)")
+        return try ids.enumerated().map { index, id in
+            guard let row = try rows.first(where: { try $0.get("id") == id }) else {
+                throw Problem.invalid("/files/\(index)", "is not a file that you uploaded in the last 24 hours")
+            }
+            return Attachment(
+                name: try row.get("name"), contentType: try row.get("content_type"), url: Self.referencePrefix + id)
+        }
+    }
+
+    /// Lets the readers of a conversation read these files.
+    package func link(_ ids: [String], to conversation: String) async throws {
+        guard !ids.isEmpty else { return }
+        try await services.database.query(
+            "INSERT INTO conversation_files SELECT unnest(\(ids)::text[]), \(conversation) ON CONFLICT DO NOTHING")
+    }
+
+    /// Returns a file that belongs to `owner` or to one of `conversations`, in a form that a browser never runs.
+    package func download(_ id: String, conversations: [String], owner: String? = nil) async throws -> Response {
+        let rows = try await services.database.query(
+            """
+            SELECT * FROM files WHERE id = \(id) AND (owner = \(owner) OR EXISTS (
+                SELECT FROM conversation_files WHERE file = files.id AND conversation = ANY(\(conversations))))
+            """)
+        guard let row = rows.first, let content = try await services.files.get(id) else {
+            throw Problem.notFound("file '\(id)'")
+        }
+        let (name, type): (String, String) = (try row.get("name"), try row.get("content_type"))
+        let encodedName =
+            name.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union([".", "-", "_"])) ?? "file"
+        var response = Response(200, content, type: type)
+        response.headers[.contentDisposition] =
+            "\(type.hasPrefix("image/") ? "inline" : "attachment"); filename*=UTF-8''\(encodedName)"
+        response.headers[.contentSecurityPolicy] = "default-src 'none'; sandbox"
+        return response
+    }
+
+    var discardJob: JobKind {
+        JobKind(Self.discardKind, .atLeastOnce(attempts: 20)) { job in
+            // The row goes first, which stops anything from linking the file; a retry then finds no row and goes on.
+            try await services.database.query(
+                "DELETE FROM files WHERE id = \(job.key) AND NOT EXISTS (SELECT FROM conversation_files WHERE file = files.id)"
+            )
+            if try await services.database.query("SELECT FROM files WHERE id = \(job.key)").isEmpty {
+                try await services.files.delete(job.key)
+            }
+            return .done
+        }
+    }
+}

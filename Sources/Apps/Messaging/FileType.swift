@@ -1,0 +1,66 @@
+import AppCore
+import Foundation
+
+/// A type of file that may be attached. The name's extension selects it, and the content must match.
+///
+/// The type that the browser declares is ignored: it is only a guess, and differs between systems.
+package struct FileType: Sendable {
+    package let contentType: String
+    let extensions: [String]
+    private let matches: @Sendable ([UInt8]) -> Bool
+
+    private static let office = "application/vnd.openxmlformats-officedocument"
+    private static let images = [
+        FileType(contentType: "image/png", extensions: ["png"]) { $0.starts(with: [0x89] + "PNG\r\n\u{1A}\n".utf8) },
+        FileType(contentType: "image/jpeg", extensions: ["jpg", "jpeg"]) { $0.starts(with: [0xFF, 0xD8, 0xFF]) },
+        FileType(contentType: "image/gif", extensions: ["gif"]) { $0.starts(with: "GIF8".utf8) },
+        FileType(contentType: "image/webp", extensions: ["webp"]) {
+            $0.starts(with: "RIFF".utf8) && $0.dropFirst(8).starts(with: "WEBP".utf8)
+        },
+    ]
+    private static let documents = [
+        // PDF readers accept the header anywhere in the first kilobyte.
+        FileType(contentType: "application/pdf", extensions: ["pdf"]) {
+            $0.prefix(1_024).contains(Array("%PDF-".utf8))
+        },
+        FileType(contentType: "text/plain", extensions: ["txt"], matches: isText),
+        FileType(contentType: "text/csv", extensions: ["csv"], matches: isText),
+        FileType(contentType: "\(office).wordprocessingml.document", extensions: ["docx"], matches: isZip),
+        FileType(contentType: "\(office).spreadsheetml.sheet", extensions: ["xlsx"], matches: isZip),
+    ]
+
+    package static let extensions = (images + documents).flatMap(\.extensions)
+
+    /// - Throws: a 415 ``Problem`` that names the reason.
+    package static func of(name: String, content: [UInt8]) throws -> FileType {
+        func refusal(_ detail: String) -> Problem {
+            Problem(415, "file-type-not-allowed", "The file type is not allowed", detail)
+        }
+        let suffix =
+            name.contains(".") ? name.split(separator: ".", omittingEmptySubsequences: false).last?.lowercased() : nil
+        guard let suffix, let named = (images + documents).first(where: { $0.extensions.contains(suffix) }) else {
+            throw refusal("This type of file is not allowed. Allowed types: \(extensions.joined(separator: ", ")).")
+        }
+        guard !content.isEmpty else { throw refusal("The file is empty.") }
+        // Images are often saved under another image type's extension.
+        let candidates = named.contentType.hasPrefix("image/") ? images : [named]
+        guard let type = candidates.first(where: { $0.matches(content) }) else {
+            throw refusal("The file's content does not match its extension .\(suffix).")
+        }
+        return type
+    }
+
+    /// Returns a name without folders, control characters, or the marks that reverse text to disguise an extension.
+    package static func safeName(_ name: String) -> String {
+        let base = name.unicodeScalars.split { $0 == "/" || $0 == "\\" }.last.map(Array.init) ?? []
+        let visible = base.filter { $0.properties.generalCategory != .control && !$0.properties.isBidiControl }
+        return String(String.UnicodeScalarView(visible)).trimmingCharacters(in: .whitespaces)
+    }
+
+    /// Accepts any 8-bit encoding, and UTF-16 with a byte order mark as Windows saves it.
+    @Sendable private static func isText(_ content: [UInt8]) -> Bool {
+        content.starts(with: [0xFF, 0xFE]) || content.starts(with: [0xFE, 0xFF]) || !content.prefix(8_192).contains(0)
+    }
+
+    @Sendable private static func isZip(_ content: [UInt8]) -> Bool { content.starts(with: [0x50, 0x4B, 0x03, 0x04]) }
+}

@@ -1,0 +1,53 @@
+import AppCore
+
+/// The tables and jobs that written channels and the desktop share.
+package enum Messaging: Feature {
+    package static let name = "messaging"
+    package static let isRequired = true
+    package static let migrations = [
+        """
+        CREATE TABLE inbound_messages (
+            id uuid PRIMARY KEY DEFAULT gen_random_uuid(),
+            channel text NOT NULL,
+            thread text NOT NULL,
+            outside_id text NOT NULL,
+            attempt integer NOT NULL DEFAULT 1,
+            conversation text,
+            number bigint,
+            UNIQUE (channel, thread, outside_id)
+        );
+        CREATE TABLE files (
+            id text PRIMARY KEY,
+            owner text NOT NULL,
+            name text NOT NULL,
+            content_type text NOT NULL,
+            size bigint NOT NULL,
+            created_at timestamptz NOT NULL
+        );
+        CREATE TABLE conversation_files (
+            file text NOT NULL REFERENCES files,
+            conversation text NOT NULL,
+            PRIMARY KEY (file, conversation)
+        );
+        CREATE INDEX conversation_files_by_conversation ON conversation_files (conversation);
+        CREATE TABLE read_marks (
+            conversation text PRIMARY KEY,
+            customer bigint NOT NULL,
+            agent bigint NOT NULL
+        );
+        """
+    ]
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        registry.jobs.append(Attachments(services).discardJob)
+    }
+}
+
+/// The signals on a conversation's topic.
+package enum ConversationSignal: String {
+    case typing, read, note
+
+    package func on(_ conversation: String, _ details: [String: String] = [:]) -> Signal {
+        Signal(rawValue, on: Hub.topic(conversation: conversation), details)
+    }
+}

@@ -1,0 +1,30 @@
+import AppCore
+import Database
+
+/// The highest message number that each side of a conversation has read.
+package struct ReadMarks: APIModel {
+    package let customer: Int
+    package let agent: Int
+
+    package static func of(_ conversation: String, _ services: Services) async throws -> ReadMarks {
+        try ReadMarks(
+            await services.database.query("SELECT * FROM read_marks WHERE conversation = \(conversation)").first)
+    }
+
+    /// Moves the marks forward, never back, and signals the change.
+    @discardableResult
+    package static func advance(
+        _ conversation: String, customer: Int = 0, agent: Int = 0, _ services: Services
+    ) async throws -> ReadMarks {
+        let rows = try await services.database.query(
+            """
+            INSERT INTO read_marks VALUES (\(conversation), \(customer), \(agent)) ON CONFLICT (conversation) DO UPDATE
+            SET customer = greatest(read_marks.customer, excluded.customer), agent = greatest(read_marks.agent, excluded.agent)
+            RETURNING *
+            """)
+        services.hub.publish(ConversationSignal.read.on(conversation, ["from": agent > 0 ? "agent" : "customer"]))
+        return try ReadMarks(rows.first)
+    }
+
+    private init(_ row: Row?) throws { (customer, agent) = (try row?.get("customer") ?? 0, try row?.get("agent") ?? 0) }
+}

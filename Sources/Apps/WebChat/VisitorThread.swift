@@ -1,0 +1,205 @@
+import AppCore
+import Foundation
+import Messaging
+import TandemSDK
+
+/// A visitor's conversations in the cluster.
+struct VisitorThread: Sendable {
+    /// The most messages, and conversations, that one read returns: the newest ones.
+    private static let (messageLimit, conversationLimit) = (1_000, 20)
+
+    let cluster: TandemClient
+    private let services: Services
+    private let sessions: VisitorSessions
+    private let agentNames = ExpiringCache<String, String?>(lifetime: 60, capacity: 10_000)
+    private let openLines = ExpiringCache<String, Bool>(lifetime: 2, capacity: 1_000)
+
+    init(_ services: Services, sessions: VisitorSessions) {
+        (self.services, self.sessions, cluster) = (
+            services, sessions, services.cluster.client(forChannel: WebChat.channel)
+        )
+    }
+
+    func isOpen(_ deployment: WebDeployment) async throws -> Bool {
+        guard let line = deployment.hoursServiceLine else { return true }
+        return try await openLines.value(for: line, now: services.now) {
+            do {
+                return try await cluster.reception(ofServiceLine: line).state == "open"
+            } catch let error as TandemError where error.status == 404 {
+                services.failures.report("a web deployment's hoursServiceLine is missing; it stays open", error)
+                return true
+            }
+        }
+    }
+
+    /// Messaging accepts messages at any time.
+    func requireOpen(_ deployment: WebDeployment, for mode: WebDeployment.Mode) async throws {
+        if mode == .chat, try await !isOpen(deployment) { throw Self.closed(deployment.closedMessage) }
+    }
+
+    func send(_ message: NewWidgetMessage, from visitor: Visitor) async throws -> MessageID {
+        let (session, files) = (visitor.session, Attachments(services))
+        let attachments = try await files.attachments(message.files, of: session.fileOwner)
+        let ended = Problem(
+            409, "chat-ended", "The chat has ended", "This chat has ended. Start a new one to write again.")
+        let delivery = InboundMessages.Delivery(
+            current: session.conversations.last, refusalAfterEnd: session.mode == .chat ? ended : nil,
+            open: { try await open(visitor) },
+            message: { conversation in
+                try await files.link(message.files, to: conversation)
+                return NewMessage(message.text, from: "customer", attachments: attachments)
+            })
+        let receipt = try await InboundMessages(channel: WebChat.channel, services).deliver(
+            message.clientId, in: session.id, delivery)
+        return MessageID(conversation: receipt.conversation, number: receipt.number)
+    }
+
+    /// Returns the session's messages after `cursor`, oldest first.
+    func messages(of session: VisitorSession, after cursor: MessageID?) async throws -> [WidgetMessage] {
+        var result: [WidgetMessage] = []
+        let conversations = session.conversations.drop { cursor != nil && $0 != cursor?.conversation }
+        for conversation in conversations.suffix(Self.conversationLimit).reversed()
+        where result.count < Self.messageLimit {
+            let after = cursor.flatMap { $0.conversation == conversation ? $0.number : nil } ?? 0
+            var views: [WidgetMessage] = []
+            do {
+                for message in try await cluster.messages(
+                    in: conversation, after: after, limit: Self.messageLimit - result.count)
+                {
+                    views.append(try await view(of: message, in: conversation))
+                }
+            } catch let error as TandemError where error.status == 404 {
+                continue
+            }
+            result = views + result
+        }
+        return result
+    }
+
+    func status(of session: VisitorSession, token: String) async throws -> WidgetStatus {
+        var status = WidgetStatus(token: token)
+        guard let id = session.conversations.last else { return status }
+        let marks = try await ReadMarks.of(id, services)
+        let conversation = try await cluster.conversationIfPresent(id)
+        status.state = conversation.map(Self.state) ?? .ended
+        (status.conversation, status.agentRead, status.customerRead) = (id, marks.agent, marks.customer)
+        status.position = conversation?.position
+        status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
+        if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
+        return status
+    }
+
+    static func state(of conversation: Conversation) -> WidgetStatus.State {
+        switch conversation.state {
+        case "ended": .ended
+        case "connected": .connected
+        case "held", "parked": .held
+        default: .waiting
+        }
+    }
+
+    /// Writes a last system message, then abandons the conversation if it waits and ends it otherwise.
+    func close(_ id: String, saying text: String) async throws {
+        guard let conversation = try await cluster.conversationIfPresent(id), Self.state(of: conversation) != .ended
+        else { return }
+        // A messaging conversation can end several times, each with more segments than before.
+        try await postOnce(text, in: id, key: "closing-\(conversation.segments.count)")
+        if Self.state(of: conversation) == .waiting,
+            try await unlessConflict({ try await cluster.abandonConversation(id) })
+        {
+            return
+        }
+        try await unlessConflict { try await cluster.endConversation(id) }
+    }
+
+    /// Creates the conversation, or reopens it within the queue's threading window. The session's id makes this repeatable.
+    private func open(_ visitor: Visitor) async throws -> String {
+        let (session, deployment) = (visitor.session, visitor.deployment)
+        try await requireOpen(deployment, for: session.mode)
+        let conversation: Conversation
+        do {
+            conversation = try await cluster.createConversation(Self.request(for: visitor))
+        } catch let error as TandemError where error.status == 409 {
+            throw Self.closed(deployment.closedMessage)
+        } catch let error as TandemError where error.status == 422 {
+            // The reason concerns the centre's configuration, and is not for visitors.
+            services.failures.report(
+                "the cluster refused a web conversation", error, ["deployment": "\(session.deployment)"])
+            throw Self.closed("Chat is not available at the moment.")
+        }
+        try await sessions.add(conversation.id, to: session)
+        if let greeting = conversation.treatment?.message?.trimmed, !session.conversations.contains(conversation.id) {
+            try await postOnce(greeting, in: conversation.id, key: "greeting")
+        }
+        return conversation.id
+    }
+
+    private static func request(for visitor: Visitor) -> NewConversation {
+        let (session, details, topics) = (visitor.session, visitor.session.details, visitor.deployment.topics)
+        // The visitor's topic may have been removed since.
+        let topic = topics.first { $0.id == details.topic } ?? topics[0]
+        var request = NewConversation(
+            mediaType: session.mode.mediaType, queue: topic.queue, serviceLine: topic.serviceLine)
+        request.skills = topic.skills?.map {
+            SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
+        }
+        (request.language, request.priority) = (topic.language, topic.priority)
+        request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }
+        var attributes = details.attributes ?? [:]
+        attributes["channel"] = WebChat.channel
+        attributes["deployment"] = session.deployment
+        attributes["topic"] = topic.label
+        attributes["page"] = details.page?.trimmed
+        attributes["visitorName"] = details.name?.trimmed
+        request.attributes = attributes
+        if session.mode == .chat { request.externalId = session.id } else { request.threadKey = session.id }
+        return request
+    }
+
+    /// Does nothing if the conversation has ended, or if the key was used for another text.
+    private func postOnce(_ text: String, in conversation: String, key: String) async throws {
+        do {
+            try await cluster.postMessage(NewMessage(text, from: "system"), in: conversation, key: key)
+        } catch let error as TandemError where error.status == 409 || error.status == 422 {
+            return
+        }
+    }
+
+    /// Returns false if the conversation's state has changed so that the command no longer applies.
+    @discardableResult
+    private func unlessConflict(_ command: () async throws -> Conversation) async throws -> Bool {
+        do {
+            _ = try await command()
+            return true
+        } catch let error as TandemError where error.status == 409 {
+            return false
+        }
+    }
+
+    private func view(of message: Message, in conversation: String) async throws -> WidgetMessage {
+        let attachments = message.attachments.map { attachment in
+            let file = Attachments.fileID(of: attachment)
+            return WidgetMessage.WidgetAttachment(
+                name: attachment.name, contentType: attachment.contentType, file: file,
+                url: file == nil ? attachment.url : nil)
+        }
+        return WidgetMessage(
+            id: MessageID(conversation: conversation, number: message.number).description, conversation: conversation,
+            number: message.number, from: message.from, agentName: try await name(ofAgent: message.agent),
+            text: message.text,
+            time: message.time, attachments: attachments)
+    }
+
+    private func name(ofAgent id: String?) async throws -> String? {
+        guard let id else { return nil }
+        return try await agentNames.value(for: id, now: services.now) {
+            do {
+                return try await cluster.agent(id).name
+            } catch let error as TandemError where error.status != nil {
+                return nil
+            }
+        }
+    }
+
+    private static func closed(_ message: String) -> Problem { Problem(409, "closed", "Chat is closed", message) }
+}

@@ -1,0 +1,49 @@
+import AppCore
+
+/// Live chat and web messaging through the widget.
+package enum WebChat: Feature {
+    package static let name = "webChat"
+    package static let permissions = [Permission.manageDeployments]
+    package static let migrations = [
+        """
+        CREATE TABLE web_sessions (
+            id text PRIMARY KEY,
+            deployment text NOT NULL,
+            mode text NOT NULL,
+            visitor json NOT NULL,
+            seen_at timestamptz NOT NULL,
+            held_at timestamptz,
+            expires_at timestamptz NOT NULL
+        );
+        CREATE TABLE web_conversations (
+            id bigint GENERATED ALWAYS AS IDENTITY,
+            session text NOT NULL REFERENCES web_sessions ON DELETE CASCADE,
+            conversation text NOT NULL,
+            PRIMARY KEY (session, conversation)
+        );
+        """
+    ]
+
+    /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.
+    static let channel = "web"
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let deployments = ConfigurationStore<WebDeployment>(services)
+        let sessions = VisitorSessions(services)
+        let visitors = Visitors(services, deployments: deployments, sessions: sessions)
+        let thread = VisitorThread(services, sessions: sessions)
+        let presence = VisitorPresence(services, sessions: sessions)
+        let socket = WidgetSocket(services: services, visitors: visitors, sessions: sessions, presence: presence)
+        let timeouts = ChatTimeoutJob(
+            services: services, deployments: deployments, sessions: sessions, thread: thread, presence: presence)
+        registry.add(deployments)
+        registry.routes += WidgetRoutes(visitors: visitors, sessions: sessions, thread: thread).routes
+        registry.sockets.append(SocketRoute("/widget/events", handler: socket.serve))
+        registry.jobs += [timeouts.kind, sessions.expiryJob]
+        registry.backgroundTasks.append(presence.run)
+    }
+}
+
+extension Permission {
+    static let manageDeployments = Permission("deployments.manage", roles: [.admin])
+}

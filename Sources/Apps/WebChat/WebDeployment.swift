@@ -1,0 +1,162 @@
+import AppCore
+import JSONDocuments
+import TandemSDK
+
+/// The settings of the widget on one site.
+package struct WebDeployment: ConfigurationKind {
+    enum Mode: String, Choice {
+        case chat, messaging
+
+        var mediaType: String { self == .chat ? "chat" : "message" }
+    }
+
+    enum Position: String, Choice {
+        case right, left
+    }
+
+    package static let info = KindInfo(
+        path: "web-deployments", title: "Web deployments", singular: "web deployment",
+        description: "The chat widget on a site: where it may appear, how it looks, and where its conversations go.",
+        read: .manageDeployments, write: .manageDeployments)
+    package static let rules = [
+        "name": FieldRule(.text(1...200)),
+        "mode": FieldRule(
+            note: "A chat is live and ends for good. Messaging continues whenever the visitor writes again.",
+            standard: "chat"),
+        "allowedOrigins": FieldRule(
+            .text(1...300),
+            note: "Sites that may embed it: https://shop.example, https://*.example.org, or self for the demo shop.",
+            count: 1...50, unique: ""),
+        "title": FieldRule(.text(1...100), note: "The heading of the chat window.", standard: "Chat with us"),
+        "welcomeMessage": FieldRule(.text(0...1_000), standard: "Hello! How can we help?", widget: .multiline),
+        "color": FieldRule(.text(7...7, colorPattern), standard: "#2f5bea", widget: .color),
+        "position": FieldRule(note: "The corner of the page.", standard: "right"),
+        "askName": FieldRule(note: "Asks for a name before the first message.", standard: true),
+        "askEmail": FieldRule(
+            note: "Asks for an email address, which identifies the customer without proof.", standard: true),
+        "topics": FieldRule(note: "Visitors choose one if there are several.", count: 1...20, unique: "id"),
+        "hoursServiceLine": FieldRule(
+            .identifier, note: "The service line whose opening hours apply. Without one it is always open.",
+            references: "service-lines"),
+        "closedMessage": FieldRule(.text(1...1_000), standard: "We are closed at the moment.", widget: .multiline),
+        "idleSeconds": FieldRule(
+            .integer(30...86_400), note: "A connected chat closes after this much silence.", standard: 900),
+        "idleMessage": FieldRule(
+            .text(1...1_000), standard: "This chat was closed because of inactivity.", widget: .multiline),
+        "disconnectSeconds": FieldRule(
+            .integer(20...3_600), note: "A chat closes this long after the visitor has left the site.", standard: 60),
+        "allowFiles": FieldRule(note: "Visitors may send files and images.", standard: true),
+        "division": FieldRule(.identifier, note: "Limits it to the queues and service lines of this division."),
+    ]
+
+    private static let colorPattern = "^#[0-9A-Fa-f]{6}$"
+
+    let name: String
+    let mode: Mode
+    let allowedOrigins: [String]
+    let title: String
+    let welcomeMessage: String
+    let color: String
+    let position: Position
+    let askName: Bool
+    let askEmail: Bool
+    let topics: [WebTopic]
+    let hoursServiceLine: String?
+    let closedMessage: String
+    let idleSeconds: Int
+    let idleMessage: String
+    let disconnectSeconds: Int
+    let allowFiles: Bool
+    package let division: String?
+
+    package func problems() -> [FieldProblem] {
+        let origins = allowedOrigins.indices.filter {
+            allowedOrigins[$0] != AllowedOrigin.own && AllowedOrigin(allowedOrigins[$0]) == nil
+        }
+        let form =
+            "must be a site's address without a path, as https://shop.example (with xn-- for non-ASCII names), or self"
+        return origins.map { FieldProblem("/allowedOrigins/\($0)", form) }
+            + (color.fits(pattern: Self.colorPattern) ? [] : [FieldProblem("/color", "must be a colour as #2f5bea")])
+            + topics.enumerated().flatMap { $1.problems(at: "/topics/\($0)") }
+    }
+
+    package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
+        var references = [("/hoursServiceLine", "service-lines", hoursServiceLine)]
+        for (index, topic) in topics.enumerated() {
+            let at = "/topics/\(index)"
+            references += [
+                ("\(at)/queue", "queues", topic.queue), ("\(at)/serviceLine", "service-lines", topic.serviceLine),
+                ("\(at)/language", "skills", topic.language),
+            ]
+            references += (topic.skills ?? []).enumerated().map { ("\(at)/skills/\($0)/skill", "skills", $1.skill) }
+        }
+        var problems: [FieldProblem] = []
+        for case (let pointer, let kind, let id?) in references {
+            if let detail = try await problem(with: id, in: kind, services.cluster.client(forChannel: WebChat.channel))
+            {
+                problems.append(FieldProblem(pointer, detail))
+            }
+        }
+        return problems
+    }
+
+    private struct Referenced: Decodable {
+        let division: String?
+        let mediaTypes: [String]?
+    }
+
+    private func problem(with id: String, in kind: String, _ cluster: TandemClient) async throws -> String? {
+        let found: Referenced
+        do {
+            found = try await cluster.get([kind, id])
+        } catch let error as TandemError where error.status == 404 {
+            return "does not exist"
+        }
+        if let division, let other = found.division, !other.isEmpty, other != division {
+            return "belongs to another division"
+        }
+        return found.mediaTypes?.contains(mode.mediaType) ?? true
+            ? nil : "does not take the media type \(mode.mediaType)"
+    }
+}
+
+/// A subject that visitors can choose, with its routing.
+struct WebTopic: APIModel {
+    struct WebTopicSkill: APIModel {
+        private static let proficiency = FieldRule(.number(0...5, step: 0.1))
+        static let rules = [
+            "skill": FieldRule(.identifier, references: "skills"), "minimumProficiency": proficiency,
+            "maximumProficiency": proficiency,
+        ]
+
+        let skill: String
+        let minimumProficiency: Double?
+        let maximumProficiency: Double?
+    }
+
+    static let rules = [
+        "id": FieldRule(.identifier), "label": FieldRule(.text(1...100), note: "Visitors and agents see it."),
+        "queue": FieldRule(.identifier, note: "Either a queue or a service line.", references: "queues"),
+        "serviceLine": FieldRule(.identifier, note: "Brings its queue, skills and hours.", references: "service-lines"),
+        "skills": FieldRule(count: 0...20, unique: "skill"), "language": FieldRule(.identifier, references: "skills"),
+        "priority": FieldRule(.integer(-25_000_000...25_000_000)),
+    ]
+
+    let id: String
+    let label: String
+    let queue: String?
+    let serviceLine: String?
+    let skills: [WebTopicSkill]?
+    let language: String?
+    let priority: Int?
+
+    func problems(at pointer: String) -> [FieldProblem] {
+        let reversed = (skills ?? []).enumerated().filter { $1.minimumProficiency ?? 0 > $1.maximumProficiency ?? 5 }
+        let target =
+            queue == nil ? "is required unless there is a service line" : "must be empty when there is a service line"
+        return reversed.map {
+            FieldProblem("\(pointer)/skills/\($0.offset)/maximumProficiency", "is below the minimum")
+        }
+            + ((queue == nil) == (serviceLine == nil) ? [FieldProblem("\(pointer)/queue", target)] : [])
+    }
+}

@@ -1,0 +1,61 @@
+import Accounts
+import AppCore
+import ArgumentParser
+import Desktop
+import Foundation
+import Logging
+import Messaging
+import ServiceLifecycle
+import WebChat
+
+@main
+struct TandemApps: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "tandem-apps",
+        abstract: "Serve Tandem's web app, widget and API in front of a cluster.",
+        discussion: "Runs until SIGTERM or SIGINT. Exits with 1 if it cannot start.")
+
+    /// Every feature, in the order of their migrations.
+    private static let features: [any Feature.Type] = [Accounts.self, Messaging.self, Desktop.self, WebChat.self]
+    /// Requests in progress get this long to finish after a signal.
+    private static let shutdownLimit = Duration.seconds(5)
+
+    @Option(name: .long, help: ArgumentHelp("The configuration, in YAML.", valueName: "file"))
+    var config: String
+
+    @Flag(name: .long, help: "Only check the configuration file.")
+    var check = false
+
+    @Flag(name: .long, help: "Follow the nodes' test clock and serve POST /cluster/test-clock. For tests only.")
+    var testClock = false
+
+    func run() async throws {
+        do {
+            let settings = try SettingsFile.read(config)
+            LoggingSystem.bootstrap { StreamLogHandler.standardError(label: $0) }
+            var logger = Logger(label: "tandem-apps")
+            logger.logLevel = Logger.Level(rawValue: settings.log.level) ?? .info
+            let instance = try AppInstance(settings, features: Self.features, hasTestClock: testClock, logger: logger)
+            guard !check else { return print("\(config) is valid") }
+            raiseDescriptorLimit()
+            var group = ServiceGroupConfiguration(
+                services: [instance], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+            group.maximumGracefulShutdownDuration = Self.shutdownLimit
+            try await ServiceGroup(configuration: group).run()
+        } catch is CancellationError {
+            return
+        } catch {
+            try FileHandle.standardError.write(contentsOf: Data("tandem-apps: \(error)\n".utf8))
+            throw ExitCode.failure
+        }
+    }
+
+    /// Each widget and tab holds a socket, and the usual soft limit is 1,024.
+    private func raiseDescriptorLimit() {
+        var limit = rlimit()
+        let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+        guard getrlimit(resource, &limit) == 0 else { return }
+        limit.rlim_cur = limit.rlim_max
+        setrlimit(resource, &limit)
+    }
+}

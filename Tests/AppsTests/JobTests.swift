@@ -1,0 +1,89 @@
+import AppCore
+import Database
+import Foundation
+import Logging
+import Synchronization
+import Testing
+
+@Suite(.serialized, .timeLimit(.minutes(5))) struct JobTests {
+    private struct Failure: Error {}
+
+    private let clock = AppClock()
+
+    private func withQueue(_ body: (JobQueue) async throws -> Void) async throws {
+        try await withPostgres { database in
+            try await Migrations.apply([Migrations(feature: "jobs", [JobQueue.schema])], to: database)
+            try await body(JobQueue(database: database, clock: clock))
+        }
+    }
+
+    @Test func `jobs are claimed once, when due, and in order within a conversation`() async throws {
+        try await withQueue { queue in
+            func claim() async throws -> [Job] { try await queue.claim(kinds: ["send"], limit: 100) }
+            for key in ["first", "second"] {
+                try await queue.schedule("send", key: key, at: clock.now, conversation: "c")
+            }
+            try await queue.schedule("send", key: "timer", at: clock.now + 9_000)
+            try await queue.schedule("send", key: "timer", at: clock.now + 5_000)
+            try await queue.schedule("other", key: "not ours", at: clock.now)
+            async let (one, other) = (claim(), claim())
+            let stale = try await one + other
+            #expect(stale.map(\.key) == ["first"])
+
+            // The lease lapses, and its former holder can no longer finish the job.
+            clock.move(toOffset: JobQueue.lease + 1)
+            let again = try #require(try await claim().first)
+            #expect(again.key == "first" && again.attempt == 2)
+            try await queue.finish(stale[0], .done)
+            #expect(try await claim().isEmpty)
+            try await queue.finish(again, .done)
+            let second = try #require(try await claim().first)
+            #expect(second.key == "second")
+            try await queue.finish(second, .done)
+
+            // A timer that is scheduled again while it runs is not lost.
+            clock.move(toOffset: 5_001)
+            let timer = try #require(try await claim().first)
+            try await queue.schedule("send", key: "timer", at: clock.now)
+            try await queue.finish(timer, .done)
+            try await queue.finish(try #require(try await claim().first), .again(at: clock.now + 1_000))
+            #expect(try await claim().isEmpty)
+            clock.move(toOffset: 6_500)
+            #expect(try await claim().map(\.key) == ["timer"])
+        }
+    }
+
+    @Test func `a failing job is retried and then dead, and an interrupted at-most-once job is never repeated`()
+        async throws
+    {
+        try await withQueue { queue in
+            let runs = Mutex<[String]>([])
+            @Sendable func fail(_ job: Job) throws -> JobKind.Outcome {
+                runs.withLock { $0.append("\(job.kind) \(job.attempt)") }
+                throw Failure()
+            }
+            let kinds = [
+                JobKind("webhook", .atLeastOnce(attempts: 3), run: fail), JobKind("dial", .atMostOnce, run: fail),
+            ]
+            let worker = JobWorker(
+                queue: queue, kinds: kinds,
+                failures: FailureLog(logger: Logger(label: "") { _ in SwiftLogNoOpLogHandler() }))
+            try await queue.schedule("dial", key: "a", at: clock.now)
+            #expect(try await queue.claim(kinds: ["dial"], limit: 1).count == 1)
+            try await queue.schedule("webhook", key: "b", at: clock.now)
+            for round in 1...5 {
+                clock.move(toOffset: Double(round) * 100)
+                for job in try await queue.claim(kinds: ["webhook", "dial"], limit: 10) { await worker.perform(job) }
+            }
+            #expect(runs.withLock { $0 } == ["webhook 1", "webhook 2", "webhook 3"])
+            #expect(try await queue.counts() == ["pending": 0, "dead": 1, "unknown": 1])
+        }
+    }
+
+    @Test func `the back-off doubles up to an hour`() {
+        let (kind, now) = (JobKind("a", .atLeastOnce(attempts: 50)) { _ in .done }, Date(timeIntervalSince1970: 0))
+        let pauses = [1, 2, 3, 40].map { kind.afterFailure(attempt: $0, now: now, jitter: 0) }
+        #expect(pauses == [2, 4, 8, 3_600].map { .retry(at: now + $0) })
+        #expect(kind.afterFailure(attempt: 3, now: now, jitter: 1) == .retry(at: now + 10))
+    }
+}
