@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { request, useAction, type Versioned } from "../../api";
+import { request, useAction, useSession, type Versioned } from "../../api";
 import { navigate } from "../../router";
 import { NoAccessPage } from "../../shell";
 import { Field, Input, rejectFields, Section, toast } from "../../ui";
@@ -10,13 +10,14 @@ import { t } from "../texts";
 import { useVersion } from "../useVersion";
 import { type DraftObject, toDocument, toDraft } from "./draft";
 import { FormContext } from "./formContext";
-import { displayName, type Kind, type StoredDocument } from "./kind";
+import { displayName, type Kind, limitedToOwnDivisions, type StoredDocument } from "./kind";
 import { loadReferences, type References } from "./references";
 import { SchemaFields } from "./SchemaFields";
 import { WidgetSnippet } from "./WidgetSnippet";
 
 /** The default editor of a configuration kind, generated from the kind's JSON Schema. */
 export function DocumentEditor({ kind, id }: { kind: Kind; id: string }) {
+  const session = useSession();
   if (id === newId && !kind.canWrite) return <NoAccessPage />;
   const load = (signal: AbortSignal) =>
     Promise.all([
@@ -26,7 +27,12 @@ export function DocumentEditor({ kind, id }: { kind: Kind; id: string }) {
   return (
     <EditorLoader load={load}>
       {([loaded, references], restart) => (
-        <DocumentForm kind={kind} loaded={loaded} references={references} restart={restart} />
+        <DocumentForm
+          kind={limitedToOwnDivisions(kind, session)}
+          loaded={loaded}
+          references={references}
+          restart={restart}
+        />
       )}
     </EditorLoader>
   );

@@ -3,6 +3,8 @@ import defaultIcon from "icons/gear.svg";
 import rolesIcon from "icons/shield-check.svg";
 import deploymentsIcon from "icons/window.svg";
 import type { ResponseOf } from "../../api";
+import type { Session } from "../../api/generated";
+import { everyDivision } from "../divisions";
 import type { Schema } from "./schema";
 
 export type Kind = Omit<ResponseOf<"get", "/configuration-kinds">["items"][number], "schema"> & { schema: Schema };
@@ -22,4 +24,13 @@ export function kindIcon(kind: Kind): string {
 
 export function displayName(document: StoredDocument): string {
   return typeof document.name === "string" ? document.name : document.id;
+}
+
+/** A user who is limited to some divisions may write only their documents, so the form offers only those. */
+export function limitedToOwnDivisions(kind: Kind, { divisions, clusterRoles }: Session): Kind {
+  const { properties = {}, required = [] } = kind.schema;
+  if (!properties.division || clusterRoles.includes("admin") || divisions.includes(everyDivision)) return kind;
+  const division = { type: "string", enum: divisions, default: divisions[0] };
+  const schema = { ...kind.schema, properties: { ...properties, division }, required: [...required, "division"] };
+  return { ...kind, schema };
 }

@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { Button, Checkbox, Field, FieldGroup, Input, Switch } from "../../ui";
+import { everyDivision } from "../divisions";
 import { idProblem } from "../identifiers";
 import { toggled } from "../lists";
 import { t } from "../texts";
-import { everyDivision } from "./routing";
 
 interface DivisionsFieldProps {
   /** The divisions to offer. A division exists by being named, so the user can also type another. */

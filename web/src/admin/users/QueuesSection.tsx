@@ -1,9 +1,9 @@
 import { useState } from "react";
 import type { Queue } from "../../api/generated";
 import { Banner, Checkbox, SearchInput, Section } from "../../ui";
+import { covers } from "../divisions";
 import { toggled } from "../lists";
 import { t } from "../texts";
-import { covers } from "./routing";
 
 /** With more queues than this, the section has a search box. */
 const searchThreshold = 12;

@@ -2,10 +2,10 @@ import usersIcon from "icons/people.svg";
 import { api, useLoad, useSession } from "../../api";
 import type { User } from "../../api/generated";
 import { Avatar, Badge, type Column } from "../../ui";
+import { everyDivision } from "../divisions";
 import { ListView } from "../ListView";
 import { t } from "../texts";
 import { loadRoles } from "./roles";
-import { everyDivision } from "./routing";
 
 export function UserList() {
   const ownId = useSession().user.id;

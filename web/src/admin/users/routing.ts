@@ -1,14 +1,7 @@
 import { api, hasStatus } from "../../api";
 import type { Queue } from "../../api/generated";
+import { covers, everyDivision } from "../divisions";
 import { largestPage, readPages } from "../lists";
-
-/** Stands for all divisions in a user's list. */
-export const everyDivision = "*";
-
-/** Returns whether a user with these divisions sees something in `division`. Everyone sees what has none. */
-export function covers(divisions: string[], division: string | null | undefined): boolean {
-  return !division || divisions.includes(division) || divisions.includes(everyDivision);
-}
 
 export async function loadQueues(signal: AbortSignal): Promise<Queue[]> {
   const { items } = await readPages<Queue>((cursor) =>
