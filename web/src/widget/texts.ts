@@ -37,6 +37,7 @@ export const texts = {
   unreachable: "We could not reach the chat service. Check your connection and try again.",
 
   conversation: "Conversation",
+  messages: "Messages",
   you: "You",
   agent: "Support",
   typing: (agent: string): string => `${agent} is typing`,

@@ -30,6 +30,10 @@ export class Widget {
   private readonly panel: Panel;
   private readonly tabStorage: BrowserStorage;
   private readonly subscribers = new Set<(state: WidgetState) => void>();
+  /** Some sites replace the whole body when they navigate. */
+  private readonly bodyObserver = new MutationObserver(() => {
+    if (!this.host.isConnected) document.body?.append(this.host);
+  });
   private publishedState = "";
   private isRenderQueued = false;
 
@@ -55,6 +59,7 @@ export class Widget {
     shadow.adoptedStyleSheets = [sheet];
     shadow.append(this.root);
     document.body.append(this.host);
+    this.bodyObserver.observe(document.documentElement, { childList: true });
 
     this.applySettings(settings);
     if (this.tabStorage.get("open") && (this.chat.session || this.chat.screen.isAvailable)) this.panel.show();
@@ -99,6 +104,7 @@ export class Widget {
 
   remove(): void {
     this.chat.close();
+    this.bodyObserver.disconnect();
     this.host.remove();
   }
 

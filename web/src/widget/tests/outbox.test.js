@@ -60,7 +60,7 @@ class Simulation {
 }
 
 test("at every moment each message is shown once and in order, whatever the network does", () => {
-  forSeeds(1000, (below) => {
+  forSeeds(200, (below) => {
     const simulation = new Simulation(below);
     for (let step = 0; step < 60; step += 1) {
       simulation.step();

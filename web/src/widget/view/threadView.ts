@@ -12,7 +12,7 @@ export class ThreadView {
   readonly element: HTMLElement;
   private readonly scroller: HTMLElement;
   private readonly welcome = element("p", { class: "welcome", dir: "auto" });
-  private readonly log = element("div", { role: "log", "aria-label": texts.conversation });
+  private readonly log = element("div", { role: "log", "aria-label": texts.messages });
   private readonly typingText = element("span");
   private readonly typing = element(
     "p",
@@ -40,7 +40,11 @@ export class ThreadView {
     ...extras: HTMLElement[]
   ) {
     const content = element("div", { class: "content" }, this.welcome, ...extras, this.log, this.typing);
-    this.scroller = element("div", { class: "scroller", tabindex: "0" }, content);
+    this.scroller = element(
+      "div",
+      { class: "scroller", tabindex: "0", role: "group", "aria-label": texts.conversation },
+      content,
+    );
     this.element = element("div", { class: "thread" }, this.scroller, this.jumpButton);
     this.scroller.addEventListener("scroll", () => {
       const { scrollHeight, scrollTop, clientHeight } = this.scroller;
