@@ -20,12 +20,13 @@ interface ListViewProps<Item> {
   icon: string;
   canWrite: boolean;
   columns: readonly Column<Item>[];
+  nameOf: (item: Item) => string;
   readPage: (query: { q: string; limit: number; cursor?: string }, signal: AbortSignal) => Promise<ListPage<Item>>;
 }
 
 /** A searchable list whose rows lead to their editors. */
 export function ListView<Item extends { id: string }>(props: ListViewProps<Item>) {
-  const { section, title, singular, description, icon, canWrite, columns, readPage } = props;
+  const { section, title, singular, description, icon, canWrite, columns, nameOf, readPage } = props;
   const [query, setQuery] = useQueryParameter("q");
   const q = useDebounced(query.trim());
   const [shown, setShown] = useState({ q, pages: 1 });
@@ -59,9 +60,11 @@ export function ListView<Item extends { id: string }>(props: ListViewProps<Item>
   const content = ({ items, nextCursor, q: searched }: ListPage<Item> & { q: string }) => {
     if (list.error !== undefined) return <ErrorState error={list.error} onRetry={list.reload} />;
     if (items.length === 0) return empty(searched);
+    // The API orders by ID. Sorting part of a list by name would suggest that nothing is missing between its rows.
+    const rows = nextCursor ? items : [...items].sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
     return (
       <>
-        <Table label={title} columns={columns} rows={items} link={(item) => adminPath(section, item.id)} />
+        <Table label={title} columns={columns} rows={rows} link={(item) => adminPath(section, item.id)} />
         {nextCursor && (
           <Button className="admin-more" busy={list.loading} onClick={() => setShown({ q, pages: pages + 1 })}>
             {t("showMore")}

@@ -84,7 +84,7 @@ export const t = defineTexts({
   "role.supervisor": "Supervisor",
   "role.supervisor.hint": "Oversees queues and manages standard responses.",
   "role.admin": "Administrator",
-  "role.admin.hint": "Manages users and all configuration.",
+  "role.admin.hint": "Manages users and configuration in all divisions.",
   "role.reporting": "Reporting",
   "role.reporting.hint": "Reads statistics through the API.",
   "role.compliance": "Compliance",

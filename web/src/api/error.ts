@@ -16,13 +16,18 @@ export class ApiError extends Error {
     super(sentence(problem.detail || problem.title || fallbackMessage(status)));
     this.type = problem.type?.split(/[/:#]/).pop() ?? "";
     this.fieldErrors = Object.fromEntries(
-      (problem.errors ?? []).map(({ pointer, detail }) => [pointer.replace(/^#/, ""), sentence(detail)]),
+      (problem.errors ?? []).map(({ pointer, detail }) => [pointer.replace(/^#/, ""), fieldMessage(detail)]),
     );
   }
 }
 
 function fallbackMessage(status: number): string {
   return status === 0 ? t("unreachable") : t("unexpectedStatus", { status });
+}
+
+/** The API words a field's error as the rest of a sentence, such as "must not be blank". */
+function fieldMessage(detail: string): string {
+  return sentence(/^[a-z]/.test(detail) ? t("aboutField", { detail }) : detail);
 }
 
 function sentence(text: string): string {

@@ -1,5 +1,5 @@
 import { useId } from "react";
-import { ApiError, api, useAction, useSession } from "../api";
+import { api, useAction, useSession } from "../api";
 import { useFields } from "../state";
 import { Button, Dialog, Field, Form, Input, rejectFields, toast } from "../ui";
 import { passwordLength, passwordProblem } from "./password";
@@ -16,12 +16,7 @@ export function PasswordDialog({ onClose }: { onClose: () => void }) {
       "/newPassword": passwordProblem(body.newPassword),
       "/repeated": repeated !== body.newPassword && t("passwordsDiffer"),
     });
-    await api.put("/session/password", { body }).catch((error: unknown) => {
-      if (error instanceof ApiError && error.type === "wrong-credentials") {
-        rejectFields({ "/currentPassword": error.message });
-      }
-      throw error;
-    });
+    await api.put("/session/password", { body });
     toast(t("passwordChanged"));
     onClose();
   });

@@ -29,7 +29,7 @@ export function Shell({ areas, allAreas }: ShellProps) {
 
   const frame = (
     <div className="shell">
-      <button type="button" className="shell-skip" onClick={() => document.querySelector("main")?.focus()}>
+      <button type="button" className="shell-skip" onClick={focusContent}>
         {t("skipToContent")}
       </button>
       <Rail areas={areas} />
@@ -47,8 +47,16 @@ export function Shell({ areas, allAreas }: ShellProps) {
   return <>{withProviders}</>;
 }
 
+function focusContent(): void {
+  document.querySelector("main")?.focus();
+}
+
 function CurrentPage({ areas, allAreas }: ShellProps) {
   const path = usePath();
+  useEffect(() => {
+    // The link that led here may be gone, and the keyboard focus with it.
+    if (path && document.activeElement === document.body) focusContent();
+  }, [path]);
   useCommands(
     areas.map(({ path, label, icon }) => ({
       id: `shell.go${path}`,

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useEffect, useRef } from "react";
+import { type FormEvent, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { ApiError, errorMessage } from "../api";
 import { Banner } from "./Banner";
 import { t } from "./texts";
@@ -15,11 +15,13 @@ interface FormProps {
 /** A column of fields. After a failure it shows the message and moves the focus to the first invalid field. */
 export function Form({ id, onSubmit, error, children }: FormProps) {
   const ref = useRef<HTMLFormElement>(null);
-  useEffect(() => {
+  const [hasInvalidField, setHasInvalidField] = useState(false);
+  useLayoutEffect(() => {
     if (error === undefined) return;
     const invalid = ref.current?.querySelector<HTMLElement>(
       '[aria-invalid="true"], [data-invalid="true"] :is(input, select, button)',
     );
+    setHasInvalidField(!!invalid);
     (invalid ?? ref.current?.firstElementChild)?.scrollIntoView({ block: "center" });
     invalid?.focus();
   }, [error]);
@@ -29,7 +31,7 @@ export function Form({ id, onSubmit, error, children }: FormProps) {
   };
   return (
     <form ref={ref} id={id} className="stack" noValidate onSubmit={submit}>
-      {error !== undefined && <Banner tone="danger">{errorMessage(error)}</Banner>}
+      {error !== undefined && <Banner tone="danger">{hasInvalidField ? t("checkFields") : errorMessage(error)}</Banner>}
       {children}
     </form>
   );

@@ -26,6 +26,7 @@ export function DocumentList({ kind }: { kind: Kind }) {
       section={kind.id}
       icon={kindIcon(kind)}
       columns={columns}
+      nameOf={displayName}
       readPage={async (query, signal) =>
         (await request<ListPage<StoredDocument>>("GET", `/${kind.id}`, { query, signal })).data
       }

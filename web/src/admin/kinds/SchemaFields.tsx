@@ -5,6 +5,7 @@ import { FormContext, type ValueProps } from "./formContext";
 import { ListField } from "./ListField";
 import { propertiesOf } from "./schema";
 import { TextField } from "./TextField";
+import "./SchemaFields.css";
 
 type SchemaFieldsProps = Omit<ValueProps<DraftObject>, "label" | "required"> & {
   /** Placed after the first field. */
@@ -26,7 +27,7 @@ export function SchemaFields({ schema, pointer, value, onChange, extra }: Schema
   return (
     <div className="stack" data-invalid={!!error}>
       {error && <Banner tone="danger">{error}</Banner>}
-      <div className="admin-fields">
+      <div className={pointer === "" ? "admin-settings" : "admin-fields"}>
         {first}
         {extra}
         {others}

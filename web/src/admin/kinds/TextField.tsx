@@ -1,6 +1,7 @@
 import { type ChangeEvent, useContext } from "react";
 import { Field, Input, Select, TextArea } from "../../ui";
 import { t } from "../texts";
+import { storesEmptyText } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
 import { optionsFor } from "./references";
 import { shapeOf } from "./schema";
@@ -10,7 +11,7 @@ export function TextField(props: ValueProps<string> & { hideLabel?: boolean }) {
   const { label, schema, required, pointer, hideLabel } = props;
   const { errors } = useContext(FormContext);
   const hint = [schema.description, shapeOf(schema) === "json" && t("jsonHint")].filter(Boolean).join(" ");
-  const optional = !required && !(schema.enum && schema.default !== undefined);
+  const optional = !required && schema.default === undefined;
   return (
     <Field label={label} hideLabel={hideLabel} hint={hint} optional={optional} error={errors[pointer]}>
       <Control {...props} />
@@ -39,7 +40,7 @@ function Control({ schema, required, value, onChange }: ValueProps<string>) {
     );
   }
   const shape = shapeOf(schema);
-  const placeholder = schema.default === undefined || shape === "json" ? undefined : String(schema.default);
+  const placeholder = shape === "json" || storesEmptyText(schema) ? undefined : schema.default?.toString();
   if (shape === "json" || schema["x-widget"] === "multiline") {
     return <TextArea placeholder={placeholder} {...binding} />;
   }

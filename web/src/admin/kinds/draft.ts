@@ -24,7 +24,7 @@ export function toDraft(schema: Schema, value?: unknown): Draft {
     case "json":
       return isAbsent ? "" : JSON.stringify(value, null, 2);
     default:
-      return String((schema.enum ? (value ?? schema.default) : value) ?? "");
+      return String((schema.enum || storesEmptyText(schema) ? (value ?? schema.default) : value) ?? "");
   }
 }
 
@@ -36,7 +36,8 @@ export function toDocument(schema: Schema, draft: Draft): { document: unknown; p
   const problems: Record<string, string> = {};
   const convert = (schema: Schema, draft: Draft, pointer: string, required: boolean): unknown => {
     if (typeof draft === "boolean") return draft;
-    if (!required && isBlank(draft)) return undefined;
+    if (isBlank(draft) && storesEmptyText(schema)) return "";
+    if (isBlank(draft) && !required) return undefined;
     if (typeof draft === "string") {
       const { value, problem } = parse(schema, draft);
       if (problem) problems[pointer] = problem;
@@ -55,6 +56,11 @@ export function toDocument(schema: Schema, draft: Draft): { document: unknown; p
     );
   };
   return { document: convert(schema, draft, "", true), problems };
+}
+
+/** Leaving such a text out would bring its default back, so the user could never clear it. */
+export function storesEmptyText(schema: Schema): boolean {
+  return schema.minLength === 0 && schema.default !== undefined;
 }
 
 function isBlank(draft: Draft): boolean {

@@ -3,7 +3,7 @@ export interface Schema {
   type?: string | string[];
   title?: string;
   description?: string;
-  default?: unknown;
+  default?: string | number | boolean | object;
   enum?: unknown[];
   properties?: Record<string, Schema>;
   required?: string[];
@@ -12,6 +12,7 @@ export interface Schema {
   maxItems?: number;
   minimum?: number;
   maximum?: number;
+  minLength?: number;
   maxLength?: number;
   "x-widget"?: string;
   /** The path of the list whose IDs are the allowed values, such as `queues`. */

@@ -28,7 +28,8 @@ export function UserList() {
     {
       header: t("divisions"),
       secondary: true,
-      cell: ({ divisions }) => (divisions.includes(everyDivision) ? t("allDivisions") : divisions.join(", ")),
+      cell: ({ roles, divisions }) =>
+        roles.includes("admin") || divisions.includes(everyDivision) ? t("allDivisions") : divisions.join(", "),
     },
     { header: t("status"), cell: statusBadge },
   ];
@@ -41,6 +42,7 @@ export function UserList() {
       icon={usersIcon}
       canWrite
       columns={columns}
+      nameOf={(user) => user.name}
       readPage={(query, signal) => api.get("/users", { query, signal })}
     />
   );
