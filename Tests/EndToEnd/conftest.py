@@ -19,10 +19,17 @@ def shared_stack():
         yield stack
 
 
+@pytest.fixture(scope="session")
+def shared_clock_stack():
+    with Stack(test_clock=True) as stack:
+        yield stack
+
+
 @pytest.fixture(scope="module")
-def stack(shared_stack):
-    """The stack of the test. A module replaces it with `stack = own_stack(...)`."""
-    return shared_stack
+def stack(request):
+    """The stack of the test. A module with special needs replaces it: `stack = own_stack(...)`."""
+    moves_clock = request.node.get_closest_marker("moves_clock")
+    return request.getfixturevalue("shared_clock_stack" if moves_clock else "shared_stack")
 
 
 @pytest.fixture(scope="session")
@@ -77,7 +84,6 @@ def pytest_runtest_makereport(item):
         paths = people.save_screenshots(FAILURES / re.sub(r"\W+", "-", item.nodeid))
         report.sections.append(("Screenshots", "\n".join(map(str, paths))))
         report.sections.append(("Page errors", "\n".join(people.errors) or "none"))
-    for fixture in fixtures.values():
-        if hasattr(fixture, "log_tails"):
-            report.sections.extend((f"End of {name}", tail) for name, tail in fixture.log_tails().items())
+    if stack := fixtures.get("stack"):
+        report.sections.extend((f"End of {name}", tail) for name, tail in stack.log_tails().items())
     return report

@@ -2,6 +2,7 @@
 
 import time
 import uuid
+from collections.abc import Callable
 from typing import Any
 
 import httpx
@@ -85,6 +86,17 @@ def refused(response: httpx.Response, status: int, kind: str | None = None) -> J
 def pointers(response: httpx.Response) -> list[str]:
     """Returns the fields that a 422 response objects to."""
     return sorted(error["pointer"] for error in refused(response, 422)["errors"])
+
+
+def count_until_limited(send: Callable[[], httpx.Response], status: int, at_most: int) -> int:
+    """Repeats a request until it gets 429 with Retry-After. Returns how many got `status` before that."""
+    for count in range(at_most):
+        response = send()
+        if response.status_code != status:
+            refused(response, 429, "rate-limited")
+            assert int(response.headers["Retry-After"]) >= 1
+            return count
+    raise AssertionError(f"{at_most} requests were not rate-limited")
 
 
 def is_ready(url: str) -> bool:

@@ -75,7 +75,7 @@ class People:
 
     def signed_in(self, user: User, path: str = "/desktop", **options: Any) -> Page:
         """Returns a page of the web app in the user's session."""
-        page = self.anonymous(**options)
+        page = self.anonymous(**{"base_url": user.url, **options})
         context = page.context
 
         def set_cookie() -> None:

@@ -29,6 +29,22 @@ class Chat:
     deployment: str
     agent_socket: EventSocket
 
+    @property
+    def path(self) -> str:
+        return f"/conversations/{self.id}"
+
+    def reply(self, text: str, **fields: Json) -> None:
+        self.agent.api.post(f"{self.path}/messages", {"text": text, **fields})
+
+    def add_note(self, text: str) -> Json:
+        return self.agent.api.post(f"{self.path}/notes", {"text": text, "clientId": uuid.uuid4().hex})
+
+    def send_file(self, name: str, content: bytes) -> str:
+        """The visitor uploads a file and sends it. Returns the file's id."""
+        file = self.visitor.store(name, content)
+        self.visitor.say("", [file])
+        return file
+
 
 class Centre:
     """Builders take a display name, return an id that starts with the division, and pass other fields to the API.
@@ -79,6 +95,8 @@ class Centre:
             "topics": [{"id": "help", "label": "Help", "queue": queue}],
             "askName": False,
             "askEmail": False,
+            # A visitor without a socket stays, however slow the machine is.
+            "disconnectSeconds": 3600,
         }
         return self.create("web-deployments", name, **defaults | fields)
 
@@ -149,6 +167,10 @@ class Centre:
 
     def wait_for_state(self, conversation: str, state: str) -> None:
         until_equal(lambda: self.conversation(conversation)["state"], state)
+
+    def offers_made(self, conversation: str) -> list[tuple[str, str]]:
+        """Returns agent and state of every offer that was ever made for the conversation."""
+        return [(segment["agent"], segment["state"]) for segment in self.conversation(conversation)["segments"]]
 
     def transcript(self, conversation: str) -> list[tuple[str, str]]:
         """Returns sender and text of the conversation's messages in the cluster, oldest first."""

@@ -2,7 +2,9 @@
 
 import contextlib
 import os
+import shutil
 import subprocess
+import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -13,6 +15,7 @@ from support.waiting import TIMEOUT_SECONDS, until
 ROOT = Path(__file__).resolve().parents[3]
 PROGRAMS = Path(os.environ.get("TANDEM_PROGRAMS", ROOT / ".build/release")).absolute()
 WEB = Path(os.environ.get("TANDEM_WEB", ROOT / "web/dist")).absolute()
+MEMORY = Path("/dev/shm")
 
 
 def program(name: str) -> Path:
@@ -21,6 +24,12 @@ def program(name: str) -> Path:
     if not path.exists():
         raise FileNotFoundError(f"{path} does not exist; run `make build`")
     return path
+
+
+def temporary_folder(prefix: str, on_disk: bool = False) -> Path:
+    """Creates a folder, in memory if there is room: a busy disk slows every commit and the clean-up."""
+    has_room = MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > 4 * 2**30
+    return Path(tempfile.mkdtemp(prefix=prefix, dir=MEMORY if has_room and not on_disk else None))
 
 
 def is_running(process: psutil.Process) -> bool:

@@ -16,35 +16,35 @@ class Relay:
         self.url = f"http://127.0.0.1:{self.port}"
         self._target = ("127.0.0.1", target_port)
         self._source = (new_client_address(), 0)
-        self._listener = socket.create_server(("127.0.0.1", self.port))
         self._lock = threading.Lock()
         self._connections: set[socket.socket] = set()
-        self._is_cut = False
+        self._is_cut = True
 
     def __enter__(self) -> Self:
-        threading.Thread(target=self._accept, daemon=True).start()
+        self.restore()
         return self
 
     def __exit__(self, *_: object) -> None:
         self.cut()
-        self._listener.shutdown(socket.SHUT_RDWR)
-        self._listener.close()
 
     def cut(self) -> None:
-        """Closes all connections, and closes new ones at once until `restore` is called."""
+        """Closes all connections, and refuses new ones until `restore` is called."""
         with self._lock:
             self._is_cut = True
-            for connection in self._connections:
+            for connection in [self._listener, *self._connections]:
                 _shut_down(connection)
 
     def restore(self) -> None:
         with self._lock:
-            self._is_cut = False
+            if self._is_cut:
+                self._is_cut = False
+                self._listener = socket.create_server(("127.0.0.1", self.port))
+                threading.Thread(target=self._accept, args=(self._listener,), daemon=True).start()
 
-    def _accept(self) -> None:
-        with contextlib.suppress(OSError):
+    def _accept(self, listener: socket.socket) -> None:
+        with listener, contextlib.suppress(OSError):
             while True:
-                client, _ = self._listener.accept()
+                client, _ = listener.accept()
                 threading.Thread(target=self._serve, args=(client,), daemon=True).start()
 
     def _serve(self, client: socket.socket) -> None:

@@ -19,7 +19,8 @@ class EventSocket:
 
     def __init__(self, api: Api, path: str) -> None:
         cookie = api.http.cookies.get(COOKIE)
-        self._connection = connect(
+        self._cleanup = contextlib.ExitStack()
+        opening = connect(
             f"{api.url.replace('http', 'ws', 1)}/api/v1{path}",
             origin=Origin(api.http.headers["Origin"]),
             additional_headers={"Cookie": f"{COOKIE}={cookie}"} if cookie else {},
@@ -28,6 +29,7 @@ class EventSocket:
             open_timeout=TIMEOUT_SECONDS,
             ping_interval=None,
         )
+        self._connection = self._cleanup.enter_context(opening)
         self.frames: list[Json] = []
         self._taken: set[int] = set()
         self._reader = threading.Thread(target=self._read, daemon=True)
@@ -83,4 +85,4 @@ class EventSocket:
         return self._connection.close_code
 
     def close(self) -> None:
-        self._connection.close()
+        self._cleanup.close()

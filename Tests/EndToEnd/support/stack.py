@@ -1,17 +1,16 @@
 """A whole installation (nodes, applications, PostgreSQL), run by `tandemctl dev`."""
 
+import contextlib
 import json
 import shutil
-import tempfile
-from collections.abc import Sequence
-from pathlib import Path
+from collections.abc import Iterator, Sequence
 from typing import Self
 
 import psutil
 
 from support.api import Api, is_ready
 from support.ports import reserve_port
-from support.processes import WEB, Child, is_running, log_tail, program
+from support.processes import WEB, Child, is_running, log_tail, program, temporary_folder
 from support.tokens import sign_token
 from support.users import User
 from support.waiting import until
@@ -24,14 +23,15 @@ LINK_OFFSET = -980
 class Stack:
     """Runs while it is entered as a context manager, in a temporary folder and on ports of its own."""
 
-    def __init__(self, nodes: int = 1, test_clock: bool = False, sample: bool = False) -> None:
+    def __init__(self, nodes: int = 1, test_clock: bool = False, sample: bool = False, on_disk: bool = False) -> None:
         numbers = range(1, nodes + 1)
         self.port = reserve_port([0, *numbers, *(LINK_OFFSET + number for number in numbers)])
         self.url = f"http://127.0.0.1:{self.port}"
         self.node_urls = {f"n{number}": f"http://127.0.0.1:{self.port + number}" for number in numbers}
-        self.directory = Path(tempfile.mkdtemp(prefix="tandem-stack-"))
+        self.directory = temporary_folder("tandem-stack-", on_disk)
         # The users of the running test, whose sessions `advance` renews.
         self.users: list[User] = []
+        self.has_test_clock = test_clock
         self._options = ["--nodes", str(nodes), *["--test-clock"] * test_clock, *["--sample"] * sample]
 
     def __enter__(self) -> Self:
@@ -78,7 +78,7 @@ class Stack:
         user = Api(self.url).post("/session", login)["user"]
         return User(self.url, user["id"], user["name"], **login)
 
-    def advance(self, seconds: float = 0, minutes: float = 0, hours: float = 0, renew: bool = True) -> None:
+    def advance(self, seconds: int = 0, minutes: int = 0, hours: int = 0, renew: bool = True) -> None:
         """Moves the clock of nodes and applications. After an hour or more, signs the test's users in again."""
         total = seconds + 60 * minutes + 3600 * hours
         response = self.admin.request("POST", "/cluster/test-clock", {"advanceSeconds": total})
@@ -98,9 +98,24 @@ class Stack:
         process.kill()
         until(lambda: not is_running(process), f"{name} to end")
 
+    @contextlib.contextmanager
+    def without(self, name: str) -> Iterator[None]:
+        """Sends SIGKILL to a process and keeps it down until the block ends. Then waits until all is ready again."""
+        supervisor = psutil.Process(self._dev.pid)
+        supervisor.suspend()
+        try:
+            self.kill(name)
+            yield
+        finally:
+            supervisor.resume()
+        self.wait_until_ready()
+
     def wait_until_ready(self) -> None:
         urls = [*self.node_urls.values(), self.url]
         until(lambda: all(map(is_ready, urls)), "nodes and applications to be ready", START_SECONDS)
 
     def log_tails(self) -> dict[str, str]:
-        return {log.name: log_tail(log) for log in sorted(self.directory.glob("*.log"))}
+        """Returns the ends of the logs of the stack's servers and of its newest further instances."""
+        instances = sorted(self.directory.glob("instance-*.log"), key=lambda log: log.stat().st_mtime)[-2:]
+        logs = [self.directory / f"{name}.log" for name in ("dev", "apps", *self.node_urls)]
+        return {log.name: log_tail(log) for log in logs + instances}

@@ -39,6 +39,10 @@ class Visitor:
     def upload(self, name: str, content: bytes) -> httpx.Response:
         return self.api.upload("/widget/files", name, content)
 
+    def store(self, name: str, content: bytes) -> str:
+        """Uploads a file that must be accepted, and returns its id."""
+        return str(self.api.call("POST", "/widget/files", params={"name": name}, content=content)["id"])
+
     def connect(self) -> EventSocket:
         """Opens the widget's socket and waits until it is live."""
         socket = EventSocket(self.api, "/widget/events")

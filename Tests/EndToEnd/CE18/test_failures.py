@@ -1,0 +1,77 @@
+"""CE18, chat routing: a chat on three nodes while processes die."""
+
+import itertools
+
+from playwright.sync_api import expect
+
+from support.browser_chat import connect_chat
+from support.centre import Centre
+from support.fixtures import own_stack
+from support.instance import Instance
+from support.shards import leader_of, move_leader
+from support.waiting import until_equal
+
+stack = own_stack(nodes=3)
+
+
+def test_CE18_check_13_a_chat_spans_nodes_and_survives_the_loss_of_its_own(stack, site, people):
+    with (
+        Instance(stack, cluster={"nodes": [stack.node_urls["n1"]]}) as customer_side,
+        Instance(stack, cluster={"nodes": [stack.node_urls["n2"]]}) as agent_side,
+        Centre(stack, site.origin, agent_side.url) as centre,
+    ):
+        queue = centre.queue()
+        chat = connect_chat(people, centre.agent("Ann Lee", queue), centre.deployment(queue), via=customer_side.url)
+        assert chat.desktop.page.url.startswith(agent_side.url)
+        chat.desktop.send("Hello from node 2")
+        chat.expect_messages(["Hello", "Hello from node 2"])
+
+        move_leader(stack, chat.id, "n3")
+        with stack.without("n3"):
+            chat.widget.send("Are you still there?")
+            chat.desktop.send("Yes, I am")
+
+            chat.expect_messages(["Hello", "Hello from node 2", "Are you still there?", "Yes, I am"])
+            assert leader_of(stack, chat.id) in ("n1", "n2")
+            assert centre.offers_made(chat.id) == [(chat.agent.id, "connected")]
+            expect(chat.desktop.offers).to_have_count(0)
+            expect(chat.widget.status).to_contain_text("Chatting with Ann")
+
+
+def test_a_chat_continues_when_its_node_and_then_the_applications_are_killed(stack, centre, people):
+    queue = centre.queue()
+    chat = connect_chat(people, centre.agent("Ann Lee", queue), centre.deployment(queue))
+    numbers = itertools.count(1)
+    questions, answers = ["Hello"], []
+
+    def both_write(count):
+        for number in itertools.islice(numbers, count):
+            questions.append(f"Question {number}")
+            answers.append(f"Answer {number}")
+            chat.widget.send(questions[-1], wait=False)
+            chat.desktop.send(answers[-1], wait=False)
+
+    def expect_each_message_once_and_in_order():
+        for side in (chat.widget, chat.desktop):
+            expect(side.unsent).to_have_count(0)
+        until_equal(lambda: [text for sender, text in centre.transcript(chat.id) if sender == "customer"], questions)
+        until_equal(lambda: [text for sender, text in centre.transcript(chat.id) if sender == "agent"], answers)
+        chat.expect_messages([text for _, text in centre.transcript(chat.id)])
+
+    leader = leader_of(stack, chat.id)
+    both_write(3)
+    with stack.without(leader):
+        both_write(3)
+        expect_each_message_once_and_in_order()
+
+    both_write(3)
+    with stack.without("apps"):
+        both_write(3)
+        expect(chat.widget.notice).to_contain_text("Reconnecting")
+        expect(chat.desktop.page.get_by_text("Connection lost.")).to_be_visible()
+    both_write(3)
+
+    expect_each_message_once_and_in_order()
+    assert len(centre.transcript(chat.id)) == 31
+    assert centre.conversations(queue, 1) == [chat.id]
+    assert centre.offers_made(chat.id) == [(chat.agent.id, "connected")]

@@ -1,0 +1,207 @@
+"""Tests that are generated from the OpenAPI document. A new route is covered as soon as it is registered."""
+
+import re
+import uuid
+from dataclasses import dataclass
+
+import jsonschema
+import openapi_spec_validator
+import pytest
+
+from support.api import Api, refused
+from support.centre import Centre
+from support.users import PASSWORD
+from support.visitor import message
+
+ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance"]
+
+# Stated here, and not read from the document, so that a right cannot grow unnoticed.
+ROLES_BY_PERMISSION = {
+    "audit.read": {"admin"},
+    "conversations.notes": {"admin", "supervisor", "agent"},
+    "deployments.manage": {"admin"},
+    "desktop.use": {"agent"},
+    "responses.manage": {"admin", "supervisor"},
+    "responses.read": {"admin", "supervisor", "agent"},
+    "users.manage": {"admin"},
+}
+OPEN_ROUTES = {
+    "DELETE /session",
+    "GET /openapi.json",
+    "GET /setup",
+    "GET /widget/deployments/{id}",
+    "POST /session",
+    "POST /setup",
+    "POST /widget/deployments/{id}/sessions",
+}
+
+
+@dataclass
+class Operation:
+    method: str
+    path: str
+    spec: dict
+
+    def __str__(self):
+        return f"{self.method} {self.path}"
+
+    @property
+    def schemes(self):
+        return {scheme for option in self.spec["security"] for scheme in option}
+
+    @property
+    def is_own(self):
+        return "applications" in self.spec.get("tags", [])
+
+
+class Examples:
+    """Valid requests for the applications' routes, about things in one division. Add those of a new route here."""
+
+    def __init__(self, centre):
+        self.centre = centre
+        self.chat = centre.chat()
+        self.file = self.chat.send_file("receipt.txt", b"paid")
+        division, topics = centre.division, [{"id": "help", "label": "Help", "queue": self.chat.queue}]
+        self.documents = {
+            "roles": {"name": "Example"},
+            "standard-responses": {"name": "Example", "text": "Hello", "division": division},
+            "users": {"name": "Example", "username": centre.id("example"), "roles": ["agent"]},
+            "web-deployments": {"name": "Example", "allowedOrigins": ["self"], "topics": topics, "division": division},
+        }
+
+    def request(self, operation):
+        """Returns the arguments of `Api.request`. Creates the document that the request is about."""
+        kind = operation.path.split("/")[1]
+        id = self.chat.id
+        if kind in self.documents:
+            id = self.centre.id("example")
+            self.centre.admin.put(f"/{kind}/{id}", self.documents[kind])
+        elif kind == "widget":
+            id = self.chat.deployment if "deployments" in operation.path else self.file
+        request = {"method": operation.method, "path": operation.path.format(id=id, fileId=self.file)}
+        types = operation.spec.get("requestBody", {}).get("content", {})
+        if "application/octet-stream" in types:
+            return request | {"params": {"name": "note.txt"}, "content": b"text"}
+        if types:
+            return request | {"body": self.documents.get(kind) or self._bodies()[operation.path]}
+        return request
+
+    def _bodies(self):
+        return {
+            "/conversations/{id}/notes": {"text": "Hello", "clientId": uuid.uuid4().hex},
+            "/conversations/{id}/read-marks": {"number": 1},
+            "/session/password": {"currentPassword": PASSWORD, "newPassword": PASSWORD},
+            "/widget/deployments/{id}/sessions": {},
+            "/widget/messages": message("Hello"),
+            "/widget/read-mark": {"message": f"{self.chat.id}:1"},
+        }
+
+
+@pytest.fixture(scope="module")
+def document(stack):
+    return Api(stack.url).get("/openapi.json")
+
+
+@pytest.fixture(scope="module")
+def operations(document):
+    return [
+        Operation(method.upper(), path.removeprefix("/api/v1"), spec)
+        for path, item in document["paths"].items()
+        for method, spec in item.items()
+        if path.startswith("/api/v1/")
+    ]
+
+
+@pytest.fixture(scope="module")
+def user_operations(operations):
+    return [operation for operation in operations if "session" in operation.schemes and operation.is_own]
+
+
+@pytest.fixture(scope="module")
+def examples(stack, site):
+    with Centre(stack, site.origin) as centre:
+        yield Examples(centre)
+
+
+def assert_as_documented(document, operation, response):
+    assert str(response.status_code) in operation.spec["responses"], f"{operation}: {response.text}"
+    content = operation.spec["responses"][str(response.status_code)].get("content", {})
+    if "application/json" in content:
+        schema = {**content["application/json"]["schema"], "components": document["components"]}
+        jsonschema.Draft202012Validator(schema).validate(response.json())
+
+
+def test_the_document_is_valid_and_has_all_of_the_clusters_routes(stack, document):
+    openapi_spec_validator.validate(document)
+
+    node = Api(stack.node_urls["n1"]).get("/openapi.json")
+    for name, schema in node["components"]["schemas"].items():
+        assert document["components"]["schemas"][name] == schema, f"The applications replace the schema {name}"
+    for path, item in node["paths"].items():
+        for method, spec in item.items():
+            assert document["paths"][path][method]["responses"] == spec["responses"]
+
+
+def test_the_documented_rights_are_the_intended_ones(operations):
+    assert {str(operation) for operation in operations if not operation.schemes} == OPEN_ROUTES
+    for operation in operations:
+        if permission := operation.spec.get("x-permission"):
+            assert set(operation.spec["x-roles"]) == ROLES_BY_PERMISSION[permission], operation
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_each_role_can_use_exactly_its_routes(document, user_operations, examples, role):
+    user = examples.chat.agent if role == "agent" else examples.centre.user(role, [role])
+
+    for operation in user_operations:
+        response = user.api.request(**examples.request(operation))
+        if role in operation.spec["x-roles"]:
+            assert_as_documented(document, operation, response)
+        else:
+            refused(response, 403)
+
+
+@pytest.mark.parametrize("role", [role for role in ROLES if role != "admin"])
+def test_no_role_reaches_into_another_division(user_operations, examples, other_centre, role):
+    outsider = other_centre.agent("Outsider", roles=[role]).api
+
+    for operation in user_operations:
+        response = outsider.request(**examples.request(operation))
+        if "{" in operation.path:
+            assert response.status_code in (403, 404), f"{operation}: {response.status_code}"
+        else:
+            assert response.status_code < 500 and examples.centre.division not in response.text, operation
+
+
+def test_no_protected_route_works_without_its_credentials(stack, operations, examples):
+    origin = examples.centre.origin
+    anonymous, visitor = Api(stack.url, origin=origin), examples.chat.visitor.api
+    users = [examples.chat.agent.api, Api(stack.url, stack.token("admin"), origin)]
+
+    for operation in filter(lambda operation: operation.schemes, operations):
+        request = {"method": operation.method, "path": re.sub("{.*?}", "1", operation.path), "body": {}}
+        for api in [anonymous, *(users if operation.schemes == {"widgetToken"} else [visitor])]:
+            refused(api.request(**request), 401)
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations, role):
+    user = centre.user(role, [role]).api
+
+    for operation in operations:
+        if not operation.is_own and operation.schemes and role not in operation.spec["x-roles"]:
+            refused(user.request(operation.method, re.sub("{.*?}", "1", operation.path), {}), 403)
+
+
+def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre):
+    examples = Examples(centre)
+    visitor = examples.chat.visitor
+    stranger = Api(stack.url, visitor.token, "https://other.example")
+    routes = [operation for operation in operations if operation.path.startswith("/widget/")]
+
+    for operation in sorted(routes, key=lambda operation: operation.path == "/widget/end"):
+        request = examples.request(operation)
+        refused(stranger.request(**request), 403, "origin-not-allowed")
+        preflight = visitor.api.request("OPTIONS", request["path"])
+        assert operation.method in preflight.headers["Access-Control-Allow-Methods"]
+        assert_as_documented(document, operation, visitor.api.request(**request))

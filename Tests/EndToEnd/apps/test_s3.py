@@ -1,0 +1,105 @@
+"""The file store in an S3 bucket, against moto with signature checks switched on."""
+
+import json
+import sys
+
+import boto3
+import httpx
+import pytest
+
+from support.api import refused
+from support.centre import Centre
+from support.instance import Instance
+from support.ports import reserve_port
+from support.processes import Child
+from support.relay import Relay
+from support.waiting import until
+
+REGION = "eu-west-1"
+BUCKET = "tandem-files"
+CONTENT = b"%PDF-" + bytes(range(256)) * 8192
+ALLOW_S3 = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:*", "Resource": "*"}]}
+
+
+class Moto:
+    """Its first three calls need no signature. They create the user whose key signs all later ones."""
+
+    def __init__(self, folder):
+        self.port = reserve_port()
+        self.url = f"http://127.0.0.1:{self.port}"
+        server = [sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(self.port)]
+        self.process = Child(["env", "INITIAL_NO_AUTH_ACTION_COUNT=3", *server], folder / "moto.log")
+
+    def client(self, service, key_id="none", secret="none"):
+        keys = {"aws_access_key_id": key_id, "aws_secret_access_key": secret}
+        return boto3.client(service, REGION, endpoint_url=self.url, **keys)
+
+    def create_bucket(self):
+        until(self._is_listening, "moto to listen")
+        iam = self.client("iam")
+        iam.create_user(UserName="tandem")
+        iam.put_user_policy(UserName="tandem", PolicyName="s3", PolicyDocument=json.dumps(ALLOW_S3))
+        key = iam.create_access_key(UserName="tandem")["AccessKey"]
+        self.key_id, self.secret = key["AccessKeyId"], key["SecretAccessKey"]
+        self.s3 = self.client("s3", self.key_id, self.secret)
+        self.s3.create_bucket(Bucket=BUCKET, CreateBucketConfiguration={"LocationConstraint": REGION})
+
+    def _is_listening(self):
+        self.process.check_running()
+        try:
+            return httpx.get(f"{self.url}/moto-api/", trust_env=False)
+        except httpx.TransportError:
+            return None
+
+
+@pytest.fixture(scope="module")
+def moto(tmp_path_factory):
+    moto = Moto(tmp_path_factory.mktemp("moto"))
+    try:
+        moto.create_bucket()
+        yield moto
+    finally:
+        moto.process.stop()
+
+
+def instance_with_bucket(stack, folder, endpoint, key_id, secret):
+    (folder / "access").write_text(key_id + "\n")
+    (folder / "secret").write_text(secret + "\n")
+    keys = {"accessKeyFile": str(folder / "access"), "secretKeyFile": str(folder / "secret")}
+    return Instance(stack, files={"s3": {"endpoint": endpoint, "region": REGION, "bucket": BUCKET, **keys}})
+
+
+def test_files_are_stored_in_the_bucket_and_an_outage_gives_503(stack, site, moto, tmp_path):
+    with (
+        Relay(moto.port) as network,
+        instance_with_bucket(stack, tmp_path, network.url, moto.key_id, moto.secret) as apps,
+        Centre(stack, site.origin, apps.url) as centre,
+    ):
+        chat = centre.chat()
+        file = chat.send_file("invoice.pdf", CONTENT)
+        path = f"{chat.path}/files/{file}"
+        assert moto.s3.get_object(Bucket=BUCKET, Key=file)["Body"].read() == CONTENT
+        assert chat.agent.api.request("GET", path).content == CONTENT
+
+        network.cut()
+        assert "file store" in refused(chat.visitor.upload("invoice.pdf", CONTENT), 503)["detail"]
+        refused(chat.agent.api.request("GET", path), 503)
+        chat.visitor.say("Text still works")
+        network.restore()
+        assert chat.agent.api.request("GET", path).content == CONTENT
+
+        moto.s3.delete_object(Bucket=BUCKET, Key=file)
+        refused(chat.agent.api.request("GET", path), 404)
+
+
+def test_a_wrong_key_is_logged_without_the_key(stack, site, moto, tmp_path):
+    with (
+        instance_with_bucket(stack, tmp_path, moto.url, moto.key_id, "a-wrong-secret") as apps,
+        Centre(stack, site.origin, apps.url) as centre,
+    ):
+        visitor = centre.visitor(centre.deployment(centre.queue()))
+
+        refused(visitor.upload("invoice.pdf", b"%PDF-"), 503)
+
+        until(lambda: "SignatureDoesNotMatch" in apps.log.read_text(), "the reason in the log")
+        assert "a-wrong-secret" not in apps.log.read_text()

@@ -1,0 +1,91 @@
+"""Renews the pictures in docs/images (`make screenshots`) by playing a few chats of the sample's shop."""
+
+from playwright.sync_api import Page, expect
+
+from support.browser import PHONE, People, chromium
+from support.desktop_page import DesktopPage
+from support.processes import ROOT
+from support.site import Site
+from support.stack import Stack
+from support.visitor import Visitor
+from support.widget_page import WidgetPage
+
+IMAGES = ROOT / "docs/images"
+SCALE = 2
+
+
+def save(page: Page, name: str) -> None:
+    page.mouse.move(0, 0)
+    page.evaluate("document.fonts.ready")
+    page.screenshot(path=IMAGES / name, animations="disabled")
+    print(f"== Wrote docs/images/{name}", flush=True)
+
+
+def other_customer(stack: Stack, name: str, email: str, topic: str, text: str) -> Visitor:
+    visitor = Visitor(stack.url, stack.url, "demo", name=name, email=email, topic=topic, page=f"{stack.url}/demo")
+    visitor.connect()
+    visitor.say(text)
+    return visitor
+
+
+def play(stack: Stack, people: People) -> None:
+    desktop = DesktopPage(people.signed_in(stack.sample_user("alex"), device_scale_factor=SCALE)).go_on_queue()
+
+    tom = other_customer(stack, "Tom Becker", "tom@example.com", "returns", "My boots are half a size too small.")
+    desktop.accept_offer("Tom")
+    desktop.send("Hi Tom, I can see your return request. Shall I send size 10.5 in exchange?")
+    stack.advance(minutes=2)
+    priya = other_customer(stack, "Priya Nair", "priya@example.com", "advice", "Is the Traverse 38 enough for 3 days?")
+    desktop.accept_offer("Priya")
+    desktop.send("It is, if you stay in huts. Will you carry a tent?")
+    stack.advance(minutes=1)
+
+    shop = people.anonymous(device_scale_factor=SCALE, viewport={"width": 1280, "height": 800})
+    widget = (
+        WidgetPage(shop).visit(stack.url, "demo").start("Maya Lindqvist", "maya@example.com", "Orders and delivery")
+    )
+    widget.send("Hi, my rain jacket still hasn't arrived, and I leave for Mount Hood on Saturday.")
+    desktop.accept_offer("Maya")
+    stack.advance(seconds=30)
+    desktop.send("Sorry about that, Maya. Is it the Alder jacket from order FW-23881?")
+    expect(widget.texts("agent")).to_have_count(1)
+    stack.advance(seconds=40)
+    widget.send("Yes. The tracking page hasn't changed for four days.")
+    stack.advance(seconds=50)
+    desktop.write("Internal note", "Northline has lost the parcel. Claim opened; the replacement goes by express.")
+    desktop.write("Reply", "I've sent you a new one by express. It will arrive tomorrow before noon.")
+    expect(widget.texts("agent")).to_have_count(2)
+    stack.advance(seconds=20)
+    widget.send("That's a relief, thank you!")
+    expect(desktop.texts("customer")).to_have_count(3)
+    tom.say("Yes please, 10.5 would be great.")
+    expect(desktop.work.filter(has_text="Tom")).to_contain_text("Yes please")
+    desktop.composer.fill("You're welcome! I'll email you the new tracking link in a moment.")
+    expect(widget.receipt).to_be_visible()
+    expect(desktop.typing).to_have_text("")
+
+    save(shop, "widget.png")
+    save(desktop.page, "desktop-light.png")
+    desktop.page.emulate_media(color_scheme="dark")
+    save(desktop.page, "desktop-dark.png")
+    desktop.page.emulate_media(color_scheme="light")
+    desktop.page.set_viewport_size({"width": PHONE["width"], "height": PHONE["height"]})
+    save(desktop.page, "desktop-phone.png")
+    for visitor in (tom, priya):
+        visitor.disconnect()
+
+
+def main() -> None:
+    print("== Starting the sample", flush=True)
+    with (
+        Stack(sample=True, test_clock=True) as stack,
+        Site() as site,
+        chromium() as browser,
+        People(browser, stack.url, site) as people,
+    ):
+        play(stack, people)
+        assert not people.errors, people.errors
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,65 @@
+"""A further instance of tandem-apps, with a configuration file of its own."""
+
+import json
+import tempfile
+from pathlib import Path
+from typing import Self
+
+from support.api import Json, is_ready
+from support.ports import reserve_port
+from support.processes import WEB, Child, log_tail, program
+from support.stack import START_SECONDS, Stack
+from support.waiting import until
+
+
+class Instance:
+    """Shares the stack's nodes, keys, database and files, except for the sections that `settings` replace."""
+
+    def __init__(self, stack: Stack, **settings: Json) -> None:
+        self.port = reserve_port()
+        self.url = f"http://127.0.0.1:{self.port}"
+        self.directory = Path(tempfile.mkdtemp(prefix="instance-", dir=stack.directory))
+        self.log = stack.directory / f"{self.directory.name}.log"
+        self.settings = {
+            "listen": {"host": "127.0.0.1", "port": self.port},
+            "cluster": {"nodes": list(stack.node_urls.values())},
+            "keys": {
+                "signing": str(stack.directory / "certs/tokens.key"),
+                "jwks": str(stack.directory / "certs/jwks.json"),
+                "secret": str(stack.directory / "apps/secret.key"),
+            },
+            "database": {"url": (stack.directory / "apps/postgres/url").read_text().strip()},
+            "files": {"directory": str(stack.directory / "apps/files")},
+            "web": {"directory": str(WEB)},
+            **settings,
+        }
+        self._options = ["--test-clock"] * stack.has_test_clock
+
+    def __enter__(self) -> Self:
+        self.launch()
+        try:
+            self.wait_until_ready()
+        except BaseException:
+            self.process.stop()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        status = self.process.stop()
+        assert status == 0, f"tandem-apps ended with status {status}:\n{log_tail(self.log)}"
+
+    def command(self) -> list[str | Path]:
+        """Writes the configuration file and returns the command line."""
+        file = self.directory / "apps.yaml"
+        file.write_text(json.dumps(self.settings))
+        return [program("tandem-apps"), "--config", file, *self._options]
+
+    def launch(self) -> None:
+        self.process = Child(self.command(), self.log)
+
+    def wait_until_ready(self) -> None:
+        def has_started() -> bool:
+            self.process.check_running()
+            return is_ready(self.url)
+
+        until(has_started, "tandem-apps to be ready", START_SECONDS)

@@ -1,0 +1,79 @@
+"""A PostgreSQL server that the test controls, for applications that get a connection string."""
+
+import contextlib
+import os
+import shutil
+import signal
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Self
+
+import psutil
+
+from support.ports import reserve_port
+from support.processes import Child, temporary_folder
+from support.waiting import until
+
+PASSWORD = "password-of-the-test-database"
+
+
+class Postgres:
+    def __init__(self) -> None:
+        self._port = reserve_port()
+        self.url = f"postgresql://tandem:{PASSWORD}@127.0.0.1:{self._port}/postgres"
+        self._programs = max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: float(path.parent.name))
+        self._directory = temporary_folder("tandem-postgres-")
+        # PostgreSQL refuses to run as root.
+        self._user = "postgres" if os.getuid() == 0 else None
+
+    def __enter__(self) -> Self:
+        if self._user:
+            shutil.chown(self._directory, self._user)
+        (self._directory / "password").write_text(PASSWORD)
+        options = ["--username=tandem", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"]
+        command = [str(self._programs / "initdb"), *options, "--locale=C.UTF-8", "data"]
+        subprocess.run(command, cwd=self._directory, user=self._user, check=True, capture_output=True)
+        self._start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        try:
+            self._server.stop(signal.SIGINT)
+        finally:
+            shutil.rmtree(self._directory)
+
+    def _start(self) -> None:
+        options = ["-D", "data", "-h", "127.0.0.1", "-p", str(self._port), "-k", ""]
+        self._server = Child([self._programs / "postgres", *options], self._directory / "postgres.log", self._user)
+
+        def has_started() -> bool:
+            self._server.check_running()
+            return subprocess.run([self._programs / "pg_isready", "-q", "-d", self.url], check=False).returncode == 0
+
+        until(has_started, "PostgreSQL to be ready")
+
+    @contextlib.contextmanager
+    def stopped(self) -> Iterator[None]:
+        """Stops the server as a crash would, without a checkpoint, and starts it again when the block ends."""
+        self._server.stop(signal.SIGQUIT)
+        try:
+            yield
+        finally:
+            self._start()
+
+    @contextlib.contextmanager
+    def frozen(self) -> Iterator[None]:
+        """Suspends the server: its connections stay open and never respond."""
+        server = psutil.Process(self._server.pid)
+        server.suspend()
+        processes = server.children()
+        try:
+            for process in processes:
+                with contextlib.suppress(psutil.NoSuchProcess):
+                    process.suspend()
+            yield
+        finally:
+            for process in [*processes, server]:
+                with contextlib.suppress(psutil.NoSuchProcess):
+                    process.resume()
