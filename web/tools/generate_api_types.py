@@ -41,6 +41,9 @@ def route(document: Json, path: str, method: str) -> str:
         if found:
             required = [parameter["name"] for parameter in found if parameter.get("required")]
             properties = {parameter["name"]: parameter["schema"] for parameter in found}
+            # The members of an exploded object are the query's own parameters.
+            for exploded in [each["name"] for each in found if each.get("explode") and "properties" in each["schema"]]:
+                properties |= properties.pop(exploded)["properties"]
             request.append(member(place, object_type({"properties": properties, "required": required}), bool(required)))
     if "requestBody" in operation:
         body = resolve(document, operation["requestBody"])

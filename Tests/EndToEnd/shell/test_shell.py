@@ -65,6 +65,7 @@ def test_sign_in_leads_back_to_the_requested_page_and_the_password_can_be_change
     page.get_by_label("Current password").fill(sue.password)
     page.keyboard.press("Enter")
     expect(page.get_by_text("Password changed")).to_be_visible()
+    expect(page.get_by_role("dialog")).to_be_hidden()
     Api(centre.url).post("/session", {"username": sue.username, "password": "another long password"})
 
 
@@ -97,17 +98,18 @@ def test_a_draft_survives_a_lost_connection_and_an_ended_session(stack, centre, 
         expect(dialog.get_by_label("Password")).to_be_focused()
         page.keyboard.press("Escape")
         page.keyboard.press("Escape")
-        with page.expect_websocket() as opened:
+
+        # The first attempt meets a dead network, and the client repeats it with the same key.
+        relay.cut()
+        with page.expect_event("requestfailed", lambda request: request.method == "POST") as failed:
             sign_in(dialog, sue.username, sue.password)
+        with page.expect_response(lambda response: response.request.method == "POST") as repeated:
+            relay.restore()
+        assert repeated.value.request.headers["idempotency-key"] == failed.value.headers["idempotency-key"]
         expect(dialog).to_be_hidden()
         expect(banner).to_be_hidden()
-        assert not opened.value.is_closed()
 
-        # The first attempt to save meets a dead network, and the client repeats it.
-        relay.cut()
-        with page.expect_event("requestfailed", lambda request: request.method == "PUT"):
-            page.get_by_role("button", name="Create").click()
-        relay.restore()
+        page.get_by_role("button", name="Create").click()
         expect(page.get_by_role("heading", name=centre.id("Thanks"))).to_be_visible()
     assert centre.admin.get(f"/standard-responses/{centre.id('Thanks')}")["text"] == "Thank you for waiting."
 

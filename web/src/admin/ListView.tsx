@@ -4,7 +4,18 @@ import { useState } from "react";
 import { useLoad } from "../api";
 import { useQueryParameter } from "../router";
 import { useDebounced } from "../state";
-import { Button, type Column, EmptyState, ErrorState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../ui";
+import {
+  Button,
+  type Column,
+  EmptyState,
+  ErrorState,
+  LinkButton,
+  Page,
+  SearchInput,
+  Spinner,
+  Table,
+  WhenLoaded,
+} from "../ui";
 import { type ListPage, readPages } from "./lists";
 import { adminPath, newId } from "./paths";
 import { t } from "./texts";
@@ -77,7 +88,7 @@ export function ListView<Item extends { id: string }>(props: ListViewProps<Item>
     <Page title={title} actions={createButton}>
       <div className="admin-toolbar">
         <SearchInput label={t("search", { things })} value={query} onChange={(event) => setQuery(event.target.value)} />
-        <p className="muted">{description}</p>
+        {list.data && list.data.q !== q && list.loading ? <Spinner /> : <p className="muted">{description}</p>}
       </div>
       <WhenLoaded result={list}>{content}</WhenLoaded>
     </Page>

@@ -100,7 +100,6 @@ export const t = defineTexts({
   queuesDescription: "The agent is offered conversations from these queues while on queue.",
   searchQueues: "Search queues",
   noQueues: "There are no queues in the user’s divisions. Create them with tandemctl apply or the API.",
-  needsRoutingRights: "Only an administrator can create the agent in routing and choose its queues.",
   agentNotSaved: "The user is saved, but the agent and its queues are not: {reason} Save again to retry.",
 
   installTitle: "Add the widget to your site",

@@ -1,8 +1,6 @@
-import { useEffect } from "react";
-import { Store, useLatest } from "../state";
+import { Store } from "../state";
 import { basePath } from "./request";
 import { refreshSession } from "./session";
-import { expireSession } from "./sessionState";
 
 export interface CloudEvent {
   id: string;
@@ -32,7 +30,7 @@ const firstDelayMs = 250;
 const maxDelayMs = 5000;
 const typingIntervalMs = 2000;
 const maxWatched = 100;
-const signInAgainCode = 4401;
+const sessionEndedCode = 4401;
 
 /** The tab's WebSocket. The shell starts and stops it; it reconnects by itself. */
 class EventStream {
@@ -89,7 +87,11 @@ class EventStream {
       if (this.watched.length > 0) this.send({ type: "watch", conversations: this.watched });
     };
     socket.onmessage = (message: MessageEvent<string>) => this.receive(JSON.parse(message.data));
-    socket.onclose = ({ code }) => (code === signInAgainCode ? expireSession() : this.scheduleReconnection());
+    socket.onclose = ({ code }) => {
+      // The browser may already hold a newer session than the socket did, as after a change of password.
+      if (code === sessionEndedCode) checkSession();
+      this.scheduleReconnection();
+    };
     this.socket = socket;
     this.expectFrame();
   }
@@ -137,15 +139,9 @@ class EventStream {
   }
 }
 
-/** A failure needs no handling here: the connection banner already reports it. */
+/** Leads to sign-in if the session has ended. Any other failure needs no handling here: the connection banner already reports it. */
 function checkSession(): void {
   refreshSession().catch(() => undefined);
 }
 
 export const events = new EventStream();
-
-/** Calls `listener` with every frame while the component is mounted. */
-export function useServerEvents(listener: (event: ServerEvent) => void): void {
-  const latest = useLatest(listener);
-  useEffect(() => events.subscribe(latest), [latest]);
-}

@@ -9,8 +9,7 @@ import { t } from "../texts";
 const searchThreshold = 12;
 
 interface QueuesSectionProps {
-  /** Undefined if the signed-in user may not change routing. */
-  queues: Queue[] | undefined;
+  queues: Queue[];
   divisions: string[];
   value: string[];
   onChange: (queues: string[]) => void;
@@ -19,7 +18,6 @@ interface QueuesSectionProps {
 /** The queues that an agent is a member of: those of the user's divisions, and any others that are already ticked. */
 export function QueuesSection({ queues, divisions, value, onChange }: QueuesSectionProps) {
   const [query, setQuery] = useState("");
-  if (!queues) return <Banner tone="warning">{t("needsRoutingRights")}</Banner>;
   const offered = queues.filter(({ id, division }) => covers(divisions, division) || value.includes(id));
   const hasSearch = offered.length > searchThreshold;
   const shown = offered.filter(({ name }) => !hasSearch || name.toLowerCase().includes(query.trim().toLowerCase()));

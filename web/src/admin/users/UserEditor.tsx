@@ -1,4 +1,4 @@
-import { api, useSession } from "../../api";
+import { api } from "../../api";
 import { passwordLength } from "../../shell";
 import { Checkbox, Field, FieldGroup, Input, Section, Switch } from "../../ui";
 import { Editor, EditorLoader } from "../Editor";
@@ -12,13 +12,12 @@ import { loadAgent, loadQueues } from "./routing";
 import { type UserFormData, useUserForm } from "./useUserForm";
 
 export function UserEditor({ id }: { id: string }) {
-  const managesRouting = useSession().clusterRoles.includes("admin");
   const load = async (signal: AbortSignal): Promise<UserFormData> => {
     const [loaded, roles, queues, agent] = await Promise.all([
       id === newId ? undefined : api.getVersioned("/users/{id}", { path: { id }, signal }),
       loadRoles(signal),
-      managesRouting ? loadQueues(signal) : undefined,
-      managesRouting && id !== newId ? loadAgent(id, signal) : undefined,
+      loadQueues(signal),
+      id === newId ? undefined : loadAgent(id, signal),
     ]);
     return { loaded, roles, queues, memberOf: agent?.data.queues ?? [] };
   };
@@ -59,10 +58,7 @@ function UserForm({ data, restart }: { data: UserFormData; restart: () => void }
           </div>
         </FieldGroup>
         <DivisionsField
-          known={[
-            ...(data.queues ?? []).flatMap((queue) => queue.division ?? []),
-            ...(data.loaded?.data.divisions ?? []),
-          ]}
+          known={[...data.queues.flatMap((queue) => queue.division ?? []), ...(data.loaded?.data.divisions ?? [])]}
           value={values.divisions}
           error={errorUnder("/divisions")}
           onChange={(divisions) => set("divisions", divisions)}

@@ -16,8 +16,7 @@ export interface UserFormData {
   /** Undefined for a new user. */
   loaded: Versioned<User> | undefined;
   roles: RoleChoice[];
-  /** Undefined if the signed-in user may not change routing. */
-  queues: Queue[] | undefined;
+  queues: Queue[];
   memberOf: string[];
 }
 
@@ -55,7 +54,7 @@ export function useUserForm({ loaded, roles, queues, memberOf }: UserFormData) {
     });
     await write((precondition) => api.putVersioned("/users/{id}", { path: { id }, body, ...precondition }), overwrite);
     setStoredId(id);
-    if (isAgent && queues) {
+    if (isAgent) {
       const join = queues.filter((queue) => chosen.includes(queue.id) && !saved.queues.includes(queue.id));
       const leave = saved.queues.filter((queue) => !chosen.includes(queue));
       await saveAgent({ id, name, formerName: saved.name, divisions: body.divisions, join, leave }).catch((error) => {
