@@ -21,7 +21,7 @@ class DesktopPage:
         self.typing = self.conversation.locator(".thread-typing")
         self.composer = self.conversation.get_by_role("textbox", name="Reply", exact=True)
         self.responses = page.get_by_role("listbox", name="Standard responses").get_by_role("option")
-        self.response_names = self.responses.locator(".response-name")
+        self.response_names = self.responses.locator(".ui-picklist-text > span")
         self.wrap_up_form = self.conversation.get_by_role("form", name="Wrap-up")
         self.details = page.get_by_role("complementary", name="Customer details")
 
@@ -71,8 +71,9 @@ class DesktopPage:
     def open(self, about: str) -> None:
         """Selects a conversation in My work."""
         link = self.work.filter(has_text=about)
+        conversation = str(link.get_attribute("href")).rpartition("/")[2]
         link.click()
-        expect(link).to_have_attribute("aria-current", "page")
+        expect(self.conversation).to_have_attribute("data-conversation", conversation)
 
     def send(self, text: str, wait: bool = True) -> None:
         """Sends a reply and, unless `wait` is false, waits until the server has it."""

@@ -1,4 +1,4 @@
-"""The widget's size, and the unit tests of its pure modules."""
+"""The widget's size, and the unit tests of the pure modules in web/src."""
 
 import gzip
 import subprocess
@@ -7,7 +7,7 @@ import pytest
 
 from support.processes import ROOT, WEB
 
-UNIT_TESTS = sorted((ROOT / "web/src/widget/tests").glob("*.test.js"))
+UNIT_TESTS = sorted((ROOT / "web/src").glob("*/tests/*.test.js"))
 
 
 def test_the_script_is_at_most_30_kb_gzipped():

@@ -34,5 +34,5 @@ function announce(desktop: Desktop, signal: Signal): void {
   const data = desktop.conversation(signal.conversation)?.data;
   if (!data || (document.hasFocus() && location.pathname === path)) return;
   alerts.play("message");
-  alerts.notify(data.id, titleOf(data), data.transcript?.messages.at(-1)?.text || t("attachment"), open);
+  alerts.notify(data.id, titleOf(data), signal.text, open);
 }

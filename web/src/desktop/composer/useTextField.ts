@@ -5,6 +5,12 @@ interface Selection {
   end: number;
 }
 
+/** Gives the composer the focus if it was lost because the focused button has disappeared. */
+export function recoverFocus(): void {
+  if (document.activeElement !== document.body || matchMedia("(pointer: coarse)").matches) return;
+  document.querySelector<HTMLElement>(".composer textarea")?.focus();
+}
+
 /** Drives the composer's text area: it grows with its text, and takes the focus when a conversation opens. */
 export function useTextField(text: string, focusAtStart: boolean) {
   const ref = useRef<HTMLTextAreaElement>(null);

@@ -7,9 +7,9 @@ import wrapUpIcon from "icons/hourglass-split.svg";
 import holdIcon from "icons/pause-circle.svg";
 import consultIcon from "icons/people.svg";
 import resumeIcon from "icons/play-circle.svg";
-import { useState } from "react";
-import { useAction } from "../../api";
+import { useEffect, useState } from "react";
 import { Button, ConfirmDialog, Tooltip, toast, toastError, useCommands } from "../../ui";
+import { recoverFocus } from "../composer/useTextField";
 import { titleOf } from "../model/identity";
 import { allowedActions, type Work, type WorkAction } from "../model/work";
 import { shortcuts } from "../shortcuts";
@@ -17,6 +17,7 @@ import { useDesktop } from "../state/context";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { HandOverDialog } from "./HandOverDialog";
+import { useRunOnce } from "./useRunOnce";
 
 const looks: Record<WorkAction, { icon: string; shortcut: string }> = {
   hold: { icon: holdIcon, shortcut: shortcuts.hold },
@@ -34,10 +35,15 @@ export function Actions({ work }: { work: Work }) {
   const commands = commandsFor(useDesktop(), work);
   const [dialog, setDialog] = useState<"consult" | "transfer" | "end">();
   const close = () => setDialog(undefined);
-  const { run } = useAction(async (action: WorkAction) => {
+  const runOnce = useRunOnce();
+  const run = (action: WorkAction) => {
     if (action === "consult" || action === "transfer" || action === "end") setDialog(action);
-    else await (action === "leave" ? commands.leave() : commands.handle(action)).catch(toastError);
-  });
+    else runOnce(action, () => (action === "leave" ? commands.leave() : commands.handle(action)));
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: buttons come and go with the state
+  useEffect(() => {
+    if (!dialog) recoverFocus();
+  }, [dialog, work.state]);
   const actions = allowedActions(work);
   const group = t("conversation");
   useCommands([
@@ -45,6 +51,7 @@ export function Actions({ work }: { work: Work }) {
       id: `desktop.${action}`,
       label: t(`command.${action}`),
       group,
+      priority: 1,
       ...looks[action],
       run: () => run(action),
     })),

@@ -32,7 +32,7 @@ export function ConversationHeader({ work, onShowDetails }: HeaderProps) {
           <h2 className="truncate">{titleOf(data)}</h2>
           <StateBadge state={state} />
         </div>
-        <p className="truncate">
+        <p className="truncate" title={facts.join(" · ")}>
           {segment?.connectedAt && (
             <>
               <Stopwatch since={segment.connectedAt} />

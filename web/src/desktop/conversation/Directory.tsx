@@ -16,8 +16,15 @@ export interface DirectoryItem extends PickItem {
 
 const refreshMs = 5000;
 
+interface DirectoryProps {
+  conversation: string;
+  /** A consult needs an agent with free capacity now; a transfer can wait for one. */
+  needsRoom: boolean;
+  onPick: (item: DirectoryItem) => void;
+}
+
 /** The queues and agents that can take a conversation, with their live state. */
-export function Directory({ conversation, onPick }: { conversation: string; onPick: (item: DirectoryItem) => void }) {
+export function Directory({ conversation, needsRoom, onPick }: DirectoryProps) {
   const root = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState("");
   const [unreachable, setUnreachable] = useState<string>();
@@ -39,7 +46,7 @@ export function Directory({ conversation, onPick }: { conversation: string; onPi
 
   // Until the results for this query arrive, narrow the previous ones, so that Enter never picks a stale row.
   const isCurrent = data?.q === query.trim();
-  const items = data ? listItems(data).filter(({ label }) => isCurrent || matchesQuery(query, label)) : [];
+  const items = data ? listItems(data, needsRoom).filter(({ label }) => isCurrent || matchesQuery(query, label)) : [];
   const pending = error === undefined ? <Skeleton lines={3} /> : <ErrorState error={error} onRetry={reload} />;
   return (
     <div ref={root} className="stack directory">
@@ -51,29 +58,29 @@ export function Directory({ conversation, onPick }: { conversation: string; onPi
         onPick={(item) => (item.isReachable ? onPick(item) : setUnreachable(item.label))}
         empty={isCurrent ? t("noTargets") : pending}
       />
+      {data?.more && <p className="muted">{t("moreTargets")}</p>}
       {unreachable && <Banner tone="warning">{t("unreachable", { name: unreachable })}</Banner>}
     </div>
   );
 }
 
 /** Agents who take offers come first, then queues, then the other agents. */
-function listItems({ queues, agents }: TransferTargets): DirectoryItem[] {
+function listItems({ queues, agents }: TransferTargets, needsRoom: boolean): DirectoryItem[] {
   const people = agents.map((agent): DirectoryItem => {
     const { label, tone } = describeStatus(agent);
-    const isReachable = takesOffers(agent);
+    const isReachable = takesOffers(agent) && (agent.canConsult || !needsRoom);
+    const activity = !agent.canConsult ? "atCapacity" : agent.routingStatus === "idle" ? "idle" : "working";
     return {
       id: `agent/${agent.id}`,
       label: agent.name,
       group: t(isReachable ? "agentsOnQueue" : "otherAgents"),
       leading: <Avatar name={agent.name} size="small" status={tone} />,
-      trailing: (
-        <Badge tone={tone}>{isReachable ? t(agent.routingStatus === "idle" ? "idle" : "working") : label}</Badge>
-      ),
+      trailing: <Badge tone={tone}>{takesOffers(agent) ? t(activity) : label}</Badge>,
       target: { agent: agent.id },
       isReachable,
     };
   });
-  const lines = queues.map(
+  const queueItems = queues.map(
     ({ id, name, waiting }): DirectoryItem => ({
       id: `queue/${id}`,
       label: name,
@@ -83,12 +90,10 @@ function listItems({ queues, agents }: TransferTargets): DirectoryItem[] {
           <Icon icon={queueIcon} size={12} />
         </span>
       ),
-      trailing: typeof waiting === "number" && (
-        <Badge tone={waiting > 0 ? "warning" : "neutral"}>{t("countWaiting", { count: waiting })}</Badge>
-      ),
+      trailing: <Badge tone={waiting > 0 ? "warning" : "neutral"}>{t("countWaiting", { count: waiting })}</Badge>,
       target: { queue: id },
       isReachable: true,
     }),
   );
-  return [...people.filter((item) => item.isReachable), ...lines, ...people.filter((item) => !item.isReachable)];
+  return [...people.filter((item) => item.isReachable), ...queueItems, ...people.filter((item) => !item.isReachable)];
 }

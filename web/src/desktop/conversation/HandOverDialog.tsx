@@ -69,7 +69,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
           </Field>
         </Form>
       ) : (
-        <Directory conversation={work.id} onPick={setChosen} />
+        <Directory conversation={work.id} needsRoom={kind === "consult"} onPick={setChosen} />
       )}
     </Dialog>
   );

@@ -2,13 +2,13 @@ import parkIcon from "icons/archive.svg";
 import holdIcon from "icons/pause-circle.svg";
 import consultIcon from "icons/people.svg";
 import callIcon from "icons/telephone-outbound.svg";
-import { useAction } from "../../api";
 import { Banner, Button, Menu, MenuItem, toastError, useCommands } from "../../ui";
 import { nameOf } from "../model/conversationData";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
+import { useRunOnce } from "./useRunOnce";
 
 /** Explains a state other than the ordinary one, and offers the next steps that belong to it. */
 export function StatusBanner({ work }: { work: Work }) {
@@ -46,7 +46,7 @@ export function StatusBanner({ work }: { work: Work }) {
 function ConsultBanner({ work }: { work: Work }) {
   const { conversation, names } = work.data;
   const commands = commandsFor(useDesktop(), work);
-  const { run } = useAction((command: () => Promise<unknown>) => command().catch(toastError));
+  const runOnce = useRunOnce();
   const colleague = conversation?.participants?.find(({ role }) => role === "consult")?.agent;
   const agent = colleague ? nameOf(names, "agents", colleague) : t("colleague");
   const phase = conversation?.consult ?? "alerting";
@@ -61,7 +61,7 @@ function ConsultBanner({ work }: { work: Work }) {
       group: t("conversation"),
       icon: consultIcon,
       keywords: "consult swap cancel",
-      run: () => run(command),
+      run: () => runOnce(label, command),
     })),
   );
   const buttons = steps.map(([name, { label, command }]) => (
@@ -69,7 +69,7 @@ function ConsultBanner({ work }: { work: Work }) {
       key={name}
       size="small"
       variant={name === "complete" ? "primary" : "secondary"}
-      onClick={() => run(command)}
+      onClick={() => runOnce(label, command)}
     >
       {label}
     </Button>

@@ -1,6 +1,6 @@
 import linkIcon from "icons/link-45deg.svg";
 import { formatDate } from "../../text";
-import { Avatar, Badge, Banner, Button, ErrorState } from "../../ui";
+import { Avatar, Badge, Button, ErrorState } from "../../ui";
 import { type ConversationData, textFields } from "../model/conversationData";
 import { labelOf, personName, titleOf, unverifiedEmail } from "../model/identity";
 import { useDesktop } from "../state/context";
@@ -28,7 +28,7 @@ export function CustomerCard({ data, onLink }: { data: ConversationData; onLink:
         {abandonedContacts > 0 && <Badge tone="warning">{t("abandonedContacts", { count: abandonedContacts })}</Badge>}
       </div>
       <Facts facts={contactFacts(data, typedEmail)} />
-      {isMatchedByTypedEmail && customer?.name && <Banner tone="warning">{t("unverifiedHint")}</Banner>}
+      {isMatchedByTypedEmail && customer?.name && <p className="details-warning">{t("unverifiedHint")}</p>}
       {conversation?.degraded && <p className="muted">{t("degraded")}</p>}
       {customerError !== undefined && <ErrorState error={customerError} onRetry={() => live?.reloadCustomer()} />}
       {onLink && (

@@ -4,7 +4,7 @@ import { formatDateTime } from "../../text";
 import { Banner, Button } from "../../ui";
 import { mediumOf } from "../media";
 import { type ConversationData, nameOf, textFields } from "../model/conversationData";
-import { labelOf, queueNameOf, topicOf } from "../model/identity";
+import { labelOf } from "../model/identity";
 import { canLinkCustomer, type Work } from "../model/work";
 import { t } from "../texts";
 import { CustomerCard } from "./CustomerCard";
@@ -35,7 +35,7 @@ export function CustomerDetails({ work, onLink, onExplain }: CustomerDetailsProp
           {treatment.agentMessage && <Banner icon={treatmentIcon}>{treatment.agentMessage}</Banner>}
         </DetailSection>
       )}
-      <DetailSection title={t("conversation")} action={why}>
+      <DetailSection title={mediumOf(data.conversation?.mediaType).label} action={why}>
         <Facts facts={conversationFacts(data)} />
       </DetailSection>
       {data.conversation?.customerId && (
@@ -56,12 +56,9 @@ function conversationFacts(data: ConversationData): Fact[] {
   const skills = conversation.skills.map((request) => nameOf(names, "skills", textFields(request).get("skill") ?? ""));
   const attributes = [...textFields(conversation.attributes)].filter(([name]) => !shownElsewhere.includes(name));
   return [
-    [t("channel"), mediumOf(conversation.mediaType).label],
-    [t("topic"), topicOf(data)],
-    [t("queue"), queueNameOf(data)],
+    [t("started"), formatDateTime(conversation.createdAt)],
     [t("skills"), skills.join(", ")],
     [t("priority"), conversation.priority === 0 ? undefined : String(conversation.priority)],
-    [t("started"), formatDateTime(conversation.createdAt)],
     ...attributes.map(([name, value]): Fact => [labelOf(name), value]),
   ];
 }

@@ -14,7 +14,7 @@ const eventsPerStep = 100;
 const maxEvents = 500;
 
 /** The customer's conversations and other recorded events, the newest first. */
-export function Journey({ data: { id, conversation, names } }: { data: ConversationData }) {
+export function Journey({ data: { id, conversation } }: { data: ConversationData }) {
   const [limit, setLimit] = useState(eventsPerStep);
   const now = useServerNow(60_000);
   const journey = useLoad(
@@ -24,7 +24,7 @@ export function Journey({ data: { id, conversation, names } }: { data: Conversat
   );
   return (
     <WhenLoaded result={journey}>
-      {({ items, nextCursor }) => {
+      {({ items, nextCursor, names = {} }) => {
         const steps = summariseJourney(items).filter((step) => step.kind !== "contact" || step.conversation !== id);
         if (steps.length === 0) return <p className="muted">{t("emptyJourney")}</p>;
         return (
@@ -68,5 +68,5 @@ function describe(step: Contact | Activity, names: Names): { icon: string; title
   const agents = step.agents.map((agent) => nameOf(names, "agents", agent));
   const code = step.wrapUpCode && nameOf(names, "wrapUpCodes", step.wrapUpCode);
   const outcome = code || (step.endReason ? labelOf(step.endReason) : t("stillOpen"));
-  return { icon, title: `${label} · ${outcome}`, lines: [[...queues, ...agents].join(" · ")] };
+  return { icon, title: label, lines: [outcome, [...queues, ...agents].join(" · ")] };
 }

@@ -20,7 +20,7 @@ export interface Outgoing {
   /** `stalled`: the outcome is unknown and the agent decides. `refused`: the server has definitely not stored it. */
   state: "sending" | "stalled" | "refused";
   reason?: string;
-  /** The newest message number, or the count of notes, before the first attempt. */
+  /** The newest message number before the first attempt. */
   baseline?: number;
 }
 
@@ -28,7 +28,7 @@ export const retryWindowMs = 120_000;
 export const maxOutgoing = 100;
 
 /** The server's limits, in Unicode scalars. */
-export const maxTextLength: Record<TextKind, number> = { reply: 32_768, note: 4096, consult: 4096 };
+export const maxTextLength: Record<TextKind, number> = { reply: 32_768, note: 10_000, consult: 10_000 };
 
 /** Replies and notes queue separately, so that replies continue while the database of notes is down. */
 export function laneOf({ conversation, kind }: Outgoing): string {
@@ -49,19 +49,18 @@ export function isTemporary(status: number): boolean {
   return [0, 401, 408, 429].includes(status) || status >= 500;
 }
 
-export function baselineOf(kind: TextKind, data: ConversationData | undefined): number | undefined {
-  if (kind !== "reply") return data?.notes?.length;
+export function baselineOf(data: ConversationData | undefined): number | undefined {
   return data?.transcript && (data.transcript.messages.at(-1)?.number ?? 0);
 }
 
-/** Returns whether the thread already has the entry, although the response to sending it has not arrived. */
+/**
+ * Returns whether the thread already has the entry, although the response to sending it has not arrived. A note
+ * carries its key. A message does not, so it is recognised by its author, content and number.
+ */
 export function isEchoed(entry: Outgoing, data: ConversationData | undefined, me: string): boolean {
-  const { baseline, kind, text } = entry;
+  const { baseline, key, kind, text } = entry;
+  if (kind !== "reply") return data?.notes?.some(({ clientId }) => clientId === key) ?? false;
   if (baseline === undefined || entry.state === "refused") return false;
-  if (kind !== "reply") {
-    const newer = data?.notes?.slice(baseline) ?? [];
-    return newer.some((note) => note.author.id === me && note.kind === kind && note.text === text);
-  }
   const urls = (attachments: readonly Attachment[]) => attachments.map(({ url }) => url).join(" ");
   return (data?.transcript?.messages ?? []).some(
     (message) =>

@@ -7,6 +7,10 @@ function summary({ text, attachments }: Pick<Message, "text"> & Pick<Outgoing, "
   return text || attachments.map(({ name }) => name).join(", ");
 }
 
+export function noteSummary({ author, text }: Note): string {
+  return t("prefixed", { prefix: author.name, text });
+}
+
 /** Returns the customer's opening message since an agent last replied, and the newest note of a colleague. */
 export function offerPreview({ transcript, notes }: ConversationData): { message?: string; note?: Note } {
   const messages = transcript?.messages ?? [];

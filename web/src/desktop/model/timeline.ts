@@ -14,6 +14,8 @@ export type Entry = { key: string; time: number } & (
 
 /** Messages of one sender within this time form a group under one name. */
 const groupingMs = 5 * 60_000;
+/** An agent who leaves this shortly before the end has left because of it. */
+const sameMomentMs = 1000;
 
 /** Merges messages, notes and routing events by time. Unconfirmed entries come last, in the order they were written. */
 export function buildTimeline(data: ConversationData, outgoing: readonly Outgoing[], me: string): Entry[] {
@@ -62,10 +64,10 @@ function routingEvents({ conversation, names }: ConversationData, me: string): E
     const queue = nameOf(names, "queues", segment.queue);
     const joined = segment.role === "consult" ? t("joinedConsult", { agent }) : t("joined", { agent, queue });
     const left = segment.notes ? t("leftWithNotes", { agent, notes: segment.notes }) : t("left", { agent });
-    const isImplied = segment.endedAt === conversation?.endedAt && !segment.notes;
+    const isImplied = Date.parse(conversation?.endedAt ?? "") - Date.parse(segment.endedAt ?? "") < sameMomentMs;
     return [
       ...event(`j${segment.id}`, segment.connectedAt, joined),
-      ...(isImplied ? [] : event(`l${segment.id}`, segment.endedAt, left)),
+      ...(isImplied && !segment.notes ? [] : event(`l${segment.id}`, segment.endedAt, left)),
     ];
   };
   const visible = (conversation?.segments ?? []).filter(

@@ -51,7 +51,9 @@ export function describeWork(data: ConversationData, slots: readonly Slot[], me:
 function findWrapUp(mine: readonly Segment[], slots: readonly Slot[], isConnected: boolean): WrapUp | undefined {
   for (const segment of mine) {
     const slot = slots.find((each) => each.segment === segment.id && each.state === "wrapUp");
-    if (segment.state === "wrapUp" || (slot && !segment.wrapUpCode)) {
+    // A cancelled consult leaves its segment in wrap-up although no code is owed; only a slot settles that.
+    const isOwed = segment.state === "wrapUp" && segment.role !== "consult";
+    if (isOwed || (slot && !segment.wrapUpCode)) {
       return { segment, isRequired: true, until: slot?.until ?? undefined };
     }
   }

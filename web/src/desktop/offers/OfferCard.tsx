@@ -11,7 +11,7 @@ import { WhyMe } from "../customer/WhyMe";
 import { mediumOf } from "../media";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { labelOf, personName, titleOf, topicOf, unverifiedEmail } from "../model/identity";
-import { offerPreview } from "../model/preview";
+import { noteSummary, offerPreview } from "../model/preview";
 import { conversationPath } from "../paths";
 import { shortcuts } from "../shortcuts";
 import { useConversationData, useDesktop } from "../state/context";
@@ -45,7 +45,7 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
       run: decline,
     },
   ];
-  useCommands(isFirst ? commands : []);
+  useCommands(isFirst ? commands.map((command) => ({ ...command, priority: 2 })) : []);
 
   const kind = kindOf(offer, data);
   const name = offer.customer?.name || titleOf(data);
@@ -76,7 +76,7 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
       {preview.message && <blockquote dir="auto">{preview.message}</blockquote>}
       {preview.note && (
         <blockquote data-tone="warning" dir="auto">
-          {t("prefixed", { prefix: preview.note.author.name, text: preview.note.text })}
+          {noteSummary(preview.note)}
         </blockquote>
       )}
       {offer.agentMessage && (

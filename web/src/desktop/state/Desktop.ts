@@ -2,6 +2,7 @@ import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEv
 import type { Offer } from "../../api/generated";
 import { Store } from "../../state";
 import type { ConversationData } from "../model/conversationData";
+import { lastWritten, noteSummary } from "../model/preview";
 import { describeWork, type Slot, type Work } from "../model/work";
 import { Alerts } from "./Alerts";
 import { Drafts } from "./Drafts";
@@ -17,7 +18,10 @@ const settleMs = 500;
 const maxFinished = 20;
 
 /** Something that the agent should notice. */
-export type Signal = { type: "assigned" | "message"; conversation: string } | { type: "offerWithdrawn" };
+export type Signal =
+  | { type: "assigned"; conversation: string }
+  | { type: "message"; conversation: string; text: string }
+  | { type: "offerWithdrawn" };
 
 /** The desktop's state for one signed-in agent. It follows the event stream and decides what is loaded and watched. */
 export class Desktop {
@@ -98,7 +102,7 @@ export class Desktop {
     }
     this.addToWork(conversation);
     this.agent.removeOffer(offerId);
-    await this.reloadAfterChange(conversation);
+    this.reloadAfterChange(conversation);
   }
 
   async decline({ offerId }: Offer): Promise<void> {
@@ -109,7 +113,8 @@ export class Desktop {
   async reloadAfterChange(id: string): Promise<void> {
     clearTimeout(this.settleTimer);
     this.settleTimer = window.setTimeout(this.agent.reload, settleMs);
-    await Promise.all([this.live.get(id)?.reloadConversation(), this.agent.reload()]);
+    this.agent.reload();
+    await this.live.get(id)?.reloadConversation();
   }
 
   /** Removes a finished conversation from My work, with its draft and the messages that failed. */
@@ -126,7 +131,7 @@ export class Desktop {
   private receive(frame: ServerEvent): void {
     if (frame.type === "ready" || frame.type === "reset") this.reloadAll();
     else if (frame.type === "event") this.receiveEvent(frame.event);
-    else if (frame.type === "note") this.live.get(frame.conversation)?.reloadNotes();
+    else if (frame.type === "note") this.receiveNote(frame.conversation);
     else if (frame.type === "read") this.live.get(frame.conversation)?.reloadMarks();
     else if (frame.type === "typing" && frame.from === "customer") {
       this.live.get(frame.conversation)?.setCustomerTyping(true);
@@ -163,9 +168,19 @@ export class Desktop {
     await live.reloadMessages();
     if (!isFromCustomer) return;
     live.setCustomerTyping(false);
-    if (this.work.get().some((work) => work.id === id && work.segment)) {
-      this.onSignal({ type: "message", conversation: id });
-    }
+    this.signalMessage(id, lastWritten(live.data, this.me)?.text ?? "");
+  }
+
+  private async receiveNote(id: string): Promise<void> {
+    const live = this.live.get(id);
+    await live?.reloadNotes();
+    const note = live?.data.notes?.at(-1);
+    if (note?.kind === "consult" && note.author.id !== this.me) this.signalMessage(id, noteSummary(note));
+  }
+
+  private signalMessage(conversation: string, text: string): void {
+    const isTakingPart = this.work.get().some(({ id, segment }) => id === conversation && segment);
+    if (isTakingPart) this.onSignal({ type: "message", conversation, text });
   }
 
   private reloadAll(): void {

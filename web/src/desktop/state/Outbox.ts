@@ -110,7 +110,7 @@ export class Outbox {
   private async attempt(entry: Outgoing): Promise<void> {
     if (Date.now() > entry.retryUntil) return this.change(entry.key, { state: "stalled" });
     if (entry.baseline === undefined) {
-      this.change(entry.key, { baseline: baselineOf(entry.kind, this.find(entry.conversation)?.data) });
+      this.change(entry.key, { baseline: baselineOf(this.find(entry.conversation)?.data) });
     }
     try {
       await this.post(entry);

@@ -21,7 +21,7 @@ export function MyQueues() {
             {waiting ? (
               <Badge tone="warning">{t("countWaiting", { count: waiting })}</Badge>
             ) : (
-              <span className="muted">{waiting === 0 && t("countWaiting", { count: 0 })}</span>
+              <span className="muted">{t("countWaiting", { count: 0 })}</span>
             )}
           </li>
         ))}
