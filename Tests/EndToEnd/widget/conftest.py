@@ -11,7 +11,7 @@ from support.widget_page import WidgetPage
 
 
 @dataclass
-class BrowserChat:
+class WidgetChat:
     id: str
     widget: WidgetPage
     agent: User
@@ -39,6 +39,6 @@ def start_chat(centre, people):
         conversation = centre.accept(agent)
         assert socket.watch(conversation) == [conversation]
         expect(widget.status).to_contain_text("Chatting with")
-        return BrowserChat(conversation, widget, agent, socket)
+        return WidgetChat(conversation, widget, agent, socket)
 
     return start

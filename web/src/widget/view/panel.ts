@@ -61,8 +61,10 @@ export class Panel {
     });
     this.smallScreen.addEventListener("change", () => {
       if (!this.isOpen) return;
+      const focused = this.element.querySelector<HTMLElement>(":focus");
       this.element.close();
       this.show();
+      focused?.focus();
     });
     this.acceptDrops();
     this.fitAboveKeyboard();
