@@ -3,6 +3,8 @@
 import contextlib
 import json
 
+import pytest
+
 from support.api import Api, pointers, refused
 from support.centre import Centre
 from support.instance import Instance
@@ -10,6 +12,8 @@ from support.ports import reserve_port
 from support.relay import Relay
 from support.tokens import sign_token
 from support.waiting import until_equal
+
+pytestmark = pytest.mark.moves_clock
 
 
 @contextlib.contextmanager
@@ -92,13 +96,14 @@ def test_the_event_stream_is_passed_on_and_can_be_resumed(centre):
         assert next_event("messagePosted")[0]["data"]["number"] == 3
 
 
-def test_a_forwarded_stream_is_the_agents_session_and_ends_with_the_client(centre):
+def test_a_forwarded_stream_is_the_agents_session_and_ends_with_the_client(stack, centre):
     queue = centre.queue()
     ann = centre.agent("Ann Lee", queue)
 
     with event_stream(ann.api, f"agent:{ann.id}") as next_event:
-        # Not by the agent, whose own request would count as a heartbeat for 30 s.
-        centre.admin.put(f"/agents/{ann.id}/presence", {"presence": "available", "onQueue": True})
+        ann.go_on_queue()
+        # Going on queue counts as a heartbeat for 30 s.
+        stack.advance(seconds=31)
         conversation = centre.visitor(centre.deployment(queue)).say("Hello")
         assert next_event("offer.alerting")[0]["data"]["conversation"] == conversation
 

@@ -21,15 +21,17 @@ WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 
 @contextlib.contextmanager
 def chromium() -> Iterator[Browser]:
-    """Runs Debian's Chromium. HEADED=1 shows its windows."""
-    path = shutil.which("chromium")
+    """Runs Debian's Chromium: the headless shell, which opens pages with a quarter of the CPU time, unless HEADED=1."""
+    is_headed = bool(os.environ.get("HEADED"))
+    name = "chromium" if is_headed else "chromium-headless-shell"
+    path = shutil.which(name)
     if path is None:
-        raise FileNotFoundError("chromium is not installed; run `Scripts/setup test`")
+        raise FileNotFoundError(f"The Debian package {name} is not installed")
     expect.set_options(timeout=TIMEOUT_SECONDS * 1000)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=path,
-            headless=not os.environ.get("HEADED"),
+            headless=not is_headed,
             args=["--disable-background-networking", "--no-proxy-server"],
         )
         with contextlib.closing(browser):
