@@ -63,7 +63,13 @@ enum APIShapes {
             var mayBeInterruptedBy: [String]?
         }
 
+        struct Work: Decodable {
+            var conversation: String
+            var state: String
+        }
+
         var id: String
+        var inHand: [Work]?
         var routingStatus: String?
         var utilization: Utilization?
         var reconnectSeconds: Int?

@@ -14,6 +14,8 @@ struct CentreFacts: Sendable {
     ]
 
     private(set) var queues: [String: APIShapes.Queue] = [:]
+    /// Conversations that the agents still have from an interrupted run.
+    private(set) var leftovers: Set<String> = []
 
     /// Reads the queues of `arrivals` and the limits of `agents`; the history keeps the limits.
     /// - Throws: ``Missing``, or what the calls throw.
@@ -33,6 +35,8 @@ struct CentreFacts: Sendable {
                 record.reconnectSeconds = agent.reconnectSeconds ?? HistoryChecker.defaultReconnectSeconds
             }
             guard response.status == 200 else { throw Self.missing("agent", id, response.status) }
+            let assigned = try APIShapes.decode(APIShapes.Agent.self, response.body).inHand ?? []
+            leftovers.formUnion(assigned.filter { !["alerting", "wrapUp"].contains($0.state) }.map(\.conversation))
         }
     }
 

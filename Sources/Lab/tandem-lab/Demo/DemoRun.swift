@@ -40,6 +40,7 @@ struct DemoRun {
         DemoProgress.write("Reading queues and agents…\n")
         let queues = Set(plan.arrivals.map(\.queue)).sorted()
         let facts = try await CentreFacts(queues: queues, agents: agentNames, with: admin)
+        try await end(facts.leftovers, with: admin)
         var agents: [DemoAgent] = []
         for (index, name) in agentNames.enumerated() {
             let client = try client("agent:\(name)", token: "agent:\(name)", home: index)
@@ -53,6 +54,17 @@ struct DemoRun {
             interactions: await board.interactions, counters: await board.counters, facts: facts, factor: plan.factor,
             asked: plan.arrivals.count, wallSeconds: Double(context.clock.now - started) / 1_000_000,
             servers: plan.servers)
+    }
+
+    /// Ends the conversations of an interrupted run, which would otherwise occupy their agents in every later run.
+    private func end(_ leftovers: Set<String>, with client: RecordingClient) async throws {
+        if leftovers.isEmpty { return }
+        DemoProgress.write("Ending \(leftovers.count) conversations that an interrupted run left with the agents.\n")
+        for id in leftovers.sorted() {
+            var draft = HistoryRecord(.end)
+            draft.conversation = id
+            _ = try await client.send(draft, "POST", Path.conversation(id, "end"))
+        }
     }
 
     private func playMorning(
