@@ -11,30 +11,30 @@ users:
 customers:
   - name: Maya Lindqvist
     email: maya@example.com
-    phone: "+12025550142"
+    phone: "+447700900142"
     segment: gold
-    attributes: {city: Portland, memberSince: "2021"}
+    attributes: {city: Belfast, memberSince: "2021"}
     journey:
-      - {type: order.placed, hoursAgo: 1130, attributes: {order: FW-20417, items: Ridgeline 2 tent, total: "$349.00"}}
+      - {type: order.placed, hoursAgo: 1130, attributes: {order: FW-20417, items: Ridge 2 tent, total: "€329.00"}}
       - {type: order.delivered, hoursAgo: 1062, attributes: {order: FW-20417}}
-      - {type: order.placed, hoursAgo: 146, attributes: {order: FW-23881, items: Alder rain jacket, total: "$189.00"}}
+      - {type: order.placed, hoursAgo: 146, attributes: {order: FW-23881, items: Alder rain jacket, total: "€179.00"}}
       - {type: order.shipped, hoursAgo: 122, attributes: {order: FW-23881, carrier: Northline Parcel}}
       - {type: page.viewed, hoursAgo: 0.3, attributes: {page: /account/orders/FW-23881, title: Track your order}}
   - name: Tom Becker
     email: tom@example.com
-    phone: "+12025550167"
+    phone: "+447700900167"
     segment: standard
-    attributes: {city: Denver, memberSince: "2024"}
+    attributes: {city: Sheffield, memberSince: "2024"}
     journey:
-      - {type: order.placed, hoursAgo: 290, attributes: {order: FW-23102, items: Scree hiking boots, total: "$159.00"}}
+      - {type: order.placed, hoursAgo: 290, attributes: {order: FW-23102, items: Moorland boot, total: "€189.00"}}
       - {type: order.delivered, hoursAgo: 215, attributes: {order: FW-23102}}
       - {type: page.viewed, hoursAgo: 27, attributes: {page: /help/sizes, title: Size guide}}
       - {type: return.requested, hoursAgo: 26, attributes: {order: FW-23102, reason: Too small}}
   - name: Priya Nair
     email: priya@example.com
     segment: new
-    attributes: {city: Seattle}
+    attributes: {city: Dublin}
     journey:
-      - {type: order.placed, hoursAgo: 20, attributes: {order: FW-24460, items: Ember camp stove, total: "$64.00"}}
-      - {type: page.viewed, hoursAgo: 2, attributes: {page: /packs/traverse-38, title: Traverse 38 backpack}}
-      - {type: cart.abandoned, hoursAgo: 1.8, attributes: {items: Traverse 38 backpack, total: "$139.00"}}
+      - {type: order.placed, hoursAgo: 20, attributes: {order: FW-24460, items: Ember lantern, total: "€49.00"}}
+      - {type: page.viewed, hoursAgo: 2, attributes: {page: /packs/bracken-38, title: Bracken 38 pack}}
+      - {type: cart.abandoned, hoursAgo: 1.8, attributes: {items: Bracken 38 pack, total: "€149.00"}}

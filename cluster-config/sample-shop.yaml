@@ -79,7 +79,8 @@ serviceLines:
     queue: shop-sales
     skills: [{skill: gear-advice, minimumProficiency: 2}]
 
-# The matching treatment with the lowest order applies.
+# The matching treatment with the lowest order applies. The greetings name no customer, because a visitor can type
+# any email address.
 treatments:
   - id: shop-gold
     name: Fernway gold members
@@ -87,14 +88,14 @@ treatments:
     queues: [shop-support, shop-sales]
     conditions: [{fact: segment, isOneOf: [gold]}]
     priority: 5
-    messageTemplate: "Welcome back, {{name|and thank you for writing}}. Gold members are served first."
+    messageTemplate: Welcome back to Fernway. We have moved you up in the queue.
     agentMessage: Gold member. Returns and express delivery are free.
   - id: shop-new
     name: Fernway first-time customers
     order: 0
     queues: [shop-support, shop-sales]
     conditions: [{fact: segment, isOneOf: [new]}]
-    messageTemplate: "Thank you for your first order, {{name|and welcome}}. One of our team will be with you shortly."
+    messageTemplate: Thank you for choosing Fernway. One of our team will be with you shortly.
     agentMessage: First order with Fernway. Mention the 60-day returns and the repair service.
 
 eventTypes:
