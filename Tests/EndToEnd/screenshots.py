@@ -60,6 +60,9 @@ def play(stack: Stack, people: People) -> None:
     expect(desktop.texts("customer")).to_have_count(3)
     tom.say("Yes please, 10.5 would be great.")
     expect(desktop.work.filter(has_text="Tom")).to_contain_text("Yes please")
+    # The desktop reads the server's clock when it loads.
+    desktop.page.reload()
+    expect(desktop.texts("note")).to_have_count(1)
     desktop.composer.fill("You're welcome! I'll email you the new tracking link in a moment.")
     expect(widget.receipt).to_be_visible()
     expect(desktop.typing).to_have_text("")

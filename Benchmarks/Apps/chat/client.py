@@ -15,17 +15,28 @@ from support.waiting import TIMEOUT_SECONDS
 ATTEMPTS = 10
 
 
+def _session(address: str, headers: dict[str, str]) -> aiohttp.ClientSession:
+    return aiohttp.ClientSession(
+        headers=headers,
+        connector=aiohttp.TCPConnector(local_addr=(address, 0), keepalive_timeout=300),
+        timeout=aiohttp.ClientTimeout(sock_connect=TIMEOUT_SECONDS, sock_read=TIMEOUT_SECONDS),
+    )
+
+
 class Client:
     """Has a source address of its own and, like a browser, keeps its connections open."""
 
     def __init__(self, url: str, headers: dict[str, str], ledger: Ledger) -> None:
         self._base = f"{url}/api/v1"
         self._ledger = ledger
-        self.session = aiohttp.ClientSession(
-            headers=headers,
-            connector=aiohttp.TCPConnector(local_addr=(new_client_address(), 0), keepalive_timeout=300),
-            timeout=aiohttp.ClientTimeout(sock_connect=TIMEOUT_SECONDS, sock_read=TIMEOUT_SECONDS),
-        )
+        address = new_client_address()
+        self.session = _session(address, headers)
+        # A browser opens a new connection for a WebSocket.
+        self._socket_session = _session(address, headers)
+
+    async def close(self) -> None:
+        await self.session.close()
+        await self._socket_session.close()
 
     async def call(self, method: str, path: str, body: Json = None) -> Json:
         """Makes a request, and repeats it with the same key after a lost connection, 503 or 504."""
@@ -46,7 +57,7 @@ class Client:
         raise RuntimeError(f"{method} {path}: {failure}")
 
     async def open_socket(self, path: str) -> aiohttp.ClientWebSocketResponse:
-        return await self.session.ws_connect(self._base + path)
+        return await self._socket_session.ws_connect(self._base + path)
 
     async def open_stream(self, topics: str) -> aiohttp.ClientResponse:
         return await self.session.get(f"{self._base}/events", params={"topics": topics}, raise_for_status=True)

@@ -35,7 +35,7 @@ class Run:
 
     def client(self, url: str, headers: dict[str, str]) -> Client:
         client = Client(url, headers, self.ledger)
-        self._resources.push_async_callback(client.session.close)
+        self._resources.push_async_callback(client.close)
         return client
 
     def listen(self, listener: Coroutine[None, None, None]) -> None:

@@ -1,6 +1,5 @@
 """CE34, messaging: a thread outlives the node that holds it."""
 
-from support.browser_chat import go_on_queue
 from support.fixtures import own_stack
 from support.shards import leader_of
 
@@ -8,14 +7,15 @@ stack = own_stack(nodes=3, test_clock=True)
 
 
 def test_CE34_check_15_thread_last_agent_and_timer_survive_the_loss_of_their_node(
-    stack, centre, people, messaging_queue, finished_thread
+    stack, centre, messaging_queue, finished_thread
 ):
     queue = messaging_queue(threadingHours={"message": 0.5})
     ann, bob = centre.agent("Ann Lee", queue), centre.agent("Bob Ray", queue)
     thread = finished_thread(queue, ann)
     thread.desktop.go_off_queue()
     # Bob is idle for longer, so the queue alone would choose him.
-    bobs_desktop = go_on_queue(people, bob)
+    centre.connect(bob)
+    bob.go_on_queue()
     thread.desktop.go_on_queue()
     stack.advance(minutes=20)
 
@@ -25,6 +25,7 @@ def test_CE34_check_15_thread_last_agent_and_timer_survive_the_loss_of_their_nod
         thread.expect_messages(["Question", "Answer", "Second question"])
         thread.desktop.end()
         thread.desktop.wrap_up("Solved")
+    bob.go_off_queue()
     stack.advance(minutes=20)
 
     # The window runs from the end of the interaction, not from the takeover by the new leader.
@@ -32,5 +33,5 @@ def test_CE34_check_15_thread_last_agent_and_timer_survive_the_loss_of_their_nod
         leader_of(stack, thread.id)
         stack.advance(minutes=11)
         thread.widget.send("Third question")
-        assert bobs_desktop.accept_offer() != thread.id
+        assert thread.desktop.accept_offer() != thread.id
         thread.widget.expect_messages(["Question", "Answer", "Second question", "Third question"])

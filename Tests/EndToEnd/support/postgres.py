@@ -45,7 +45,8 @@ class Postgres:
 
     def _start(self) -> None:
         options = ["-D", "data", "-h", "127.0.0.1", "-p", str(self._port), "-k", ""]
-        self._server = Child([self._programs / "postgres", *options], self._directory / "postgres.log", self._user)
+        log = self._directory / "postgres.log"
+        self._server = Child([self._programs / "postgres", *options], log, self._directory, self._user)
 
         def has_started() -> bool:
             self._server.check_running()

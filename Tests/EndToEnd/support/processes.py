@@ -3,6 +3,7 @@
 import contextlib
 import os
 import shutil
+import signal
 import subprocess
 import tempfile
 from collections.abc import Sequence
@@ -46,7 +47,7 @@ def log_tail(log: Path, lines: int = 40) -> str:
 class Child:
     """A process whose output goes to a log file. The kernel sends it SIGTERM if the test run dies."""
 
-    def __init__(self, command: Sequence[str | Path], log: Path, user: str | None = None) -> None:
+    def __init__(self, command: Sequence[str | Path], log: Path, folder: Path = ROOT, user: str | None = None) -> None:
         self.log = log
         self._name = Path(command[0]).name
         self._descendants: set[psutil.Process] = set()
@@ -54,7 +55,7 @@ class Child:
         with log.open("ab") as output:
             self._process = subprocess.Popen(
                 ["setpriv", *identity, "--pdeathsig", "TERM", *command],
-                cwd=log.parent,
+                cwd=folder,
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=subprocess.STDOUT,
@@ -75,10 +76,11 @@ class Child:
             with contextlib.suppress(psutil.NoSuchProcess):
                 self._descendants.update(psutil.Process(self.pid).children(recursive=True))
 
-    def stop(self, signal: int = 15) -> int:
-        """Sends the signal and returns the exit status. Fails, after killing them, if any processes stay behind."""
+    def stop(self, *signals: int) -> int:
+        """Sends the signals, or SIGTERM, and returns the exit status. Kills, and fails on, any process left behind."""
         self.track_descendants()
-        self._process.send_signal(signal)
+        for number in signals or [signal.SIGTERM]:
+            self._process.send_signal(number)
         try:
             until(lambda: self._process.poll() is not None, f"{self._name} to stop", TIMEOUT_SECONDS)
             until(lambda: not any(map(is_running, self._descendants)), f"the children of {self._name} to stop", 20)

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import shutil
+import signal
 from collections.abc import Iterator, Sequence
 from typing import Self
 
@@ -45,7 +46,9 @@ class Stack:
 
     def __exit__(self, *_: object) -> None:
         try:
-            self.stop()
+            if hasattr(self, "_dev"):
+                # The second signal ends the nodes without the handover of their shards, which takes seconds.
+                self._dev.stop(signal.SIGTERM, signal.SIGINT)
         finally:
             shutil.rmtree(self.directory)
 
@@ -62,8 +65,7 @@ class Stack:
         until(has_started, "tandemctl dev to be ready", START_SECONDS)
 
     def stop(self) -> None:
-        if hasattr(self, "_dev"):
-            self._dev.stop()
+        assert self._dev.stop() == 0, log_tail(self._dev.log)
 
     def token(self, *roles: str, subject: str = "test", divisions: Sequence[str] = ("*",)) -> str:
         return sign_token(self.directory / "certs", subject, roles, divisions)
