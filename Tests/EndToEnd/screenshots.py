@@ -1,5 +1,7 @@
 """Renews the pictures in docs/images (`make screenshots`) by playing a few chats of the sample's shop."""
 
+from datetime import UTC, datetime
+
 from playwright.sync_api import Page, expect
 
 from support.browser import PHONE, People, chromium
@@ -11,7 +13,8 @@ from support.visitor import Visitor
 from support.widget_page import WidgetPage
 
 IMAGES = ROOT / "docs/images"
-SCALE = 2
+# Twice the pixels, and a time zone in which it is mid-morning now. Etc/GMT+N is N hours behind UTC.
+SCREEN = {"device_scale_factor": 2, "timezone_id": f"Etc/GMT{(datetime.now(UTC).hour + 2) % 24 - 12:+d}"}
 
 
 def save(page: Page, name: str) -> None:
@@ -29,36 +32,36 @@ def other_customer(stack: Stack, name: str, email: str, topic: str, text: str) -
 
 
 def play(stack: Stack, people: People) -> None:
-    desktop = DesktopPage(people.signed_in(stack.sample_user("alex"), device_scale_factor=SCALE)).go_on_queue()
+    desktop = DesktopPage(people.signed_in(stack.sample_user("alex"), **SCREEN)).go_on_queue()
 
-    tom = other_customer(stack, "Tom Becker", "tom@example.com", "returns", "My boots are half a size too small.")
+    tom = other_customer(stack, "Tom Becker", "tom@example.com", "returns", "My boots are one size too small.")
     desktop.accept_offer("Tom")
-    desktop.send("Hi Tom, I can see your return request. Shall I send size 10.5 in exchange?")
+    desktop.send("Hi Tom, I can see your return request. Shall I send size 45 in exchange?")
     stack.advance(minutes=2)
     priya = other_customer(stack, "Priya Nair", "priya@example.com", "advice", "Is the Traverse 38 enough for 3 days?")
     desktop.accept_offer("Priya")
     desktop.send("It is, if you stay in huts. Will you carry a tent?")
     stack.advance(minutes=1)
 
-    shop = people.anonymous(device_scale_factor=SCALE, viewport={"width": 1280, "height": 800})
+    shop = people.anonymous(**SCREEN)
     widget = (
         WidgetPage(shop).visit(stack.url, "demo").start("Maya Lindqvist", "maya@example.com", "Orders and delivery")
     )
-    widget.send("Hi, my rain jacket still hasn't arrived, and I leave for Mount Hood on Saturday.")
+    widget.send("My rain jacket hasn't arrived, and I leave for Scotland on Saturday.")
     desktop.accept_offer("Maya")
     stack.advance(seconds=30)
-    desktop.send("Sorry about that, Maya. Is it the Alder jacket from order FW-23881?")
+    desktop.send("Sorry, Maya. Is that the Alder jacket you ordered last week?")
     expect(widget.texts("agent")).to_have_count(1)
     stack.advance(seconds=40)
     widget.send("Yes. The tracking page hasn't changed for four days.")
     stack.advance(seconds=50)
-    desktop.write("Internal note", "Northline has lost the parcel. Claim opened; the replacement goes by express.")
-    desktop.write("Reply", "I've sent you a new one by express. It will arrive tomorrow before noon.")
+    desktop.write("Internal note", "Northline has lost the parcel. I have opened a claim.")
+    desktop.write("Reply", "A new one is on its way. You will have it tomorrow by noon.")
     expect(widget.texts("agent")).to_have_count(2)
     stack.advance(seconds=20)
     widget.send("That's a relief, thank you!")
     expect(desktop.texts("customer")).to_have_count(3)
-    tom.say("Yes please, 10.5 would be great.")
+    tom.say("Yes please, 45 would be great.")
     expect(desktop.work.filter(has_text="Tom")).to_contain_text("Yes please")
     # The desktop reads the server's clock when it loads.
     desktop.page.reload()

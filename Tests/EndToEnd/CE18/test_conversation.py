@@ -13,7 +13,7 @@ from support.visitor import message
 from support.waiting import until_equal
 from support.widget_page import WidgetPage
 
-MEGABYTE_OF_TEXT = "word " * 200_000
+MEGABYTE_OF_TEXT = ("word " * 4000 + "\n") * 50
 MARKUP = "<script>window.wasRun = true</script><img src=x onerror='window.wasRun = true'><b>bold</b>"
 
 

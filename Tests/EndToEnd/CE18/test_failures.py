@@ -1,15 +1,20 @@
 """CE18, chat routing: a chat on three nodes while processes die."""
 
 import itertools
+import threading
+import uuid
+from concurrent.futures import ThreadPoolExecutor
 
+import httpx
 from playwright.sync_api import expect
 
 from support.browser_chat import connect_chat
 from support.centre import Centre
 from support.fixtures import own_stack
 from support.instance import Instance
-from support.shards import leader_of, move_leader
-from support.waiting import until_equal
+from support.shards import leader_of, move_leader, shard_of
+from support.visitor import message
+from support.waiting import until, until_equal
 
 stack = own_stack(nodes=3)
 
@@ -75,3 +80,68 @@ def test_a_chat_continues_when_its_node_and_then_the_applications_are_killed(sta
     assert len(centre.transcript(chat.id)) == 31
     assert centre.conversations(queue, 1) == [chat.id]
     assert centre.offers_made(chat.id) == [(chat.agent.id, "connected")]
+
+
+def send_until_accepted(api, path, body):
+    key = {"Idempotency-Key": uuid.uuid4().hex}
+
+    def attempt():
+        try:
+            response = api.request("POST", path, body, headers=key)
+        except httpx.TransportError:
+            return False
+        assert response.status_code in (201, 429, 503, 504), response.text
+        return response.is_success
+
+    until(attempt, f"{body} to be accepted")
+
+
+def test_requests_that_a_kill_interrupts_take_effect_once(stack, centre):
+    """Unlike people in browsers, these writers always have requests in flight when a process dies."""
+    chats = [centre.chat(name=f"Agent {number}") for number in range(4)]
+    sent = {(chat.id, side): [] for chat in chats for side in ("customer", "agent")}
+    stop = threading.Event()
+
+    def write(chat, side):
+        texts = sent[chat.id, side]
+        while not stop.is_set() and len(texts) < 300:
+            text = f"Message {len(texts)}"
+            if side == "customer":
+                send_until_accepted(chat.visitor.api, "/widget/messages", message(text))
+            else:
+                send_until_accepted(chat.agent.api, f"{chat.path}/messages", {"text": text})
+            texts.append(text)
+
+    def wait_for_progress():
+        before = {key: len(texts) for key, texts in sent.items()}
+        until(lambda: all(len(sent[key]) >= min(count + 3, 300) for key, count in before.items()), "all to write")
+
+    leader = leader_of(stack, chats[0].id)
+    with ThreadPoolExecutor(len(sent)) as pool:
+        writers = [pool.submit(write, chat, side) for chat in chats for side in ("customer", "agent")]
+        try:
+            wait_for_progress()
+            for victim in (leader, "apps"):
+                stack.kill(victim)
+                wait_for_progress()
+        finally:
+            stop.set()
+            for writer in writers:
+                writer.result()
+
+    stack.wait_until_ready()
+    for chat in chats:
+        transcript = centre.transcript(chat.id)[1:]
+        for side in ("customer", "agent"):
+            assert [text for sender, text in transcript if sender == side] == sent[chat.id, side]
+
+
+def test_these_tests_find_the_shard_of_a_conversation(stack, centre):
+    """The id of an event starts with the number of the shard that published it."""
+    chat = centre.chat()
+    chat.agent_socket.watch(chat.id)
+    chat.reply("Hello")
+
+    [event, *_] = until(lambda: [e for e in chat.agent_socket.events() if "messagePosted" in e["type"]], "an event")
+
+    assert event["id"].startswith(f"{shard_of(stack, chat.id)}-")

@@ -33,12 +33,7 @@ def centre(stack, site, apps):
         yield centre
 
 
-def advance(centre, seconds):
-    """Moves the clock through the instance under test, which otherwise follows up to a second later."""
-    centre.admin.post("/cluster/test-clock", {"advanceSeconds": seconds})
-
-
-def test_agents_keep_working_and_the_widget_recovers(centre, apps, postgres):
+def test_agents_keep_working_and_the_widget_recovers(stack, centre, apps, postgres):
     chat = centre.chat()
     visitor_socket = chat.visitor.connect()
     second = centre.visitor(chat.deployment).say("Hello too")
@@ -46,7 +41,7 @@ def test_agents_keep_working_and_the_widget_recovers(centre, apps, postgres):
 
     with postgres.stopped():
         # Beyond the 30 s for which a checked session is cached.
-        advance(centre, 60)
+        stack.advance(seconds=60)
         assert centre.accept(chat.agent) == second
         with EventSocket(chat.agent.api, "/session/events") as new_tab:
             new_tab.expect("ready")
@@ -72,24 +67,24 @@ def test_agents_keep_working_and_the_widget_recovers(centre, apps, postgres):
     assert PASSWORD not in apps.log.read_text()
 
 
-def test_agents_keep_working_while_the_database_does_not_respond(centre, postgres):
+def test_agents_keep_working_while_the_database_does_not_respond(stack, centre, postgres):
     chat = centre.chat()
 
     with postgres.frozen():
-        advance(centre, 60)
+        stack.advance(seconds=60)
         chat.reply("I am still here")
 
     assert chat.visitor.texts() == ["Hello", "I am still here"]
 
 
-def test_a_session_is_honoured_unchecked_for_12_hours(centre, postgres):
+def test_a_session_is_honoured_unchecked_for_12_hours(stack, centre, postgres):
     ann = centre.agent("Ann Lee")
     ann.go_off_queue()
 
     with postgres.stopped():
-        advance(centre, 11 * 3600)
+        stack.advance(hours=11, renew=False)
         assert ann.api.request("GET", f"/agents/{ann.id}").status_code == 200
-        advance(centre, 3660)
+        stack.advance(minutes=61, renew=False)
         refused(ann.api.request("GET", f"/agents/{ann.id}"), 503)
 
 

@@ -8,6 +8,7 @@ from support.api import Api, refused
 from support.centre import Centre
 from support.instance import Instance
 from support.postgres import Postgres
+from support.relay import Relay
 from support.sockets import EventSocket
 from support.users import COOKIE
 from support.visitor import Visitor, message
@@ -17,10 +18,16 @@ pytestmark = pytest.mark.moves_clock
 
 
 @pytest.fixture(scope="module")
-def instances(stack):
+def node(stack):
+    with Relay(stack.port + 1) as node:
+        yield node
+
+
+@pytest.fixture(scope="module")
+def instances(stack, node):
     """Both start at the same moment on an empty database, so they compete for the migrations."""
     with Postgres() as postgres, contextlib.ExitStack() as running:
-        instances = [Instance(stack, database={"url": postgres.url}) for _ in range(2)]
+        instances = [Instance(stack, database={"url": postgres.url}, cluster={"nodes": [node.url]}) for _ in range(2)]
         for instance in instances:
             instance.launch()
             running.push(instance)
@@ -99,13 +106,16 @@ def test_a_sign_out_and_a_change_of_configuration_reach_the_other_instance(centr
     refused(visitor.api.request("POST", "/widget/messages", message("Hello")), 403, "origin-not-allowed")
 
 
-def test_each_job_takes_effect_once(centre, second):
+def test_each_job_runs_once(stack, centre, second, node):
     deployment = centre.deployment(centre.queue(), disconnectSeconds=600)
     urls = [centre.url, second] * 10
     conversations = [Visitor(url, centre.origin, deployment).say("Hello") for url in urls]
+    node.sent.clear()
 
-    centre.admin.post("/cluster/test-clock", {"advanceSeconds": 601})
+    stack.advance(seconds=601)
 
     for conversation in conversations:
         centre.wait_for_state(conversation, "ended")
         assert centre.transcript(conversation) == [("customer", "Hello"), ("system", "The visitor left the chat.")]
+        # The cluster would hide a second run, because the job's requests are idempotent.
+        assert node.sent.count(f"POST /api/v1/conversations/{conversation}/messages".encode()) == 1

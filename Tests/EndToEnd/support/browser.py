@@ -32,7 +32,7 @@ def chromium() -> Iterator[Browser]:
         browser = playwright.chromium.launch(
             executable_path=path,
             headless=not is_headed,
-            args=["--disable-background-networking", "--no-proxy-server"],
+            args=["--disable-background-networking", "--no-proxy-server", "--font-render-hinting=none"],
         )
         with contextlib.closing(browser):
             yield browser

@@ -33,29 +33,34 @@ class Instance:
             "web": {"directory": str(WEB)},
             **settings,
         }
-        self._options = ["--test-clock"] * stack.has_test_clock
+        self._stack = stack
 
     def __enter__(self) -> Self:
         self.launch()
         try:
             self.wait_until_ready()
         except BaseException:
-            self.process.stop()
+            self._stop()
             raise
         return self
 
     def __exit__(self, *_: object) -> None:
-        status = self.process.stop()
+        status = self._stop()
         assert status == 0, f"tandem-apps ended with status {status}:\n{log_tail(self.log)}"
 
     def command(self) -> list[str | Path]:
         """Writes the configuration file and returns the command line."""
         file = self.directory / "apps.yaml"
         file.write_text(json.dumps(self.settings))
-        return [program("tandem-apps"), "--config", file, *self._options]
+        return [program("tandem-apps"), "--config", file, *["--test-clock"] * self._stack.has_test_clock]
 
     def launch(self) -> None:
         self.process = Child(self.command(), self.log)
+        self._stack.instance_urls.append(self.url)
+
+    def _stop(self) -> int:
+        self._stack.instance_urls.remove(self.url)
+        return self.process.stop()
 
     def wait_until_ready(self) -> None:
         def has_started() -> bool:

@@ -23,7 +23,7 @@ class Postgres:
         self._port = reserve_port()
         self.url = f"postgresql://tandem:{PASSWORD}@127.0.0.1:{self._port}/postgres"
         self._programs = max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: float(path.parent.name))
-        self._directory = temporary_folder("tandem-postgres-")
+        self._directory = temporary_folder()
         # PostgreSQL refuses to run as root.
         self._user = "postgres" if os.getuid() == 0 else None
 

@@ -27,10 +27,16 @@ def program(name: str) -> Path:
     return path
 
 
-def temporary_folder(prefix: str, on_disk: bool = False) -> Path:
+def temporary_folder(on_disk: bool = False) -> Path:
     """Creates a folder, in memory if there is room: a busy disk slows every commit and the clean-up."""
     has_room = MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > 4 * 2**30
-    return Path(tempfile.mkdtemp(prefix=prefix, dir=MEMORY if has_room and not on_disk else None))
+    parent = MEMORY if has_room and not on_disk else Path(tempfile.gettempdir())
+    # A run that was killed could not delete its folders.
+    for folder in parent.glob("tandem-test-run-*-*"):
+        owner = folder.name.split("-")[3]
+        if owner.isdecimal() and not psutil.pid_exists(int(owner)):
+            shutil.rmtree(folder, ignore_errors=True)
+    return Path(tempfile.mkdtemp(prefix=f"tandem-test-run-{os.getpid()}-", dir=parent))
 
 
 def is_running(process: psutil.Process) -> bool:

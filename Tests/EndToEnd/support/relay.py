@@ -9,11 +9,12 @@ from support.ports import new_client_address, reserve_port
 
 
 class Relay:
-    """Forwards connections from `url` to a port on loopback."""
+    """Forwards connections from `url` to a port on loopback, and records what the clients send in `sent`."""
 
     def __init__(self, target_port: int) -> None:
         self.port = reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
+        self.sent = bytearray()
         self._target = ("127.0.0.1", target_port)
         self._source = (new_client_address(), 0)
         self._lock = threading.Lock()
@@ -53,18 +54,19 @@ class Relay:
                 if self._is_cut:
                     return
                 self._connections.add(client)
-            responses = threading.Thread(target=_copy, args=(server, client), daemon=True)
+            responses = threading.Thread(target=_copy, args=(server, client, bytearray()), daemon=True)
             responses.start()
-            _copy(client, server)
+            _copy(client, server, self.sent)
             responses.join()
             with self._lock:
                 self._connections.remove(client)
 
 
-def _copy(source: socket.socket, sink: socket.socket) -> None:
+def _copy(source: socket.socket, sink: socket.socket, record: bytearray) -> None:
     with contextlib.suppress(OSError):
         sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         while data := source.recv(65536):
+            record += data
             sink.sendall(data)
     _shut_down(source)
     _shut_down(sink)

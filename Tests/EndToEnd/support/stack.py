@@ -29,9 +29,11 @@ class Stack:
         self.port = reserve_port([0, *numbers, *(LINK_OFFSET + number for number in numbers)])
         self.url = f"http://127.0.0.1:{self.port}"
         self.node_urls = {f"n{number}": f"http://127.0.0.1:{self.port + number}" for number in numbers}
-        self.directory = temporary_folder("tandem-stack-", on_disk)
+        self.directory = temporary_folder(on_disk)
         # The users of the running test, whose sessions `advance` renews.
         self.users: list[User] = []
+        # The addresses of further instances of the applications, whose clocks `advance` moves too.
+        self.instance_urls: list[str] = []
         self.has_test_clock = test_clock
         self._options = ["--nodes", str(nodes), *["--test-clock"] * test_clock, *["--sample"] * sample]
 
@@ -85,6 +87,9 @@ class Stack:
         total = seconds + 60 * minutes + 3600 * hours
         response = self.admin.request("POST", "/cluster/test-clock", {"advanceSeconds": total})
         assert response.is_success, f"{response.text} (does the stack have test_clock=True?)"
+        for url in self.instance_urls:
+            # An instance would otherwise follow up to a second later.
+            Api(url, self.token("admin")).post("/cluster/test-clock", {"advanceSeconds": 0})
         if renew and total >= 3600:
             for user in self.users:
                 user.renew_session()
