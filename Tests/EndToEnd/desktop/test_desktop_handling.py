@@ -146,3 +146,19 @@ def test_the_default_code_can_be_corrected_after_the_time_has_run_out(open_desk,
     expect(desk.ui.wrap_up_form.get_by_role("radio", name="No outcome")).to_be_checked()
     desk.ui.wrap_up("Solved")
     assert centre.conversation(conversation)["segments"][0]["wrapUpCode"] == codes[0]
+
+
+def test_a_customer_who_writes_again_during_wrap_up_is_answered_while_the_code_is_still_owed(open_desk, centre):
+    code = centre.wrap_up_code("Solved")
+    desk = open_desk(wrapUpCodes=[code], afterContactWork={"kind": "mandatory"})
+    desk.deployment = centre.deployment(desk.queue, mode="messaging", askName=True)
+    visitor, conversation = desk.chat()
+    desk.ui.send("Done.")
+    desk.ui.end()
+    expect(desk.ui.state).to_have_text("Wrap-up")
+    visitor.say("One more thing")
+    assert desk.ui.accept_offer("One more thing") == conversation
+    desk.ui.wrap_up("Solved")
+    desk.ui.send("Go ahead.")
+    desk.ui.expect_messages(["Hello", "Done.", "One more thing", "Go ahead."])
+    assert [segment.get("wrapUpCode") for segment in centre.conversation(conversation)["segments"]] == [code, None]

@@ -72,7 +72,9 @@ def test_auto_answered_work_opens_without_an_offer_to_accept(open_desk):
     until_equal(visitor.texts, ["Anybody there?", "Yes."])
 
 
-def test_calls_work_items_and_email_are_handled(desk, centre):
+def test_calls_callbacks_work_items_and_email_are_handled(open_desk, centre):
+    desk = open_desk(callback={"enabled": True})
+
     def take(path, body, about):
         conversation = centre.integration.post(path, {"queue": desk.queue, **body})["id"]
         assert desk.ui.accept_offer(about) == conversation
@@ -87,6 +89,11 @@ def test_calls_work_items_and_email_are_handled(desk, centre):
     call = take("/conversations", {"mediaType": "voice"}, "Incoming call")
     expect(desk.ui.conversation.get_by_role("tab")).to_have_text(["Internal note"])
     finish(call)
+
+    callback = take("/callbacks", {"number": "+442071234567"}, "+442071234567")
+    desk.ui.act("Customer reached")
+    expect(desk.ui.state).to_have_text("Active")
+    finish(callback)
 
     item = take("/workitems", {"name": "Check refund 77"}, "Check refund 77")
     finish(item)

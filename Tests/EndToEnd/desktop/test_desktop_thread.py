@@ -5,7 +5,7 @@ import re
 
 from playwright.sync_api import expect
 
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
 
@@ -17,11 +17,18 @@ DELIVER_FILE = """(element, [how, name, content]) => {
 }"""
 
 
+def wait_for_requests(page, requests, count):
+    """Playwright calls route handlers only while it is called itself, hence the title."""
+    until(lambda: page.title() and len(requests) >= count, f"{count} requests")
+
+
 def test_several_conversations_keep_their_unread_counts_and_drafts_across_a_reload(desk):
-    zoe, _ = desk.chat("First question")
+    zoe, first = desk.chat("First question")
     desk.ui.composer.fill("Half a reply to Zoe")
     desk.chat("Second question", name="Max Ito")
     desk.ui.composer.fill("Half a reply to Max")
+    desk.page.keyboard.insert_text("word " * 200_000)
+    expect(desk.ui.conversation.get_by_role("alert")).to_contain_text("too long")
     zoe.say("Are you there?")
     zoe.say("Hello?")
     row = desk.ui.work.filter(has_text="Zoe Park")
@@ -35,6 +42,14 @@ def test_several_conversations_keep_their_unread_counts_and_drafts_across_a_relo
     expect(desk.ui.composer).to_have_value("Half a reply to Zoe")
     expect(row).not_to_contain_text("unread")
     until_equal(lambda: zoe.status()["agentRead"], 3)
+
+    # Another agent who signs in at the same browser and takes over does not get Ann's draft.
+    bob = desk.centre.agent("Bob Stone", desk.queue)
+    desk.page.context.clear_cookies()
+    desk.ui.sign_in(bob.url, bob.username, bob.password).go_on_queue()
+    desk.agent.api.post(f"/conversations/{first}/transfer", {"agent": bob.id})
+    desk.ui.accept_offer("First question")
+    expect(desk.ui.composer).to_have_value("")
 
 
 def test_typing_and_read_marks_travel_both_ways(desk):
@@ -80,7 +95,7 @@ def test_replies_survive_lost_responses_and_a_reload_once_and_in_order(desk, cen
     desk.page.route("**/messages", lose_response)
     for text in ["One", "Two", "Two"]:
         desk.ui.send(text, wait=False)
-    until_equal(lambda: desk.page.title() and len(keys) >= 2, True)
+    wait_for_requests(desk.page, keys, 2)
     expect(desk.ui.unsent).to_have_count(2)
     desk.ui.expect_messages(["One", "Two", "Two"], "agent")
     assert len(set(keys)) == 1
@@ -112,7 +127,7 @@ def test_a_stalled_reply_is_retried_under_its_key_and_a_refused_one_says_why(des
     held = []
     desk.page.route("**/messages", lambda route: held.append(route))
     desk.ui.send("Too late", wait=False)
-    until_equal(lambda: desk.page.title() and len(held), 1)
+    wait_for_requests(desk.page, held, 1)
     visitor.api.post("/widget/end")
     centre.wait_for_state(conversation, "ended")
     held[0].continue_()

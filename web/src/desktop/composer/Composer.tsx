@@ -8,7 +8,7 @@ import { type ClipboardEvent, type KeyboardEvent, useRef, useState } from "react
 import { flushSync } from "react-dom";
 import { events, useSession } from "../../api";
 import { Banner, Button, Icon, IconButton, Tabs, useCommands } from "../../ui";
-import { composerKinds, type Refusal, sendRefusal } from "../model/composing";
+import { composerKinds, type Refusal, sendRefusal, tooLong } from "../model/composing";
 import { fileExtensions } from "../model/files";
 import { titleOf } from "../model/identity";
 import type { TextKind } from "../model/outgoing";
@@ -37,10 +37,10 @@ export function Composer({ work }: { work: Work }) {
   const isReply = kind === "reply";
   const isTouch = useMediaQuery("(pointer: coarse)");
   const entersLines = isTouch || (isReply && data.conversation?.mediaType === "email");
-  const field = useTextField(text, !isTouch);
   const filePicker = useRef<HTMLInputElement>(null);
   const [picker, setPicker] = useState<"slash" | "button">();
   const [refusal, setRefusal] = useState<Refusal>();
+  const field = useTextField(text, !isTouch, (length) => setRefusal(tooLong(kind, length)));
 
   const setText = (next: string) => {
     setRefusal(undefined);
@@ -53,9 +53,10 @@ export function Composer({ work }: { work: Work }) {
   const send = ({ allowPlaceholders = false } = {}) => {
     const attachments = isReply ? draft.attachments : [];
     const reason = sendRefusal(kind, draft, outbox.entries.get().length, allowPlaceholders);
-    setRefusal(reason);
     field.focus(reason?.placeholder);
-    if (reason || (!text.trim() && attachments.length === 0)) return;
+    if (!reason && !text.trim() && attachments.length === 0) return;
+    setRefusal(reason);
+    if (reason) return;
     outbox.add({ conversation: id, kind, text: text.trim(), attachments });
     updateDraft(isReply ? { reply: "", attachments: [], fileError: undefined } : { [kind]: "" });
   };

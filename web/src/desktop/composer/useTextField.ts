@@ -1,4 +1,8 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
+import { useLatest } from "../../state";
+
+/** Laying out a megabyte of text freezes the page for seconds, so a paste this far over every limit is cancelled. */
+const maxFieldLength = 100_000;
 
 interface Selection {
   start: number;
@@ -12,7 +16,7 @@ export function recoverFocus(): void {
 }
 
 /** Drives the composer's text area: it grows with its text, and takes the focus when a conversation opens. */
-export function useTextField(text: string, focusAtStart: boolean) {
+export function useTextField(text: string, focusAtStart: boolean, onOverflow: (length: number) => void) {
   const ref = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => {
     const field = ref.current;
@@ -26,6 +30,17 @@ export function useTextField(text: string, focusAtStart: boolean) {
     field.focus();
     field.setSelectionRange(field.value.length, field.value.length);
   }, [focusAtStart]);
+  const guard = useLatest((event: InputEvent) => {
+    const length = text.length + (event.data?.length ?? 0);
+    if (length <= maxFieldLength) return;
+    event.preventDefault();
+    onOverflow(length);
+  });
+  useEffect(() => {
+    const field = ref.current;
+    field?.addEventListener("beforeinput", guard);
+    return () => field?.removeEventListener("beforeinput", guard);
+  }, [guard]);
   return {
     ref,
     selection: (): Selection => ({ start: ref.current?.selectionStart ?? 0, end: ref.current?.selectionEnd ?? 0 }),

@@ -75,7 +75,7 @@ function ConsultBanner({ work }: { work: Work }) {
     </Button>
   ));
   return (
-    <Banner flush icon={consultIcon} action={buttons}>
+    <Banner flush icon={consultIcon} action={<div className="conversation-steps">{buttons}</div>}>
       {t(`consult.${phase}`, { agent })}
     </Banner>
   );

@@ -44,9 +44,13 @@ export function sendRefusal(
 ): Refusal | undefined {
   const text = draft[kind];
   const length = [...text.trim()].length;
-  if (length > maxTextLength[kind]) return { message: t("tooLong", { length, limit: maxTextLength[kind] }) };
+  if (length > maxTextLength[kind]) return tooLong(kind, length);
   if (queued >= maxOutgoing) return { message: t("outboxFull", { count: queued }) };
   if (kind === "reply" && draft.uploads.length > 0) return { message: t("stillUploading") };
   const placeholder = allowPlaceholders ? undefined : firstPlaceholder(text);
   return placeholder && { message: t("unfilled", { placeholder: placeholder.text }), placeholder };
+}
+
+export function tooLong(kind: TextKind, length: number): Refusal {
+  return { message: t("tooLong", { length, limit: maxTextLength[kind] }) };
 }
