@@ -63,15 +63,19 @@ async def _measure(centre: Centre, teams: list[Team]) -> list[Figure]:
         await asyncio.sleep(WARM_UP_SECONDS)
         run.ledger.is_measuring = True
         apps.cpu_percent()
+        psutil.cpu_percent()
         for elapsed in range(1, SECONDS + 1):
             await asyncio.sleep(1)
             if elapsed % 10 == 0:
                 progress(f"{elapsed} s, {run.ledger.sent} messages")
         run.ledger.is_measuring = False
-        processor = Figure("chat.apps.cpu_percent", apps.cpu_percent(), "% of a core")
+        processor = [
+            Figure("chat.apps.cpu_percent", apps.cpu_percent(), "% of a core"),
+            Figure("chat.machine.cpu_percent", psutil.cpu_percent(), "% of all cores"),
+        ]
         traffic.cancel()
         await _drain(run.ledger)
-        return [*_latencies(run.ledger), processor, *_memory(apps), *_counts(run.ledger)]
+        return [*_latencies(run.ledger), *processor, *_memory(apps), *_counts(run.ledger)]
 
 
 async def _connect(run: Run, centre: Centre, teams: list[Team]) -> list[Conversation]:

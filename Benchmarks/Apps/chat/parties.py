@@ -1,4 +1,4 @@
-"""The customers and agents of the benchmark. Through the applications they make the requests of the real clients."""
+"""The customers and agents of the benchmark. Through the applications they follow the real clients' protocol."""
 
 import asyncio
 import contextlib
