@@ -106,8 +106,8 @@ import Testing
         #expect(door.requests.isEmpty)
     }
 
-    @Test func `secrets differ, and so do their digests`() throws {
-        let secrets = try (0..<8).map { _ in JoinSecret.make() }
+    @Test func `secrets differ, and so do their digests`() {
+        let secrets = (0..<8).map { _ in JoinSecret.make() }
         #expect(Set(secrets).count == 8 && secrets.allSatisfy { $0.hasPrefix("tandem-join-") && $0.count == 76 })
         #expect(Set(secrets.map { JoinSecret.digest($0) }).count == 8)
     }

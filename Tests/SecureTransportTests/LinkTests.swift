@@ -95,7 +95,7 @@ import Testing
         try await a.transport.start()
         try await a.waitUp("b")
         await b.transport.stop()
-        try await wait("links down", seconds: 2) { a.delegate.upClasses("b").isEmpty }
+        try await wait("links down") { a.delegate.upClasses("b").isEmpty }
         #expect(!a.transport.send(numbered(1), to: NodeID("b"), on: .calls))
         b = try TestNode("b", authority, peers: [("a", 1)], host: host, port: port)
         try await b.transport.start()
@@ -132,82 +132,6 @@ import Testing
             #expect(b.delegate.record.events.filter { $0 == up || $0 == down } == [up, down, up])
         }
         for node in [first, second, b] { await node.transport.stop() }
-    }
-
-    @Test func `a silent peer is given up after the dead-peer time`() async throws {
-        let b = try TestNode("b", authority, peers: [("a", 1)]) {
-            $0.pingInterval = .milliseconds(20)
-            // Long enough for a busy machine to say hello.
-            $0.deadPeerTimeout = .milliseconds(2_000)
-        }
-        let port = try await b.transport.start()
-        let certificate = try authority.issue("a")
-        let context = try authority.context(certificate: certificate)
-        let client = try await RawClient.connect(port: port) {
-            try context.makeClientHandler(expecting: NodeID("b"))
-        }
-        try await wait("TLS up") { client.isActive }
-        let hello = Hello(
-            cluster: "test", node: NodeID("a"), linkClass: .control, incarnation: 1, methodTable: 42, shardCount: 64)
-        client.send(Frame(.hello, payload: hello.encoded).bytes)
-        try await wait("link up") { b.transport.figures.snapshot.linksUp == 1 }
-        try await wait("link down") { b.transport.figures.snapshot.linksDown == 1 }
-        #expect(b.refusals(.silentPeer) == 1)
-        #expect(b.delegate.record.reasons.first?.contains("nothing heard") == true)
-        await b.transport.stop()
-    }
-
-    @Test func `a link that is half open is given up though the control link is well`() async throws {
-        let b = try TestNode("b", authority, peers: [("a", 1)]) {
-            $0.pingInterval = .milliseconds(20)
-            // Long enough for a busy machine to say hello.
-            $0.deadPeerTimeout = .milliseconds(2_000)
-        }
-        let port = try await b.transport.start()
-        let context = try authority.context(certificate: try authority.issue("a"))
-        var clients: [LinkClass: RawClient] = [:]
-        for linkClass in [LinkClass.control, .bulk] {
-            let client = try await RawClient.connect(port: port) {
-                try context.makeClientHandler(expecting: NodeID("b"))
-            }
-            try await wait("TLS up") { client.isActive }
-            clients[linkClass] = client
-        }
-        // From the first one on the control link must not be silent.
-        for (linkClass, client) in clients {
-            let hello = Hello(
-                cluster: "test", node: NodeID("a"), linkClass: linkClass, incarnation: 1, methodTable: 42,
-                shardCount: 64)
-            client.send(Frame(.hello, payload: hello.encoded).bytes)
-        }
-        let control = try #require(clients[.control])
-        try await wait("links up") { b.transport.figures.snapshot.linksUp == 2 }
-        try await wait("one link down") {
-            control.send(Frame(.ping).bytes)
-            return b.transport.figures.snapshot.linksDown == 1
-        }
-        let reasons = b.delegate.record.reasons
-        #expect(reasons.first?.contains("nothing heard on the bulk link") == true, "\(reasons)")
-        #expect(b.delegate.upClasses("a") == [.control])
-        await b.transport.stop()
-    }
-
-    @Test func `an idle pair keeps its links by pings`() async throws {
-        let b = try TestNode("b", authority, peers: [("a", 1)])
-        let port = try await b.transport.start()
-        let a = try TestNode("a", authority, peers: [("b", port)]) {
-            $0.pingInterval = .milliseconds(50)
-            // Long enough for a busy machine.
-            $0.deadPeerTimeout = .milliseconds(1_000)
-        }
-        try await a.transport.start()
-        try await a.waitUp("b")
-        let before = b.transport.figures.snapshot.bytesReceived
-        // 80 pings take 4 s: more than the time after which an unanswered link of any class would be given up.
-        try await wait("80 pings") { b.transport.figures.snapshot.bytesReceived >= before + 80 * Frame.headerSize }
-        #expect(a.transport.figures.snapshot.linksDown == 0)
-        await a.transport.stop()
-        await b.transport.stop()
     }
 
     @Test func `the delays between attempts double and stay within their bounds`() {

@@ -250,20 +250,30 @@ import Testing
         try await expectUnharmed(b, port: port)
     }
 
-    @Test func `a client that says nothing is closed in time, and too many of them at once`() async throws {
+    private func silentClients(_ count: Int, port: Int) async throws -> [RawClient] {
+        var clients: [RawClient] = []
+        for _ in 0..<count { clients.append(try await RawClient.connect(port: port, tls: nil)) }
+        return clients
+    }
+
+    @Test func `a client that says nothing is closed in time, and its place is free again`() async throws {
         let b = try nodeB {
-            // Long enough for all six to connect on a busy machine before the first is closed.
-            $0.handshakeTimeout = .seconds(6)
+            $0.handshakeTimeout = .seconds(1)
             $0.unverifiedLimit = 4
         }
         let port = try await b.transport.start()
-        let clients = try await withThrowingTaskGroup(of: RawClient.self) { group in
-            for _ in 0..<6 { group.addTask { try await RawClient.connect(port: port, tls: nil) } }
-            return try await group.reduce(into: []) { $0.append($1) }
-        }
-        try await wait("two refused") { b.refusals(.tooManyConnections) == 2 }
+        let clients = try await silentClients(4, port: port)
         try await wait("four timed out") { b.refusals(.handshakeTimeout) == 4 }
         try await wait("all closed") { clients.allSatisfy(\.isClosed) }
+        try await expectUnharmed(b, port: port)
+    }
+
+    @Test func `unverified clients beyond the limit are closed at once`() async throws {
+        let b = try nodeB { $0.unverifiedLimit = 4 }
+        let port = try await b.transport.start()
+        let clients = try await silentClients(6, port: port)
+        try await wait("two refused") { b.refusals(.tooManyConnections) == 2 && clients.count(where: \.isClosed) == 2 }
+        for client in clients { client.close() }
         try await expectUnharmed(b, port: port)
     }
 

@@ -31,12 +31,16 @@ struct CapturingLog: LogHandler {
 }
 
 /// A transport with its recorder, on loops shared by all tests; one loop per class unless told otherwise.
+///
+/// Silence is measured on a manual clock and handshakes outlast any test, so a slow machine never closes a link.
 struct TestNode: Sendable {
     static let loops: [any EventLoop] = Array(MultiThreadedEventLoopGroup(numberOfThreads: 3).makeIterator())
 
     let transport: TLSTransport
     let delegate: RecordingDelegate
     let log = CapturingLog.Lines()
+    private let clock = ManualClock()
+    private let pingInterval: TimeAmount
 
     init(
         _ name: String, _ authority: TestAuthority, peers: [(String, Int)], host: String = "127.0.0.1", port: Int = 0,
@@ -52,7 +56,10 @@ struct TestNode: Sendable {
             peers: peers.map { TLSTransport.Peer(NodeID($0.0), host: host, port: $0.1) }, randomSeed: 1)
         configuration.firstReconnectDelay = .milliseconds(20)
         configuration.longestReconnectDelay = .milliseconds(200)
+        configuration.handshakeTimeout = .seconds(600)
+        configuration.silenceClock = { [clock] in clock.now }
         configure(&configuration)
+        pingInterval = .microseconds(configuration.pingInterval.microseconds)
         let lines = log
         self.delegate = delegate
         transport = TLSTransport(
@@ -74,6 +81,22 @@ struct TestNode: Sendable {
         try await a.waitUp("b")
         try await b.waitUp("a")
         return (a, b)
+    }
+
+    /// Advances the clock, and returns once the transport has checked its links at the new time and acted on that.
+    func advanceClock(by amount: TimeAmount) async throws {
+        try await Self.drainLoops()
+        clock.advance(by: amount)
+        // A loop runs timers in the order of their deadlines, so the next check comes before this task.
+        let loop = Self.loops[Int(LinkClass.control.rawValue)]
+        let delay = pingInterval * 2
+        try await loop.flatSubmit { loop.scheduleTask(in: delay) {}.futureResult }.get()
+        try await Self.drainLoops()
+    }
+
+    /// Returns when every loop has finished the work that it has now.
+    private static func drainLoops() async throws {
+        for loop in loops { try await loop.submit {}.get() }
     }
 
     func waitUp(_ peer: String) async throws {

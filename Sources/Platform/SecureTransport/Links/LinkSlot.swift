@@ -1,4 +1,5 @@
 import Cluster
+import Cryptography
 import NIOCore
 import NIOPosix
 import Primitives
@@ -18,7 +19,7 @@ final class LinkSlot: Sendable {
     let loop: any EventLoop
     let pulse: PeerPulse
     /// Of this link alone.
-    let heard = PeerPulse()
+    let heard: PeerPulse
     /// Where it is dialled from the next time on.
     var peer: TLSTransport.Peer {
         get { place.withLock { $0 } }
@@ -62,6 +63,7 @@ final class LinkSlot: Sendable {
         self.pulse = pulse
         self.environment = environment
         let configuration = environment.configuration
+        heard = PeerPulse(now: configuration.silenceClock)
         let name = StableHash.of("\(peer.node)/\(linkClass)")
         let backoff = Backoff(
             first: configuration.firstReconnectDelay, longest: configuration.longestReconnectDelay,

@@ -13,7 +13,7 @@ final class PeerLinks: Sendable {
     init(peer: TLSTransport.Peer, loop: (LinkClass) -> any EventLoop, environment: LinkEnvironment) {
         node = peer.node
         self.environment = environment
-        let pulse = PeerPulse()
+        let pulse = PeerPulse(now: environment.configuration.silenceClock)
         self.pulse = pulse
         slots = LinkClass.allCases.map { linkClass in
             LinkSlot(peer: peer, linkClass: linkClass, loop: loop(linkClass), pulse: pulse, environment: environment)

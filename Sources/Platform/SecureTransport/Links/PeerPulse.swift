@@ -3,10 +3,16 @@ import Synchronization
 
 /// When something was last heard: of a peer on its control link, for all its links; or on one link.
 final class PeerPulse: Sendable {
-    private let last = Mutex(NIODeadline.now())
+    private let now: @Sendable () -> NIODeadline
+    private let last: Mutex<NIODeadline>
+
+    init(now: @escaping @Sendable () -> NIODeadline) {
+        self.now = now
+        last = Mutex(now())
+    }
 
     /// Bytes came, or a link came up.
-    func beat() { last.withLock { $0 = .now() } }
+    func beat() { last.withLock { $0 = now() } }
 
-    var silence: TimeAmount { last.withLock { NIODeadline.now() - $0 } }
+    var silence: TimeAmount { last.withLock { now() - $0 } }
 }

@@ -1,5 +1,6 @@
 public import Cryptography
 public import Cluster
+public import NIOCore
 public import Primitives
 
 extension TLSTransport {
@@ -76,6 +77,8 @@ extension TLSTransport {
         public var pingInterval = Span.seconds(1)
         /// All links of a peer are closed when its control link has been silent for so long.
         public var deadPeerTimeout = Span.seconds(5)
+        /// The monotonic clock that measures how long a link has been silent. Tests supply one that they advance.
+        public var silenceClock: @Sendable () -> NIODeadline = { .now() }
         /// Limit of TCP connect, of the TLS handshake, and of the hello after it, each.
         public var handshakeTimeout = Span.seconds(10)
         public var firstReconnectDelay = Span.milliseconds(100)
