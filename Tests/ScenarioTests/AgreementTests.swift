@@ -25,10 +25,8 @@ import Testing
     private static let tiny = ScenarioGenerator.Size(agents: 8, interactions: 20, queues: 2, reserves: true)
 
     /// SEED=199 or SEED=-11, which stands for a large one, plays this alone.
-    @Test(.enabled(if: ProcessInfo.processInfo.environment["SEED"] != nil)) func `both come to the same on one seed`()
-        throws
-    {
-        let seed = try #require(Int64(ProcessInfo.processInfo.environment["SEED"] ?? ""))
+    @Test func `both come to the same on one seed`() throws {
+        let seed = try #require(Int64(ProcessInfo.processInfo.environment["SEED"] ?? "199"))
         try Self.compare(seed.magnitude, seed < 0 ? ScenarioGenerator.Size() : Self.tiny)
     }
 

@@ -44,8 +44,20 @@ import Testing
     }
 
     @Test func `files have at most 400 lines`() {
-        let findings = Self.findings(Self.project.swift, CodeRules.overlong)
+        let files = Self.project.files.filter(CodeRules.hasLineLimit)
+        for suffix in [".swift", ".ts", ".tsx", ".css", ".py", "Scripts/test"] {
+            #expect(files.contains { $0.path.hasSuffix(suffix) }, "no file ends in \(suffix)")
+        }
+        let findings = Self.findings(files, CodeRules.overlong)
         #expect(findings.isEmpty, "\(findings.report)")
+    }
+
+    @Test func `build output, installed packages and caches are not read`() {
+        for path in ["web/dist", "web/node_modules", ".ruff_cache", "Tests/EndToEnd/.pytest_cache", ".build-fuzz"] {
+            #expect(Project.isToolOutput(path), "\(path)")
+        }
+        #expect(!Project.isToolOutput("web/src"))
+        #expect(!Self.project.paths.contains { $0.hasPrefix("web/node_modules") || $0.hasPrefix("web/dist") })
     }
 
     @Test func `no file names a place of one machine`() {

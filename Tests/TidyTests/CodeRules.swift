@@ -1,6 +1,10 @@
 /// What code may not contain.
 enum CodeRules {
     static let lineLimit = 400
+    /// A generated file, and two scripts that were written when the limit applied only to Swift.
+    private static let longFiles: Set<String> = [
+        "web/src/api/generated.ts", "docs/models/offer-model.py", "Benchmarks/bench-failover",
+    ]
     /// A proof stands at most so many lines above what it proves.
     private static let proofDistance = 12
 
@@ -45,6 +49,7 @@ enum CodeRules {
         let banned: [(Regex<Substring>, String)] = [
             (/\btry!/, "try!"), (/\bas!/, "as!"), (/\bnonisolated\s*\(\s*unsafe\s*\)/, "nonisolated(unsafe)"),
         ]
+        guard file.mentions("try!", "as!", "nonisolated(", "nonisolated (") else { return [] }
         return file.codeLines.enumerated().flatMap { index, line in
             banned.filter { line.contains($0.0) }.map { Finding(file.path, index + 1, "\($0.1) is not allowed") }
         }
@@ -52,6 +57,7 @@ enum CodeRules {
 
     /// `@unchecked Sendable` without a word on why it is safe.
     static func unproven(in file: ProjectFile) -> [Finding] {
+        guard file.mentions("@unchecked") else { return [] }
         let lines = file.lines
         return file.codeLines.enumerated().compactMap { index, line in
             guard line.contains(/@unchecked\s+Sendable/) else { return nil }
@@ -71,9 +77,16 @@ enum CodeRules {
 
     /// Work that was left for later belongs into an issue.
     static func leftovers(in file: ProjectFile) -> [Finding] {
-        file.lines.enumerated().compactMap { index, line in
+        guard file.mentions("TODO", "FIXME", "XXX") else { return [] }
+        return file.lines.enumerated().compactMap { index, line in
             line.contains(/\b(?:TODO|FIXME|XXX)\b/) ? Finding(file.path, index + 1, "left for later") : nil
         }
+    }
+
+    /// Whether the line limit applies, which it does to Swift, TypeScript, CSS and Python.
+    static func hasLineLimit(_ file: ProjectFile) -> Bool {
+        let isCode = file.isPython || [".swift", ".ts", ".tsx", ".css"].contains { file.path.hasSuffix($0) }
+        return isCode && !longFiles.contains(file.path)
     }
 
     static func overlong(_ file: ProjectFile) -> [Finding] {
@@ -84,8 +97,9 @@ enum CodeRules {
     /// Places of one machine; written in pieces, so that this file does not break its own rule.
     static func machinePaths(in file: ProjectFile) -> [Finding] {
         let folders = ["work", "home", "root", "Users", "tmp", "var/folders"].map { "/\($0)/" }
-        let slashed = file.lines.enumerated().filter { $0.element.utf8.contains(UInt8(ascii: "/")) }
-        return slashed.flatMap { index, line in
+            .filter { file.mentions($0) }
+        guard !folders.isEmpty else { return [] }
+        return file.lines.enumerated().flatMap { index, line in
             folders.filter { startsPath($0, in: line) }
                 .map { Finding(file.path, index + 1, "the path of a machine, \($0)") }
         }

@@ -49,7 +49,7 @@ enum DocumentRules {
 
     /// Paths of this project in inline code that are not there. Patterns (`*`, `<…>`, `{…}`) are passed over.
     static func deadPaths(in file: ProjectFile, paths: Set<String>) -> [Finding] {
-        let tops = ["Sources/", "Tests/", "Scripts/", "docs/", "cluster-config/", "Benchmarks/", ".ci/"]
+        let tops = ["Sources/", "Tests/", "Scripts/", "docs/", "cluster-config/", "Benchmarks/", ".ci/", "web/src/"]
         return code(in: file).flatMap { line, text in
             text.split(whereSeparator: { " ,;()".contains($0) })
                 .filter { word in tops.contains { word.hasPrefix($0) } }

@@ -18,6 +18,33 @@ import Testing
         #expect(Project.shared.targets == ImportTable.rows.keys.sorted())
     }
 
+    @Test func `the applications and the SDK import nothing of the cluster`() {
+        let project = Project.shared
+        let cluster = Set(["Platform", "Domain", "Node", "Lab"].flatMap(project.targets(inGroup:)))
+        let applications = project.targets(inGroup: "Apps")
+        #expect(cluster.contains("Routing") && applications.contains("AppCore"))
+        for target in applications + ["TandemSDK"] {
+            #expect(ImportTable.rows[target] != nil, "\(target) has no row")
+            let forbidden = Self.reachable(from: target, in: ImportTable.rows).intersection(cluster)
+            #expect(forbidden.isEmpty, "\(target) may use the cluster only through its HTTP API")
+        }
+    }
+
+    @Test func `an import through another target is found`() {
+        let rows = ["App": ImportTable.Row(2, "Tool"), "Tool": ImportTable.Row(1, "Routing Yams")]
+        #expect(Self.reachable(from: "App", in: rows) == ["Tool", "Routing", "Yams"])
+    }
+
+    /// Returns the modules that `target` may import, directly or through other targets.
+    private static func reachable(from target: String, in rows: [String: ImportTable.Row]) -> Set<String> {
+        var found: Set<String> = []
+        var pending = [target]
+        while let next = pending.popLast() {
+            pending += (rows[next]?.imports ?? []).filter { found.insert($0).inserted }
+        }
+        return found
+    }
+
     @Test func `acceptance tests know the product by its HTTP API alone`() {
         let files = Project.shared.swift.filter { $0.path.hasPrefix("Tests/Acceptance") }
         let findings = files.flatMap { ImportTable.productImports(in: $0) }

@@ -6,7 +6,9 @@ struct Project: Sendable, CustomTestStringConvertible {
     static let shared = Project()
 
     /// Only these are text that people write.
-    private static let extensions: Set<String> = ["swift", "md", "yaml", "csv", "py", "h", "modulemap", "erl", ""]
+    private static let extensions: Set<String> = [
+        "swift", "md", "yaml", "csv", "py", "h", "modulemap", "erl", "ts", "tsx", "css", "html", "toml", "ini", "",
+    ]
 
     let root: URL
     let files: [ProjectFile]
@@ -24,7 +26,7 @@ struct Project: Sendable, CustomTestStringConvertible {
             let url = folder.isEmpty ? root : root.appending(path: folder)
             for name in ((try? manager.contentsOfDirectory(atPath: url.path)) ?? []).sorted() {
                 let path = folder.isEmpty ? name : "\(folder)/\(name)"
-                if Self.isForeign(name) { continue }
+                if Self.isToolOutput(path) { continue }
                 paths.insert(path)
                 var isFolder: ObjCBool = false
                 _ = manager.fileExists(atPath: root.appending(path: path).path, isDirectory: &isFolder)
@@ -41,9 +43,11 @@ struct Project: Sendable, CustomTestStringConvertible {
         self.paths = paths
     }
 
-    /// What tools make, not people.
-    private static func isForeign(_ name: String) -> Bool {
-        name.hasPrefix(".build") || [".git", ".run", ".swiftpm", "Package.resolved", "__pycache__"].contains(name)
+    /// Whether a tool creates this file or folder: build output, installed packages and caches.
+    static func isToolOutput(_ path: String) -> Bool {
+        let name = path.split(separator: "/").last ?? ""
+        return path == "web/dist" || name.hasPrefix(".build") || (name.hasPrefix(".") && name.hasSuffix("_cache"))
+            || [".git", ".run", ".swiftpm", "Package.resolved", "__pycache__", "node_modules"].contains(name)
     }
 
     var testDescription: String { "the project" }
@@ -57,6 +61,12 @@ struct Project: Sendable, CustomTestStringConvertible {
     }
 
     var targets: [String] { targetFolders.compactMap { $0.split(separator: "/").last.map(String.init) }.sorted() }
+
+    /// Returns the targets in `Sources/<group>`.
+    func targets(inGroup group: String) -> [String] {
+        let prefix = "Sources/\(group)/"
+        return targetFolders.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+    }
 
     func file(_ path: String) -> ProjectFile? { files.first { $0.path == path } }
 }

@@ -1,3 +1,4 @@
+import Glibc
 import Testing
 
 /// A text file of the project.
@@ -17,6 +18,11 @@ struct ProjectFile: Sendable, CustomTestStringConvertible {
     var testDescription: String { path }
     var lines: [Substring] { text.split(separator: "\n", omittingEmptySubsequences: false) }
     var codeLines: [Substring] { code.split(separator: "\n", omittingEmptySubsequences: false) }
+
+    /// Whether the text contains any of the words. Rules call this first because regular expressions are slow.
+    func mentions(_ words: String...) -> Bool { words.contains { strstr(text, $0) != nil } }
+
+    var isPython: Bool { path.hasSuffix(".py") || text.hasPrefix("#!/usr/bin/env python") }
 
     /// `Cluster` for `Sources/Platform/Cluster/Actors/Shard.swift`; nil outside Sources.
     var target: String? {
