@@ -138,4 +138,31 @@ import OperatorCommands
         let both = text.replacing("New", with: "New, members: []")
         #expect(throws: CentreFile.Failure.self) { try CentreFile(yaml: both) }
     }
+
+    @Test func `the kinds of the applications are written after the queues that they name`() async throws {
+        _ = try await apply(
+            """
+            webDeployments: [{id: d, name: D, topics: [{id: a, label: A, queue: q}]}]
+            standardResponses: [{id: s, name: S, text: Hello}]
+            roles: [{id: r, name: R}]
+            queues: [{id: q, name: Q}]
+            """)
+        #expect(
+            api.puts == ["queues/q", "roles/r", "standard-responses/s", "web-deployments/d"].map { "/api/v1/" + $0 })
+    }
+
+    @Test func `a new order of topics is a change`() async throws {
+        _ = try await apply("webDeployments: [{id: d, topics: [{id: a, label: A}, {id: b, label: B}]}]")
+        let summary = try await apply("webDeployments: [{id: d, topics: [{id: b, label: B}, {id: a, label: A}]}]")
+        #expect(summary.changed == 1)
+    }
+
+    @Test func `a kind of the applications that is sent to a node names the remedy`() async throws {
+        api.answer("PUT", "/api/v1/roles/r", 404)
+        let summary = try await apply("roles: [{id: r, name: R}]")
+        #expect(
+            summary.results.map(\.outcome) == [
+                .refused(["this server has no roles; name the address of tandem-apps with --server"])
+            ])
+    }
 }

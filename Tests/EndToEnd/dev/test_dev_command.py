@@ -1,0 +1,86 @@
+"""`tandemctl dev` with real nodes, applications and PostgreSQL: the sample, restarts, signals and refusals."""
+
+import json
+import signal
+import subprocess
+
+import psutil
+
+from support.fixtures import own_stack
+from support.ports import reserve_port
+from support.processes import WEB, is_running, program
+from support.stack import LINK_OFFSET, START_SECONDS
+from support.visitor import Visitor
+from support.waiting import until
+
+stack = own_stack(sample=True)
+
+
+def refusal(directory, port, *options):
+    """Runs a `tandemctl dev` that must fail, and returns its error output."""
+    command = [program("tandemctl"), "dev", "--dir", directory, "--port", str(port), "--web", WEB, *options]
+    result = subprocess.run(command, capture_output=True, text=True, timeout=START_SECONDS, check=False)
+    assert result.returncode == 1, result.stdout + result.stderr
+    return result.stderr
+
+
+def supervisor(stack):
+    return stack.process("dev")
+
+
+def test_every_topic_of_the_shop_reaches_the_agent_who_is_on_queue(stack, centre):
+    sam = stack.sample_user("sam")
+    centre.connect(sam)
+    sam.go_on_queue()
+    for topic in stack.admin.get("/web-deployments/demo")["topics"]:
+        visitor = Visitor(stack.url, stack.url, "demo", topic=topic["id"], name="Maya", email="maya@example.com")
+        conversation = visitor.say("Hello")
+        assert centre.accept(sam) == conversation
+        assert visitor.texts()[0].startswith("Welcome back to Fernway")
+        journey = sam.api.get(f"/conversations/{conversation}/journey")["items"]
+        assert "order.shipped" in [event["type"] for event in journey]
+
+
+def test_a_used_folder_or_port_is_refused(stack, tmp_path):
+    assert f"Another tandemctl dev (process {supervisor(stack).pid})" in refusal(stack.directory, stack.port)
+    assert f"Port {stack.port}, needed for the web app, is in use" in refusal(tmp_path, stack.port)
+    stack.wait_until_ready()
+
+
+def test_a_child_that_cannot_start_stops_the_others_and_shows_its_log(tmp_path):
+    (tmp_path / "apps").write_text("a file where the applications need a folder")
+    error = refusal(tmp_path, reserve_port([0, 1, LINK_OFFSET + 1]))
+    assert "before it was ready" in error
+    assert f"The end of {tmp_path}/apps.log" in error
+    assert not [p for p in psutil.process_iter(["cmdline"]) if f"{tmp_path}/n1.yaml" in (p.info["cmdline"] or [])]
+
+
+def test_a_killed_supervisor_leaves_no_process_and_changes_survive(stack):
+    logins = (stack.directory / "logins.json").read_text()
+    stack.admin.delete("/standard-responses/goodbye")
+    stack.admin.put("/skills/orders", {"name": "Parcels"})
+    descendants = supervisor(stack).children(recursive=True)
+    assert {"tandem-node", "tandem-apps", "postgres"} <= {process.name() for process in descendants}
+
+    supervisor(stack).send_signal(signal.SIGKILL)
+    until(lambda: not any(map(is_running, descendants)), "the children to stop")
+    assert "was created with --nodes 1, not 3" in refusal(stack.directory, stack.port, "--nodes", "3")
+    stack.start()
+
+    assert (stack.directory / "logins.json").read_text() == logins
+    assert stack.admin.request("GET", "/standard-responses/goodbye").status_code == 404
+    assert stack.admin.get("/skills/orders")["name"] == "Parcels"
+
+
+def test_lost_logins_are_replaced_after_an_interrupt(stack):
+    file = stack.directory / "logins.json"
+    before = json.loads(file.read_text())
+    supervisor(stack).send_signal(signal.SIGINT)
+    until(lambda: "Tandem has stopped" in (stack.directory / "dev.log").read_text(), "tandemctl dev to stop")
+    stack.stop()
+    file.unlink()
+    stack.start()
+
+    assert json.loads(file.read_text())["alex"]["password"] != before["alex"]["password"]
+    assert stack.sample_user("alex").name == "Alex Rivera"
+    assert file.stat().st_mode & 0o777 == 0o600
