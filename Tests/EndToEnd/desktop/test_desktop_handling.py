@@ -109,7 +109,7 @@ def test_a_typed_email_is_unverified_and_an_anonymous_chat_can_be_linked(desk, c
     desk.page.keyboard.press("Enter")
     dialog.get_by_role("button", name="Link", exact=True).click()
     expect(desk.ui.details.get_by_role("heading", level=2)).to_have_text("Zoe Park")
-    expect(desk.ui.details.get_by_role("list", name="Journey")).to_contain_text("Still open")
+    expect(desk.ui.details.get_by_role("list", name="Journey")).to_contain_text(re.compile(r"Still open\s+Support"))
     assert centre.conversation(second)["customerId"] == centre.conversation(first)["customerId"]
 
 

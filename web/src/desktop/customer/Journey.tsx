@@ -24,7 +24,7 @@ export function Journey({ data: { id, conversation } }: { data: ConversationData
   );
   return (
     <WhenLoaded result={journey}>
-      {({ items, nextCursor, names = {} }) => {
+      {({ items, nextCursor, names }) => {
         const steps = summariseJourney(items).filter((step) => step.kind !== "contact" || step.conversation !== id);
         if (steps.length === 0) return <p className="muted">{t("emptyJourney")}</p>;
         return (
