@@ -400,6 +400,13 @@ export type ConversationInput = {
   threadKey?: string | null;
 };
 
+export type ConversationJourney = {
+  asOf: string;
+  items: JourneyEvent[];
+  names: ConversationNames;
+  nextCursor?: string | null;
+};
+
 export type ConversationNames = {
   agents: Record<string, string>;
   queues: Record<string, string>;
@@ -1548,12 +1555,15 @@ export type Routes = {
     "/audit": {
       request: {
         query?: {
+          agent?: string;
+          conversation?: string;
           cursor?: string;
-          filter?: { agent?: string; conversation?: string; customer?: string; who?: string };
+          customer?: string;
           from?: string;
           limit?: number;
           sort?: "id";
           to?: string;
+          who?: string;
         };
       };
       response: AuditEntryPage;
@@ -1600,7 +1610,7 @@ export type Routes = {
     "/conversations/{id}/customer-matches": {
       request: {
         path: { id: string };
-        query: { filter: { email?: string; externalId?: string; handle?: string; phone?: string } };
+        query: { email?: string; externalId?: string; handle?: string; phone?: string };
       };
       response: CustomerMatchList;
     };
@@ -1620,7 +1630,7 @@ export type Routes = {
           types?: string;
         };
       };
-      response: JourneyEventPage;
+      response: ConversationJourney;
     };
     "/conversations/{id}/messages": {
       request: {
@@ -1638,9 +1648,7 @@ export type Routes = {
     };
     "/conversations/{id}/wrap-up-codes": { request: { path: { id: string } }; response: WrapUpChoices };
     "/customers": {
-      request: {
-        query: { filter: { email?: string; externalId?: string; handle?: string; phone?: string } };
-      };
+      request: { query: { email?: string; externalId?: string; handle?: string; phone?: string } };
       response: CustomerPage;
     };
     "/customers/{id}": { request: { path: { id: string } }; response: Customer };
@@ -1730,12 +1738,7 @@ export type Routes = {
     "/standard-responses/{id}": { request: { path: { id: string } }; response: StandardResponse };
     "/statistics": {
       request: {
-        query?: {
-          filter?: { agent?: string; groupBy?: string };
-          from?: string;
-          queue?: string;
-          to?: string;
-        };
+        query?: { agent?: string; from?: string; groupBy?: string; queue?: string; to?: string };
       };
       response: Statistics;
     };
