@@ -1,3 +1,4 @@
+import APIClient
 import NIOPosix
 import Synchronization
 import TandemSDK

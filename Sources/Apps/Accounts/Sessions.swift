@@ -28,6 +28,7 @@ final class Sessions: SessionAuthenticator {
     private static let lifetime: TimeInterval = 30 * 86_400
     /// A cookie that was checked longer ago than this is replaced.
     private static let renewal: TimeInterval = 300
+    private static let checkTimeout = Duration.seconds(2)
     /// After a failure the database is left alone for this long, so that requests do not wait for it.
     private static let outagePause = Duration.seconds(5)
     /// The most sessions of one user; signing in ends the least recently used ones.
@@ -84,7 +85,7 @@ final class Sessions: SessionAuthenticator {
         let current: SessionCookie?
         do {
             current = try await checked.value(for: presented.session, now: services.now) {
-                try await load(presented.session)
+                try await loadInTime(presented.session)
             }
         } catch DatabaseError.unavailable where services.now < presented.checkedAt + Self.idleLimit {
             current = presented
@@ -97,25 +98,38 @@ final class Sessions: SessionAuthenticator {
         services.signer.verify(text, for: Self.purpose, as: SessionCookie.self)
     }
 
-    private func load(_ session: String) async throws -> SessionCookie? {
+    /// Gives up after ``checkTimeout``. The query cannot be cancelled, so it is left to finish by itself.
+    private func loadInTime(_ session: String) async throws -> SessionCookie? {
         guard databaseDownUntil.withLock({ $0 <= .now }) else {
             throw DatabaseError.unavailable("it failed a moment ago")
         }
-        let now = services.now
-        do {
-            let rows = try await services.database.query(
-                """
-                UPDATE sessions SET used_at = \(now) FROM users
-                WHERE sessions.id = \(session) AND users.id = user_id AND NOT disabled
-                  AND used_at > \(now - Self.idleLimit) AND created_at > \(now - Self.lifetime)
-                RETURNING to_json(users) AS json, password_hash
-                """)
-            guard let row = rows.first else { return nil }
-            return try await cookie(for: StoredUser(row).user, session: session)
-        } catch DatabaseError.unavailable(let reason) {
-            databaseDownUntil.withLock { $0 = .now + Self.outagePause }
-            throw DatabaseError.unavailable(reason)
+        let (results, sink) = AsyncStream.makeStream(of: Result<SessionCookie?, any Error>.self)
+        Task {
+            do { sink.yield(.success(try await load(session))) } catch { sink.yield(.failure(error)) }
         }
+        let timer = Task {
+            try await Task.sleep(for: Self.checkTimeout)
+            sink.yield(.failure(DatabaseError.unavailable("no response in time")))
+        }
+        defer { timer.cancel() }
+        guard let result = await results.first(where: { _ in true }) else { throw CancellationError() }
+        if case .failure(DatabaseError.unavailable) = result {
+            databaseDownUntil.withLock { $0 = .now + Self.outagePause }
+        }
+        return try result.get()
+    }
+
+    private func load(_ session: String) async throws -> SessionCookie? {
+        let now = services.now
+        let rows = try await services.database.query(
+            """
+            UPDATE sessions SET used_at = \(now) FROM users
+            WHERE sessions.id = \(session) AND users.id = user_id AND NOT disabled
+              AND used_at > \(now - Self.idleLimit) AND created_at > \(now - Self.lifetime)
+            RETURNING to_json(users) AS json, password_hash
+            """)
+        guard let row = rows.first else { return nil }
+        return try await cookie(for: StoredUser(row).user, session: session)
     }
 
     /// A custom role that was deleted grants nothing.

@@ -18,9 +18,10 @@ struct ConversationReader {
 }
 
 extension Access where Identity == ConversationReader {
-    /// For routes below `/conversations/{id}`.
+    /// For routes below `/conversations/{id}`. Without a permission, the cluster's right to read the transcript is enough.
     static func conversation(_ permission: Permission?) -> Access {
-        Access(permission.map { .permission($0) } ?? .signedIn) { call in
+        Access(permission.map { .permission($0) } ?? .roles([.admin, .supervisor, .agent, .integration, .compliance])) {
+            call in
             let user = try await call.principal()
             if let permission { try user.require(permission) }
             return try await ConversationReader(user, of: call["id"], call.services)

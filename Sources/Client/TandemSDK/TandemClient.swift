@@ -64,7 +64,11 @@ public struct TandemClient: Sendable {
                         throw TandemError.unexpectedResponse(error.description)
                     }
                     nodes.avoid(node)
-                    unknown = .failure(.outcomeUnknown(error.description))
+                    if method == "GET" {
+                        notExecuted = .failure(.unavailable(error.description))
+                    } else {
+                        unknown = .failure(.outcomeUnknown(error.description))
+                    }
                 }
                 if let unknown, !isRepeatable { return try unknown.get() }
             }

@@ -1,7 +1,8 @@
 /// Who may use a route, as the OpenAPI document states it.
 package enum Security: Sendable {
     case open
-    case signedIn
+    /// Any user or bearer with one of these roles at the cluster.
+    case roles([ClusterRole])
     case permission(Permission)
     /// A route for the widget on other sites: it uses CORS and never a cookie.
     case widget(needsToken: Bool)
@@ -32,7 +33,7 @@ extension Access where Identity == Void {
 }
 
 extension Access where Identity == Principal {
-    package static var signedIn: Access { Access(.signedIn) { try await $0.principal() } }
+    package static var signedIn: Access { Access(.roles(ClusterRole.allCases)) { try await $0.principal() } }
 
     package static func permission(_ permission: Permission) -> Access {
         Access(.permission(permission)) { call in

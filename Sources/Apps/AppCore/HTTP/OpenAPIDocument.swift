@@ -56,7 +56,7 @@ enum OpenAPIDocument {
             "content": ["application/problem+json": ["schema": ["$ref": "#/components/schemas/Problem"]]],
         ]
         let responses = route.statuses.map { status in
-            let description = JSONValue.text(HTTPResponse.Status(code: status).reasonPhrase)
+            let description = JSONValue.text(status == 201 ? "Created." : "Done.")
             return JSONValue.Member(
                 "\(status)", .fields(["description": description, "content": route.output.openAPI]))
         }
@@ -77,7 +77,7 @@ enum OpenAPIDocument {
         return switch security {
         case .open, .widget(needsToken: false): ["security": []]
         case .widget(needsToken: true): ["security": [["widgetToken": []]]]
-        case .signedIn: ["security": user, "x-roles": .list(ClusterRole.allCases.map { .text($0.rawValue) })]
+        case .roles(let roles): ["security": user, "x-roles": .list(roles.map { .text($0.rawValue) })]
         case .permission(let permission):
             [
                 "security": user, "x-permission": .text(permission.id),

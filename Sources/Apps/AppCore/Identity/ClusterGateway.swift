@@ -21,9 +21,13 @@ package struct ClusterGateway: Sendable {
         self.clock = clock
         do {
             key = try TokenKey(file: settings.keys.signing)
+        } catch {
+            throw StartupError("keys.signing (\(settings.keys.signing)) cannot be used: \(error)")
+        }
+        do {
             verifier = try TokenVerifier(keySet: Settings.secret(in: settings.keys.jwks))
         } catch {
-            throw StartupError("keys.signing or keys.jwks cannot be used: \(error)")
+            throw StartupError("keys.jwks (\(settings.keys.jwks)) cannot be used: \(error)")
         }
         let trial = try key.sign(
             TokenClaims(subject: "trial", roles: [], divisions: [], expires: Instant(clock.now + 60)))

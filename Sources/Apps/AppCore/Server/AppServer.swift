@@ -7,13 +7,13 @@ import NIOCore
 import NIOHTTP1
 import NIOHTTPTypes
 import NIOHTTPTypesHTTP1
-import NIOWebSocket
 import TandemSDK
 
 /// Listens for HTTP and WebSocket connections on one port.
 enum AppServer {
     /// Connections served at once; further ones wait in the system's backlog.
     private static let connectionLimit = 20_000
+    private static let idleTimeout = TimeAmount.seconds(120)
 
     /// Serves until a graceful shutdown.
     static func run(routes: [Route], sockets: [SocketRoute], services: Services, logger: Logger) async throws {
@@ -22,7 +22,11 @@ enum AppServer {
         let paths = Dictionary(uniqueKeysWithValues: sockets.map { (TandemClient.basePath + $0.path, $0) })
         let application = Application(
             responder: Dispatcher(routes: routes, services: services),
-            server: HTTPServerBuilder { AppChannel(responder: $0, sockets: paths, tls: tls, services: services) },
+            server: HTTPServerBuilder {
+                AppChannel(
+                    http: HTTP1Channel(responder: $0, configuration: .init(idleTimeout: idleTimeout)), sockets: paths,
+                    tls: tls, services: services)
+            },
             configuration: ApplicationConfiguration(
                 address: .hostname(listen.host, port: listen.port), backlog: 4_096,
                 availableConnectionsDelegate: MaximumAvailableConnections(connectionLimit)),
@@ -35,67 +39,50 @@ enum AppServer {
     }
 }
 
-/// One connection, which its first request makes either HTTP or a WebSocket.
-private struct AppChannel: HTTPChannelHandler {
-    enum Mode: Sendable {
-        case http(NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart>)
-        case socket(WebSocket, HTTPRequestHead)
-    }
-
+/// One connection: HTTP, until a request turns it into a WebSocket.
+private struct AppChannel: ServerChildChannel {
     struct Value: ServerChildChannelValue {
-        let channel: any Channel
-        let mode: EventLoopFuture<Mode>
+        let http: HTTP1Channel.Value
+        /// Yields once if the connection is upgraded, and ends when it closes.
+        let upgrades: AsyncStream<(WebSocket, HTTPRequestHead)>
+
+        var channel: any Channel { http.channel }
     }
 
-    private static let idleTimeout = Duration.seconds(120)
-
-    let responder: Responder
+    let http: HTTP1Channel
     let sockets: [String: SocketRoute]
     let tls: TLSContext?
     let services: Services
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
-        let upgrader = NIOTypedWebSocketServerUpgrader<Mode>(maxFrameSize: WebSocket.messageLimit) { channel, _ in
-            channel.eventLoop.makeSucceededFuture([:])
-        } upgradePipelineHandler: { channel, head in
-            channel.eventLoop.makeCompletedFuture { .socket(try WebSocket(on: channel), head) }
-        }
-        let configuration = NIOTypedHTTPServerUpgradeConfiguration(upgraders: [upgrader]) { channel in
-            channel.eventLoop.makeCompletedFuture {
-                try channel.pipeline.syncOperations.addHandlers(
-                    HTTP1ToHTTPServerCodec(secure: tls != nil),
-                    HTTPConnectionStateHandler(idleTimeout: Self.idleTimeout, logger: logger))
-                return .http(
-                    try NIOAsyncChannel(
-                        wrappingChannelSynchronously: channel, configuration: .init(isOutboundHalfClosureEnabled: true))
-                )
+        channel.eventLoop
+            .makeCompletedFuture {
+                if let tls { try channel.pipeline.syncOperations.addHandler(try tls.makeServerHandler()) }
             }
-        }
-        return channel.eventLoop.makeCompletedFuture {
-            let pipeline = channel.pipeline.syncOperations
-            if let tls { try pipeline.addHandler(try tls.makeServerHandler()) }
-            let encoder = HTTPResponseEncoder()
-            let decoder = ByteToMessageHandler(HTTPRequestDecoder(leftOverBytesStrategy: .forwardBytes))
-            let gate = UpgradeGate { sockets[$0] != nil }
-            let upgrade = NIOTypedHTTPServerUpgradeHandler(
-                httpEncoder: encoder, extraHTTPHandlers: [decoder, gate], upgradeConfiguration: configuration)
-            try pipeline.addHandlers(encoder, decoder, gate, upgrade)
-            return Value(channel: channel, mode: upgrade.upgradeResultFuture)
-        }
+            .flatMap { http.setup(channel: channel, logger: logger) }
+            .flatMapThrowing { connection in
+                let (upgrades, sink) = AsyncStream.makeStream(of: (WebSocket, HTTPRequestHead).self)
+                channel.closeFuture.whenComplete { _ in sink.finish() }
+                let upgrade = WebSocketUpgrade(isSocketPath: { sockets[$0] != nil }, upgraded: { sink.yield(($0, $1)) })
+                let pipeline = channel.pipeline.syncOperations
+                try pipeline.addHandler(upgrade, position: .before(pipeline.handler(type: HTTP1ToHTTPServerCodec.self)))
+                return Value(http: connection, upgrades: upgrades)
+            }
     }
 
     func handle(value: Value, logger: Logger) async {
-        switch try? await value.mode.get() {
-        case .http(let channel): await handleHTTP(asyncChannel: channel, logger: logger)
-        case .socket(let socket, let head):
+        async let requests: Void = http.handle(value: value.http, logger: logger)
+        for await (socket, head) in value.upgrades {
             guard let route = sockets[head.path],
                 let request = try? HTTPRequest(head, secure: tls != nil, splitCookie: false)
-            else { return socket.close(for: Problem.malformed("The request cannot be read.")) }
-            let call = Call(
-                Request(head: request, body: .init(buffer: ByteBuffer())), from: value.channel.remoteAddress,
-                services: services)
-            await route.serve(call, socket)
-        case nil: value.channel.close(promise: nil)
+            else {
+                socket.close(for: Problem.malformed("The request cannot be read."))
+                continue
+            }
+            let peer = value.channel.remoteAddress
+            await route.serve(
+                Call(Request(head: request, body: .init(buffer: ByteBuffer())), from: peer, services: services), socket)
         }
+        await requests
     }
 }

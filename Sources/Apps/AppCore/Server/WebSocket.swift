@@ -29,7 +29,7 @@ package struct SocketRoute: Sendable {
 /// A WebSocket that exchanges JSON objects with a `type`. It sends pings, and closes when the client is silent or too slow.
 package struct WebSocket: Sendable {
     /// The most bytes of a message from the client.
-    static let messageLimit = 16 << 10
+    private static let messageLimit = 16 << 10
     /// Messages from the client that wait for the handler; more close the connection.
     private static let unreadLimit = 64
     /// The most bytes that wait for a slow client before the connection is closed.
@@ -39,17 +39,19 @@ package struct WebSocket: Sendable {
     package let messages: AsyncStream<JSONValue>
     private let channel: any Channel
 
-    /// Must be called on the channel's event loop, after the upgrade.
-    init(on channel: any Channel) throws {
+    /// Adds the WebSocket's handlers to the pipeline. Must be called on the channel's event loop.
+    init(on channel: any Channel, after predecessor: any ChannelHandler) throws {
         let stream = AsyncStream.makeStream(of: JSONValue.self, bufferingPolicy: .bufferingOldest(Self.unreadLimit))
         (messages, self.channel) = (stream.stream, channel)
         try channel.syncOptions?.setOption(
             .writeBufferWaterMark, value: .init(low: Self.unsentLimit / 2, high: Self.unsentLimit))
         try channel.syncOptions?.setOption(.tcpOption(.tcp_nodelay), value: 1)
         try channel.pipeline.syncOperations.addHandlers(
+            WebSocketFrameEncoder(), ByteToMessageHandler(WebSocketFrameDecoder(maxFrameSize: Self.messageLimit)),
+            WebSocketProtocolErrorHandler(),
             NIOWebSocketFrameAggregator(
                 minNonFinalFragmentSize: 1, maxAccumulatedFrameCount: 64, maxAccumulatedFrameSize: Self.messageLimit),
-            WebSocketHandler(socket: self, messages: stream.continuation))
+            WebSocketHandler(socket: self, messages: stream.continuation), position: .after(predecessor))
     }
 
     package func send(_ message: JSONValue) { send(encoded: message.encoded) }
