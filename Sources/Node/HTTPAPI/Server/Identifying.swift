@@ -54,9 +54,14 @@ struct Identifying {
     }
 
     private func identify(_ customer: [Attribute], in media: MediaType) async -> Identification {
-        let identifiers = CustomerIdentifier.Kind.identifying(media).compactMap { kind in
-            customer.first { $0.name == kind.rawValue }.flatMap { CustomerIdentifier(kind, $0.value) }
+        func given(_ kinds: [CustomerIdentifier.Kind]) -> [CustomerIdentifier] {
+            kinds.compactMap { kind in
+                customer.first { $0.name == kind.rawValue }.flatMap { CustomerIdentifier(kind, $0.value) }
+            }
         }
+        var identifiers = given(CustomerIdentifier.Kind.identifying(media))
+        // Web messaging has no number or handle, so it identifies its visitors as a chat does.
+        if identifiers.isEmpty, media == .message { identifiers = given([.email]) }
         guard !identifiers.isEmpty else { return .anonymous }
         do {
             // Whoever is known is known to this node's own replicas, as a rule; whoever is not may have come a moment ago.
