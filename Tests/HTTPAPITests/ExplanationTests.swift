@@ -37,7 +37,9 @@ import Testing
             #expect(last.map { $0["segment"] } == [receipt["segment"]] && last.first?["rank"] == receipt["rank"])
             let now = try await centre.admin.send("GET", "\(path)/explanation")
             #expect(try now.body["state"]?.text == "ended" && now.body["stage"] == nil)
-            let refused = try await server.agent("ana").send("GET", "\(path)/explanations")
+            let own = try await server.agent("ana").send("GET", "\(path)/explanations")
+            #expect(try own.body["items"]?.list == last, "\(own)")
+            let refused = try await server.agent("ana").send("GET", "\(path)/explanation")
             #expect(refused.status == 403, "\(refused)")
         }
     }

@@ -83,6 +83,41 @@ import Testing
         }
     }
 
+    @Test func `every body is a component, and no two components share a name`() async throws {
+        try await TestServer.run(testClock: true) { server in
+            let bytes = try await TestClient(server: server).send("GET", "/api/v1/openapi.json").bytes
+            let document = try JSONParserForDocuments.parse(bytes)
+            var bodies = 0
+            for path in document["paths"]?.members ?? [] where path.name != "/api/v1/openapi.json" {
+                for operation in path.value.members ?? [] {
+                    let responses = (operation.value["responses"]?.members ?? []).map(\.value)
+                    for body in responses + [operation.value["requestBody"] ?? .null] {
+                        for content in body["content"]?.members ?? [] where content.name.contains("json") {
+                            #expect(content.value["schema"]?["$ref"] != nil, "\(operation.name) \(path.name)")
+                            bodies += 1
+                        }
+                    }
+                }
+            }
+            #expect(bodies > 200)
+            // The parser above merges members of the same name, so count them in the text.
+            let text = String(decoding: bytes, as: UTF8.self)
+            let names = text.matches(of: /"([A-Z][A-Za-z0-9]*)":\{"(?:type|anyOf)"/).map { String($0.1) }
+            #expect(names.sorted() == document["components"]?["schemas"]?.members?.map(\.name))
+            #expect(Set(names).isSuperset(of: ["Conversation", "Message", "Agent", "Offer", "Customer", "Problem"]))
+        }
+    }
+
+    @Test func `a named schema checks like its content and is described by reference`() {
+        let point = Schema.object([.required("x", .integer(0...9))])
+        let line = Schema.object([.required("from", .named("Point", point)), .optional("to", .named("Point", point))])
+        #expect(line.problems(of: ["from": ["x": 10], "to": .null]).map(\.pointer) == ["/from/x"])
+        let reference: JSONValue = ["$ref": "#/components/schemas/Point"]
+        #expect(line.openAPI["properties"] == ["from": reference, "to": ["anyOf": [reference, ["type": "null"]]]])
+        #expect(Schema.named("Lines", .list(line)).namedSchemas.map(\.name) == ["Lines", "Point"])
+        #expect(Schema.either([line, .named("Point", .flag)]).namedSchemas.map(\.schema) == [point, .flag])
+    }
+
     @Test(.timeLimit(.minutes(5)))
     func `answers have the shapes that the document gives them`() async throws {
         try await TestServer.run { server in

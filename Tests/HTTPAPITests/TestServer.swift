@@ -25,7 +25,7 @@ struct TestServer: Sendable {
     static func run(
         authority: TestAuthority? = nil, nodes: [NodeID] = [NodeID("n1")], transport: any Transport = SilentTransport(),
         log: (any LogHandler)? = nil, told: ToldCalls? = nil, requestLimit: TimeAmount = .seconds(60),
-        placing: (inout ShardMap) -> Void = { _ in },
+        testClock: Bool = false, placing: (inout ShardMap) -> Void = { _ in },
         beforeClosing: @escaping @Sendable () async -> Void = {},
         _ body: @escaping @Sendable (TestServer) async throws -> Void
     ) async throws {
@@ -37,10 +37,13 @@ struct TestServer: Sendable {
             incarnation: 1)
         if let told { settings.traced = { told.take($0) } }
         let loops = (0..<2).map { _ in NIOEntityLoop(group.next()) }
+        let clock = SystemClock()
+        let entityClock = testClock ? TestClock(real: clock, offsetSeconds: 0) { _ in } : nil
         let node = ClusterNode(
             settings,
             world: NodeWorld(
-                clock: SystemClock(), loops: loops, log: VolatileLog(node: NodeID("n1"), map: settings.map), seed: 7))
+                clock: clock, entityClock: entityClock, loops: loops,
+                log: VolatileLog(node: NodeID("n1"), map: settings.map), seed: 7))
         let system = TandemSystem(node: node)
         node.start(transport: transport)
         defer { node.stop() }

@@ -55,8 +55,9 @@ struct SegmentBody {
     }
 
     /// The one that rings, or of which the conversation has yet to hear; nil where nobody is asked.
-    init?(_ live: QueuedTicketView, in queue: QueueID) {
+    init?(_ live: QueuedTicketView, in queue: QueueID, as role: SegmentRole = .owner) {
         guard let agent = live.agent else { return nil }
+        self.role = role
         id = SegmentID(live.ticket, attempt: live.attempt)
         self.queue = queue
         self.agent = agent

@@ -30,39 +30,8 @@ extension ConversationRoutes {
 
     private static func readNames(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let access = try await ConversationAccess(request, services)
-        let (view, segments) = (access.conversation.view, access.conversation.segments)
-        let explained = try await access.explainedSegments(services)
-        let receipts = explained.compactMap(\.receipt)
-        let centre = try await services.centre()
-
-        var agents = access.conversation.agents
-        agents.formUnion(explained.map(\.agent) + view.participants.compactMap(\.agent))
-        agents.formUnion(receipts.flatMap { $0.candidates.map(\.agent) + $0.preferred.map(\.agent) })
-        if let awaited = view.work.routing.targets.direct { agents.insert(awaited) }
-
-        var queues = Set((segments + explained).map(\.queue) + view.participants.map(\.queue) + [view.work.queue])
-        queues.formUnion(
-            receipts.flatMap(\.beaten).map(\.queue).filter { id in
-                centre.queues[id].map { request.principal.sees(division: $0.document.division) } ?? false
-            })
-
-        var skills = Set(view.work.routing.skills.map(\.skill))
-        for receipt in receipts {
-            skills.formUnion(receipt.skills.map(\.skill) + receipt.dropped)
-            if let crew = receipt.crew { skills.formUnion(crew.lacking.keys) }
-        }
-
-        func named(_ ids: some Sequence<String>, _ name: (String) -> String?) -> JSONValue {
-            .object(ids.sorted().compactMap { id in name(id).map { .init(id, .text($0)) } })
-        }
-        return APIAnswer(
-            200,
-            [
-                "agents": named(agents.map(\.key)) { centre.agents[AgentID($0)]?.document.name },
-                "queues": named(queues.map(\.key)) { centre.queues[QueueID($0)]?.document.name },
-                "skills": named(skills) { centre.skills[$0]?.document.name },
-                "wrapUpCodes": named(Set(segments.compactMap(\.code))) { centre.wrapUpCodes[$0]?.document.name },
-            ])
+        let names = DisplayNames(of: access.conversation, explained: try await access.explainedSegments(services))
+        return APIAnswer(200, names.body(try await services.centre(), for: request.principal))
     }
 
     private static func readWrapUpCodes(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

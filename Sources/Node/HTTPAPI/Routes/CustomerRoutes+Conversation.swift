@@ -19,7 +19,8 @@ extension CustomerRoutes {
         Route(
             method: "GET", template: "\(conversation)/journey",
             summary: "Read the journey of a conversation's customer, the newest first", roles: roles + [.agent],
-            query: journeyQuery, answers: [journeyPage], handler: readJourney),
+            query: journeyQuery, answers: [.init(status: 200, note: journeyPageNote, schema: .conversationJourney)],
+            handler: readJourney),
         Route(
             method: "GET", template: "\(conversation)/customer-matches",
             summary: "Find customers to whom a conversation can be linked", roles: roles + [.agent],
@@ -47,7 +48,15 @@ extension CustomerRoutes {
 
     private static func readJourney(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
-        return try await journey(of: try await group(request, services)?.members ?? [], asOf: began, request, services)
+        let members = try await group(request, services)?.members ?? []
+        let page = try await journey(of: members, asOf: began, request, services)
+        let names = DisplayNames(of: page.events).body(try await services.rules(), for: request.principal)
+        return APIAnswer(
+            200,
+            .fields([
+                "items": .list(page.events.map(JourneyBody.view)), "nextCursor": page.next.map { .text($0.text) },
+                "asOf": .time(began), "names": names,
+            ]))
     }
 
     private static func readMatches(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

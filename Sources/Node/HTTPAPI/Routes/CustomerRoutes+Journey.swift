@@ -17,15 +17,14 @@ extension CustomerRoutes {
             .init(name: "types", schema: .text(1...1_000), note: "Of these types, with commas between."),
             .init(name: "conversation", schema: .text(1...300), note: "Of this conversation."),
         ]
-    static let journeyPage = Route.Answer(
-        status: 200, note: "A page; it may be shorter than the limit, and even empty, before the last one.",
-        schema: .page(.journeyEventView))
+    static let journeyPageNote = "A page; it may be shorter than the limit, and even empty, before the last one."
 
     static let journeys: [Route] = [
         Route(
             method: "GET", template: path, summary: "Read what happened with a customer, the newest first",
             roles: roles,
-            query: journeyQuery, answers: [journeyPage], handler: read),
+            query: journeyQuery, answers: [.init(status: 200, note: journeyPageNote, schema: .page(.journeyEventView))],
+            handler: read),
         Route(
             method: "POST", template: path, summary: "Add an event to a customer's journey",
             roles: [.admin, .integration],
@@ -55,13 +54,14 @@ extension CustomerRoutes {
         // Also says that the leader of its shard leads still.
         let asked = try await find(request.parameter("id"), services)
         let group = asked.merged.isEmpty ? nil : try await CustomerGroup(of: asked.id, services)
-        return try await journey(of: group?.members ?? [asked], asOf: began, request, services)
+        let page = try await journey(of: group?.members ?? [asked], asOf: began, request, services)
+        return .page(page.events.map(JourneyBody.view), page.next, asOf: began)
     }
 
     /// Returns the requested page of these customers' common journey, and records the access.
     static func journey(
         of members: [CustomerView], asOf began: Instant, _ request: APIRequest, _ services: APIServices
-    ) async throws -> APIAnswer {
+    ) async throws -> (events: [JourneyEvent], next: ArchiveList.Cursor?) {
         let limit = Paging(request).limit
         let from = try request.time("from")
         let types = request.query["types"].map { Set($0.split(separator: ",").map(String.init)) }
@@ -72,19 +72,19 @@ extension CustomerRoutes {
         let isFiltered = types != nil || conversation != nil
         var events = JourneyReader(
             members, after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
-        var items: [JSONValue] = []
+        var items: [JourneyEvent] = []
         var seen = 0
         while items.count < limit, seen < searched {
             guard let next = try await events.next(), from.map({ next.event.time >= $0 }) ?? true else {
-                return .page(items, nil, asOf: began)
+                return (items, nil)
             }
             (cursor, seen) = (next.cursor, seen + 1)
             let isWanted =
                 centre.isKept(next.event, at: began) && types?.contains(next.event.type) ?? true
                 && (conversation.map { next.event.conversation?.key == $0 } ?? true)
-            if isWanted { items.append(JourneyBody.view(next.event)) }
+            if isWanted { items.append(next.event) }
         }
-        return .page(items, cursor, asOf: began)
+        return (items, cursor)
     }
 
     // MARK: telling

@@ -65,4 +65,8 @@ extension Schema {
 
     package static let conversationNames = Schema.object(
         "ConversationNames", ["agents", "queues", "skills", "wrapUpCodes"].map { .required($0, namesByID) })
+
+    package static let conversationJourney = adding(
+        [.required("names", conversationNames, "Of the agents, queues and codes in this page's attributes.")],
+        to: page(journeyEventView), as: "ConversationJourney")
 }

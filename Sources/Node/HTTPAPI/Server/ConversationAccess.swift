@@ -50,17 +50,18 @@ struct ConversationAccess {
     private static func segment(
         of slot: AgentSlot, _ agent: AgentID, unlessIn known: [SegmentBody], _ services: APIServices
     ) async throws -> SegmentBody? {
-        let id: SegmentID
+        let work: OfferedWork
         switch slot.state {
-        case .reserved(let work, _), .connected(let work, _): id = SegmentID(work.ticket, attempt: work.attempt)
+        case .reserved(let offered, _), .connected(let offered, _): work = offered
         case .awarded, .wrapUp: return nil
         }
+        let id = SegmentID(work.ticket, attempt: work.attempt)
         if known.contains(where: { $0.id == id }) { return nil }
         for pause in APIServices.pauses {
             guard case .ticket(let live?) = try await services.system.queue(slot.queue).perform(.ticket(slot.ticket)),
                 live.agent == agent
             else { return nil }
-            if live.state != .held { return SegmentBody(live, in: slot.queue) }
+            if live.state != .held { return SegmentBody(live, in: slot.queue, as: work.role) }
             try await Task.sleep(for: pause)
         }
         return nil
