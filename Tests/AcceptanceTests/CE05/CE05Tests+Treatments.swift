@@ -122,10 +122,10 @@ extension CE05Tests {
         try await centre.agents("ann-12")
         try await centre.queue("mail-12", of: ["ann-12"])
         try await centre.goOnQueue("ann-12")
-        for pause in [0, 11, 0] {
+        for pause in [0.0, 11, 0] {
             _ = try await write("email", to: "mail-12", from: [:])
             _ = try await centre.offer("ann-12")
-            try await Task.sleep(for: .seconds(pause))
+            try await centre.advance(seconds: pause)
             try await centre.end(try await centre.accept("ann-12"), by: "ann-12")
         }
         let report = try await centre.wait("all are counted", "/statistics?groupBy=agent&queue=mail-12") {

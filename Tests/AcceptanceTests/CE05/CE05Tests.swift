@@ -3,11 +3,11 @@ import Testing
 
 /// CE05, personalized routing for digital interactions: who it is, as clients see it.
 ///
-/// Each check has a queue and customers of its own, so that all use one node at the same time.
+/// Each check has a queue and customers of its own, so that all use one node.
 @Suite(
     .oneNode(
         3, agents: ["ann-j", "ann-8", "bob-8", "ann-4", "eve-5", "rex-5", "ann-7", "ann-12", "ann-l", "bob-l", "ann-e"]),
-    .timeLimit(.minutes(2)))
+    .serialized, .timeLimit(.minutes(2)))
 struct CE05Tests {
     /// What comes by a medium, from a customer of whom this is known.
     func write(_ media: String, to queue: String, from customer: JSON) async throws -> JSON {

@@ -1,7 +1,7 @@
 import Testing
 
 /// CE16, email: where a reply goes. Mail servers and what they carry are not part of the product yet.
-@Suite(.oneNode(7, agents: ["ann-5", "bob-5", "ann-6"]), .timeLimit(.minutes(2)))
+@Suite(.oneNode(7, agents: ["ann-5", "bob-5", "ann-6"]), .serialized, .timeLimit(.minutes(2)))
 struct CE16Tests {
     private func mail(to queue: String) async throws -> Centre.Answer {
         try await Centre.running.ask(
@@ -34,11 +34,11 @@ struct CE16Tests {
     @Test func `CE16 check 6: a reply after the window begins another conversation`() async throws {
         let centre = try Centre.running
         try await centre.agents("ann-6")
-        try await centre.queue("mail-6", ["threadingHours": ["email": .number(1.0 / 3_600)]], of: ["ann-6"])
+        try await centre.queue("mail-6", ["threadingHours": ["email": 24]], of: ["ann-6"])
         try await centre.goOnQueue("ann-6")
         let id = try #require(try await mail(to: "mail-6").body["id"]?.text)
         try await centre.serve(id, by: "ann-6")
-        try await Task.sleep(for: .seconds(2))
+        try await centre.advance(seconds: 25 * 3_600)
         let late = try await mail(to: "mail-6")
         #expect(late.status == 201 && late.body["id"]?.text != id, "\(late)")
     }

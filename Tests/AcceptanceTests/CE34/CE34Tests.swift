@@ -1,11 +1,8 @@
 import Testing
 
 /// CE34, messaging: who writes again, as clients see it. CE16 and CE29 ask the same of emails and text messages.
-@Suite(.oneNode(6, agents: ["ann-3", "bob-3", "ann-4"]), .timeLimit(.minutes(2)))
+@Suite(.oneNode(6, agents: ["ann-3", "bob-3", "ann-4"]), .serialized, .timeLimit(.minutes(2)))
 struct CE34Tests {
-    /// A second in hours.
-    private static let second = 1.0 / 3_600
-
     /// What zoe writes on the queue's channel.
     private func write(to queue: String, key: String? = nil) async throws -> Centre.Answer {
         try await Centre.running.ask(
@@ -30,6 +27,7 @@ struct CE34Tests {
         try await centre.serve(id, by: "ann-3")
         // He is free for longer than she.
         try await centre.goOnQueue("bob-3")
+        try await centre.advance(seconds: 10 * 3_600)
         let again = try await write(to: "text-3")
         #expect(again.status == 200 && again.body["id"]?.text == id, "\(again)")
         try await centre.serve(id, by: "ann-3")
@@ -43,11 +41,11 @@ struct CE34Tests {
     @Test func `CE34 check 4: after the window another conversation begins`() async throws {
         let centre = try Centre.running
         try await centre.agents("ann-4")
-        try await centre.queue("text-4", ["threadingHours": ["message": .number(Self.second)]], of: ["ann-4"])
+        try await centre.queue("text-4", ["threadingHours": ["message": 4]], of: ["ann-4"])
         try await centre.goOnQueue("ann-4")
         let id = try #require(try await write(to: "text-4").body["id"]?.text)
         try await centre.serve(id, by: "ann-4")
-        try await Task.sleep(for: .seconds(2))
+        try await centre.advance(seconds: 5 * 3_600)
         let late = try await write(to: "text-4", key: "late")
         #expect(late.status == 201 && late.body["id"]?.text != id, "\(late)")
         let repeated = try await write(to: "text-4", key: "late")

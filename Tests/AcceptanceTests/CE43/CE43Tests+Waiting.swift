@@ -43,7 +43,7 @@ extension CE43Tests {
     {
         let centre = try Centre.running
         try await centre.agents("ann-9", "bob-9")
-        try await centre.queue("line-9", ["alertSeconds": ["voice": 8]], of: ["ann-9", "bob-9"])
+        try await centre.queue("line-9", ["alertSeconds": ["voice": 600]], of: ["ann-9", "bob-9"])
         try await centre.goOnQueue("ann-9")
         let first = try await centre.call("line-9")
         #expect(try await centre.offer("ann-9")["conversation"]?.text == first)
@@ -52,6 +52,7 @@ extension CE43Tests {
         let second = try await centre.call("line-9")
         #expect(try await centre.accept("bob-9") == second)
         let third = try await centre.call("line-9")
+        try await centre.advance(seconds: 600)
         try await centre.wait("Ann does not respond", "/agents/ann-9") { $0["routingStatus"] == "notResponding" }
         let line = try await centre.wait("two wait", "/queues/line-9/waiting") { $0["total"] == 2 }
         #expect(line["items"]?.list.map { $0["conversation"]?.text } == [first, third])

@@ -5,8 +5,8 @@ private let crowd = (0...100).map { "crowd-\($0)" }
 
 /// CE43, personalized routing with callback: whom a call comes to, and in which order.
 ///
-/// Each check has agents, queues and skills of its own, so that all use one node at the same time.
-@Suite(.oneNode(1, agents: crew + crowd), .timeLimit(.minutes(5))) struct CE43Tests {
+/// Each check has agents, queues and skills of its own, so that all use one node.
+@Suite(.oneNode(1, agents: crew + crowd), .serialized, .timeLimit(.minutes(5))) struct CE43Tests {
     /// How long after the beginning of the wait the last offer rang, in seconds.
     static func wait(before conversation: JSON) throws -> Double {
         let created = try #require(conversation["createdAt"]?.time)
@@ -66,6 +66,8 @@ private let crowd = (0...100).map { "crowd-\($0)" }
         try await centre.queue("rings-3", ["routing": ["then": "bullseye", "rings": rings]], of: ["ann-3"])
         try await centre.goOnQueue("ann-3")
         let id = try await centre.call("rings-3", asking: ["x-3", "y-3"])
+        _ = try await centre.untilWaiting(in: "rings-3")
+        try await centre.advance(seconds: 8)
         #expect(try await centre.accept("ann-3") == id)
         let wait = try Self.wait(before: try await centre.conversation(id))
         #expect((10...11).contains(wait), "\(wait) s")
@@ -85,6 +87,8 @@ private let crowd = (0...100).map { "crowd-\($0)" }
         try await centre.goOnQueue("cid-4", "bob-4")
         let preferred: JSON = [["agent": "ann-4", "score": 100], ["agent": "bob-4", "score": 80]]
         let id = try await centre.call("line-4", ["preferredAgents": preferred])
+        _ = try await centre.untilWaiting(in: "line-4")
+        try await centre.advance(seconds: 3)
         #expect(try await centre.accept("bob-4") == id)
         let wait = try Self.wait(before: try await centre.conversation(id))
         #expect((5...6).contains(wait), "\(wait) s")
@@ -111,12 +115,12 @@ private let crowd = (0...100).map { "crowd-\($0)" }
     @Test func `CE43 check 6: priority 9 goes before 1, and who waits long enough before a new 5`() async throws {
         let centre = try Centre.running
         try await centre.agents("ann-6")
-        try await centre.queue("line-6", ["secondsPerPriorityPoint": 2], of: ["ann-6"])
+        try await centre.queue("line-6", ["secondsPerPriorityPoint": 60], of: ["ann-6"])
         let low = try await centre.call("line-6", ["priority": 1])
         let high = try await centre.call("line-6", ["priority": 9])
         let soon = try await centre.call("line-6", ["priority": 5])
-        // Four points are eight seconds.
-        try await Task.sleep(for: .seconds(9))
+        // Four points are four minutes.
+        try await centre.advance(seconds: 241)
         let late = try await centre.call("line-6", ["priority": 5])
         let expected = [high, soon, low, late]
         let line = try await centre.untilWaiting(expected.count, in: "line-6")

@@ -1,6 +1,7 @@
 import APIClient
 import Foundation
 import NIOPosix
+import TandemSDK
 import Testing
 
 /// A contact centre as its clients know it: the HTTP API, and a token for each of them.
@@ -30,6 +31,8 @@ struct Centre: Sendable {
         guard let token = tokens[who] else { throw Failure(description: "nobody has the token \(who)") }
         return token
     }
+
+    func sdk(_ who: String) throws -> TandemClient { TandemClient(servers: servers, token: try token(of: who)) }
 
     func ask(
         _ who: String, _ method: String, _ path: String, _ body: JSON? = nil, key: String? = nil
@@ -99,6 +102,14 @@ struct Centre: Sendable {
     func events(_ topics: String, for who: String) throws -> AsyncThrowingStream<ServerSentEvent, any Error> {
         APIClient(servers: servers, token: try token(of: who), group: MultiThreadedEventLoopGroup.singleton)
             .events("/api/v1/events?topics=\(topics)")
+    }
+
+    /// Moves the test clock of every node forward. The timers that became due have fired when it returns.
+    func advance(seconds: Double) async throws {
+        for server in servers {
+            try await Centre(servers: [server], tokens: tokens)
+                .get("admin", "POST", "/cluster/test-clock", ["advanceSeconds": .number(seconds)])
+        }
     }
 
     // MARK: configuration

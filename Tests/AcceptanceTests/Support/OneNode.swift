@@ -1,7 +1,7 @@
 import Testing
 
 /// Runs one node for all tests of a suite, which find it as ``Centre/running``. Suites that run at once need different numbers
-/// (``ProcessCluster/init(_:)``).
+/// (``ProcessCluster/init(_:)``). The node has a test clock: a suite that moves it must be `.serialized`.
 struct OneNode: SuiteTrait, TestScoping {
     let number: Int32
     let agents: [String]
@@ -12,7 +12,7 @@ struct OneNode: SuiteTrait, TestScoping {
         let cluster = ProcessCluster(number)
         try await cluster.prepare(agents: agents)
         try await cluster.prepareFounder("n1")
-        try await cluster.startAndWait("n1")
+        try await cluster.startAndWait("n1", testClock: true)
         try await Centre.$current.withValue(try cluster.centre(["n1"])) { try await body() }
         cluster.signal(15, "n1")
         let end = try await cluster.end(of: "n1")

@@ -78,6 +78,14 @@ final class ProcessCluster {
         return names
     }
 
+    /// Removes the development key from a node's file, as in production.
+    func removeDevelopmentKey(of name: String) throws {
+        let file = folder.appending(path: "\(name).yaml")
+        let text = try replace(
+            "  developmentKey: certs/tokens.key\n", with: "", in: String(contentsOf: file, encoding: .utf8))
+        try Data(text.utf8).write(to: file)
+    }
+
     /// The file and the certificate of a node that asks `seeds` to take it in, with this token.
     func prepareJoiner(_ name: String, seeds: [String], token: String, certificates: String = "certs") async throws {
         var text = try String(contentsOf: Self.sample("joining/n4.yaml"), encoding: .utf8)
@@ -124,12 +132,13 @@ final class ProcessCluster {
 
     // MARK: nodes
 
-    func start(_ name: String) throws {
-        nodes[name] = try RunningProgram("tandem-node", ["--config", "\(name).yaml"], in: folder, log: name)
+    func start(_ name: String, testClock: Bool = false) throws {
+        let arguments = ["--config", "\(name).yaml"] + (testClock ? ["--test-clock"] : [])
+        nodes[name] = try RunningProgram("tandem-node", arguments, in: folder, log: name)
     }
 
-    func startAndWait(_ name: String) async throws {
-        try start(name)
+    func startAndWait(_ name: String, testClock: Bool = false) async throws {
+        try start(name, testClock: testClock)
         try await waitUntilReady(name)
     }
 
