@@ -3,6 +3,8 @@ SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
+# Debian's Python. A version manager's would change the environment, which makes SwiftPM plan the build again.
+PYTHON := /usr/bin/python3
 .PHONY: help run stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
 	test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
 	bench-journey bench-route bench-replay clean
@@ -68,18 +70,18 @@ lint:
 
 test:
 	@Scripts/setup test
-	@Scripts/test
+	@$(PYTHON) Scripts/test
 
 test-full:
 	@Scripts/setup test chaos
-	@Scripts/test --full
+	@$(PYTHON) Scripts/test --full
 
 test-unit: setup
-	@Scripts/test --unit="$${FILTER:-}"
+	@$(PYTHON) Scripts/test --unit="$${FILTER:-}"
 
 acceptance:
 	@Scripts/setup test
-	@Scripts/acceptance --cases="$${CASES:-}" --checks="$${CHECK:-}"
+	@$(PYTHON) Scripts/acceptance --cases="$${CASES:-}" --checks="$${CHECK:-}"
 
 screenshots:
 	@Scripts/setup test
@@ -90,7 +92,7 @@ test-planted: programs
 	@echo '== Planting each bug in whole nodes: each must be caught within 300 seeds'
 	@.build/release/tandem-lab planted
 	@echo '== The same for faults of Raft alone, within 400 seeds, and of the log on disk'
-	@Scripts/test --unit='(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
+	@$(PYTHON) Scripts/test --unit='(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
 
 test-theory: setup
 	@Scripts/build tandem-lab
