@@ -24,8 +24,9 @@ import Testing
         var servers: [ScriptedServer] = []
         for _ in 0..<2 {
             servers.append(
-                try await ScriptedServer.start(on: MultiThreadedEventLoopGroup.singleton) { _ in
-                    script[min(count.add(1, ordering: .relaxed).oldValue, script.count - 1)]
+                try await ScriptedServer.start(on: MultiThreadedEventLoopGroup.singleton) { request in
+                    request.path == "/readyz"
+                        ? Self.response(200) : script[min(count.add(1, ordering: .relaxed).oldValue, script.count - 1)]
                 })
         }
         return (TandemClient(servers: servers.map(\.url)), servers)
@@ -34,8 +35,8 @@ import Testing
     @Test func `a command whose response is lost goes to the other node under the same key`() async throws {
         let (client, servers) = try await servers([.close], Self.response(200))
         try await client.declineOffer("a/b c")
-        #expect(servers.map(\.requests.count) == [1, 1])
-        let requests = servers.flatMap(\.requests)
+        #expect(servers.map(\.calls.count) == [1, 1])
+        let requests = servers.flatMap(\.calls)
         #expect(requests[0].headers["idempotency-key"] != nil && requests[0].path == "/api/v1/offers/a%2Fb%20c/decline")
         #expect(requests[0].headers["idempotency-key"] == requests[1].headers["idempotency-key"])
     }
@@ -44,7 +45,7 @@ import Testing
         let (client, servers) = try await servers(Self.response(503), [.close], Self.response(200))
         let error = await #expect(throws: TandemError.self) { try await client.send("POST", "/x") }
         #expect(error?.description.contains("unknown") == true)
-        #expect(servers.flatMap(\.requests).count == 2)
+        #expect(servers.flatMap(\.calls).count == 2)
     }
 
     @Test func `a later 503 does not hide an unknown outcome`() async throws {
@@ -64,7 +65,7 @@ import Testing
             }
         }
         #expect(subjects == ["agent/1", "agent/2"])
-        #expect(Set(servers.flatMap(\.requests).map { $0.headers["last-event-id"] }) == [nil, "1"])
+        #expect(Set(servers.flatMap(\.calls).map { $0.headers["last-event-id"] }) == [nil, "1"])
     }
 
     @Test func `a stream is renewed with a fresh token, without a gap`() async throws {
@@ -80,7 +81,7 @@ import Testing
                 if case .event(let event) = update, event.position == "2" { throw Done() }
             }
         }
-        let renewal = servers.flatMap(\.requests).first { $0.headers["authorization"] == "Bearer t2" }
+        let renewal = servers.flatMap(\.calls).first { $0.headers["authorization"] == "Bearer t2" }
         #expect(openings == 1 && renewal?.headers["last-event-id"] == "1")
     }
 
@@ -90,4 +91,28 @@ import Testing
         let error = await #expect(throws: TandemError.self) { try await client.follow(["agent:b"]) { _ in } }
         #expect(error?.status == 403 && error?.description == "Not yours.")
     }
+
+    @Test func `a stream leaves a node that sends heartbeats but is not ready`() async throws {
+        let group = MultiThreadedEventLoopGroup.singleton
+        let heartbeats = (0..<3_000).flatMap { _ in
+            [ScriptedServer.Step.send(": heartbeat\n\n"), .pause(milliseconds: 50)]
+        }
+        let cutOff = try await ScriptedServer.start(on: group) {
+            $0.path == "/readyz" ? Self.response(503) : [.send(Self.streamHead)] + heartbeats
+        }
+        let ready = try await ScriptedServer.start(on: group) {
+            $0.path == "/readyz" ? Self.response(200) : [.send(Self.streamHead + Self.event("1"))]
+        }
+        // One of the two orders begins at the node that is cut off.
+        for servers in [[cutOff.url, ready.url], [ready.url, cutOff.url]] {
+            await #expect(throws: Done.self) {
+                try await TandemClient(servers: servers).follow(["agent:*"]) { if case .event = $0 { throw Done() } }
+            }
+        }
+        #expect(cutOff.calls.count == 1)
+    }
+}
+
+extension ScriptedServer {
+    fileprivate var calls: [Request] { requests.filter { $0.path != "/readyz" } }
 }

@@ -2,19 +2,26 @@ import APIClient
 import NIOPosix
 import Synchronization
 
-/// The nodes of a cluster, used in turn. A node that failed is avoided for a while.
+/// The nodes of a cluster, used in turn. One that failed is avoided until its `/readyz` responds with 200.
 final class NodePool: Sendable {
-    /// The time limit of one attempt, above the 5 s after which a node gives up on a request itself.
-    private static let attemptTimeout = Duration.seconds(8)
-    private static let avoidFor = Duration.seconds(10)
-
-    private struct State {
-        var turn = 0
-        var avoidedUntil: [Int: ContinuousClock.Instant] = [:]
+    /// From best to worst.
+    private enum Health: Comparable {
+        case ready, notReady, unreachable
     }
 
+    private struct Node {
+        var health = Health.ready
+        var isBeingProbed = false
+        var probedAt: ContinuousClock.Instant?
+    }
+
+    /// The time limit of one attempt, above the time after which a node gives up on a request itself.
+    private static let attemptTimeout = Duration.seconds(8)
+    private static let probeInterval = Duration.seconds(2)
+
     let clients: [APIClient]
-    private let state = Mutex(State())
+    private let nodes: Mutex<[Node]>
+    private let turn = Atomic(0)
 
     init(servers: [String], authorityFile: String?) {
         // With no address, one client reports that on every call.
@@ -23,20 +30,41 @@ final class NodePool: Sendable {
                 servers: $0, token: nil, authorityFile: authorityFile, group: MultiThreadedEventLoopGroup.singleton,
                 timeout: Self.attemptTimeout)
         }
+        nodes = Mutex(clients.map { _ in Node() })
     }
 
-    /// Returns the index of the next node that is not avoided or, if all are, of the next in turn.
-    func next() -> Int {
-        let now = ContinuousClock.now
-        return state.withLock { state in
-            let order = clients.indices.map { (state.turn + 1 + $0) % clients.count }
-            let avoided = state.avoidedUntil
-            state.turn = order.first { avoided[$0].map { $0 <= now } ?? true } ?? order[0]
-            return state.turn
+    /// Returns the nodes in the order in which to try them: the healthiest first, and equal ones in turn.
+    func order() -> [Int] {
+        let health = nodes.withLock { $0.map(\.health) }
+        for node in health.indices where health[node] != .ready { probe(node) }
+        let first = turn.wrappingAdd(1, ordering: .relaxed).newValue & .max
+        return [Health.ready, .notReady, .unreachable].flatMap { level in
+            let equal = health.indices.filter { health[$0] == level }
+            return equal.indices.map { equal[(first % equal.count + $0) % equal.count] }
         }
     }
 
-    func avoid(_ node: Int) {
-        state.withLock { $0.avoidedUntil[node] = .now + Self.avoidFor }
+    func avoid(_ node: Int) { nodes.withLock { $0[node].health = .unreachable } }
+
+    /// Whether the node is not ready while another one is.
+    func hasBetter(than node: Int) -> Bool {
+        nodes.withLock { nodes in nodes[node].health != .ready && nodes.contains { $0.health == .ready } }
+    }
+
+    /// Checks a node's readiness in the background, so that no request waits for a node that hangs.
+    func probe(_ node: Int) {
+        let isDue = nodes.withLock { nodes in
+            guard nodes.count > 1, !nodes[node].isBeingProbed,
+                nodes[node].probedAt.map({ $0 + Self.probeInterval <= .now }) ?? true
+            else { return false }
+            nodes[node].isBeingProbed = true
+            return true
+        }
+        guard isDue else { return }
+        Task {
+            let status = try? await clients[node].send("GET", "/readyz").status
+            let health: Health = status.map { $0 == 200 ? .ready : .notReady } ?? .unreachable
+            nodes.withLock { $0[node] = Node(health: health, probedAt: .now) }
+        }
     }
 }

@@ -12,6 +12,8 @@ extension TandemClient {
 
     /// A node sends a heartbeat every 15 s, so a stream that is silent for this long is lost.
     private static let streamSilence = Duration.seconds(25)
+    /// A node that takes longer to begin its response is passed over.
+    private static let headTimeout = Duration.seconds(5)
     /// The pauses between attempts to reconnect; the last one repeats.
     private static let reconnectPauses: [Duration] = [.milliseconds(50), .milliseconds(500), .seconds(1), .seconds(2)]
     /// How long a replaced stream stays open, so that the cluster registers the new session before the old one ends.
@@ -23,12 +25,10 @@ extension TandemClient {
     public func stream(_ target: String, headers: [(String, String)] = []) async throws -> StreamedResponse {
         let headers = headers + (try authorization())
         var reason = "the response is empty"
-        for _ in nodes.clients {
-            let node = nodes.next()
+        for node in nodes.order() {
             let parts = nodes.clients[node].stream(target, headers: headers, silence: Self.streamSilence)
             do {
-                var iterator = parts.makeAsyncIterator()
-                if case .head(let head) = try await iterator.next() {
+                if case .head(let head) = try await Self.firstPart(of: parts) {
                     return StreamedResponse(head: head, parts: parts, node: node)
                 }
             } catch let error as APIClientError {
@@ -38,6 +38,19 @@ extension TandemClient {
             try Task.checkCancellation()
         }
         throw TandemError.unavailable(reason)
+    }
+
+    private static func firstPart(of parts: AsyncThrowingStream<ResponsePart, any Error>) async throws -> ResponsePart?
+    {
+        try await withThrowingTaskGroup(of: ResponsePart?.self) { group in
+            group.addTask { try await parts.first { _ in true } }
+            group.addTask {
+                try await Task.sleep(for: headTimeout)
+                throw APIClientError.timedOut
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? nil
+        }
     }
 
     /// Follows topics such as `agent:amelia` or `conversation:*` until the task is cancelled.
@@ -111,7 +124,11 @@ extension TandemClient {
                 try await handle(event.event == "reset" ? .reset : .event(try TandemEvent(event)))
             }
             position = parser.resumeID ?? position
-            if let renewAt, renewAt <= .now, let renewed = try? await openEvents(target, after: position) {
+            // A node that is cut off from the others keeps sending heartbeats, but no events.
+            if events.isEmpty { nodes.probe(stream.node) }
+            let isDue = renewAt.map { $0 <= .now } ?? false
+            if isDue || nodes.hasBetter(than: stream.node), let renewed = try? await openEvents(target, after: position)
+            {
                 return renewed
             }
         }

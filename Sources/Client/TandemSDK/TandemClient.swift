@@ -47,8 +47,7 @@ public struct TandemClient: Sendable {
         var unknown: Result<APIResponse, TandemError>?
         for pause in [.zero] + Self.pauses where ContinuousClock.now < deadline {
             if pause > .zero { try await Task.sleep(for: pause) }
-            for _ in nodes.clients where ContinuousClock.now < deadline {
-                let node = nodes.next()
+            for node in nodes.order() where ContinuousClock.now < deadline {
                 do {
                     let response = try await nodes.clients[node].send(method, target, body: body, headers: headers)
                     switch response.status {
@@ -56,6 +55,7 @@ public struct TandemClient: Sendable {
                     case 504: unknown = .success(response)
                     default: return response
                     }
+                    nodes.probe(node)
                 } catch APIClientError.notReachable(let reason) {
                     nodes.avoid(node)
                     notExecuted = .failure(.unavailable(reason))

@@ -82,6 +82,26 @@ def test_a_chat_continues_when_its_node_and_then_the_applications_are_killed(sta
     assert centre.offers_made(chat.id) == [(chat.agent.id, "connected")]
 
 
+def test_a_chat_continues_while_a_node_hangs(stack, centre):
+    """A stopped process keeps its connections open and accepts new ones, so only time limits can notice it."""
+    chat = centre.chat()
+    chat.agent_socket.watch(chat.id)
+    seen = len(chat.agent_socket.frames)
+    node = stack.process(leader_of(stack, chat.id))
+
+    node.suspend()
+    try:
+        send_until_accepted(chat.visitor.api, "/widget/messages", message("Still there?"))
+        send_until_accepted(chat.agent.api, f"{chat.path}/messages", {"text": "Yes"})
+        frames = chat.agent_socket.frames
+        until(lambda: any(f["type"] == "reset" or "messagePosted" in str(f) for f in frames[seen:]), "a notification")
+    finally:
+        node.resume()
+
+    stack.wait_until_ready()
+    assert centre.transcript(chat.id)[1:] == [("customer", "Still there?"), ("agent", "Yes")]
+
+
 def send_until_accepted(api, path, body):
     key = {"Idempotency-Key": uuid.uuid4().hex}
 
