@@ -13,9 +13,13 @@ import Testing
         "mediaType": "chat", "queue": "service", "customer": ["email": "ada@example.org"],
     ]
 
-    private func expectAccess(to id: String, _ client: TestClient, _ desk: Desk) async throws {
+    private func expectAccess(to id: String, _ client: TestClient, _ desk: Desk, isOver: Bool = false) async throws {
         _ = try await desk.read("/conversations/\(id)", as: client, .conversation)
         for route in Self.routes {
+            if isOver, route.path.hasPrefix("customer-matches") {
+                #expect(try await client.send("GET", "\(SampleCentre.address(id))/\(route.path)").status == 403)
+                continue
+            }
             _ = try await desk.read("/conversations/\(id)/\(route.path)", as: client, route.schema)
         }
     }
@@ -47,7 +51,7 @@ import Testing
                 try await desk.read("/conversations/\(id)", as: desk.ana)["segments"]?.each("id").first)
             try await desk.post("/segments/\(segment)/wrap-up", as: desk.ana, ["code": "solved"])
             _ = try await SampleCentre.wait("Ana is free", desk.ana, "/api/v1/agents/ana") { $0["inHand"] == [] }
-            try await expectAccess(to: id, desk.ana, desk)
+            try await expectAccess(to: id, desk.ana, desk, isOver: true)
             #expect(
                 try await desk.accesses(to: ada, by: "ana")
                     == ["customer.read", "customer.journey", "customer.found", "customer.messages"])

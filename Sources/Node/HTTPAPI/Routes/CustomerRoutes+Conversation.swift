@@ -60,7 +60,11 @@ extension CustomerRoutes {
     }
 
     private static func readMatches(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        _ = try await ConversationAccess(request, services)
+        let access = try await ConversationAccess(request, services)
+        // Otherwise one past conversation would let an agent look up any customer for ever.
+        if access.agent != nil, try await access.slots(services).isEmpty {
+            throw Problem.forbidden("An agent can look for the customer only until the conversation is wrapped up")
+        }
         var matches: [CustomerView] = []
         for holder in try await holders(request, services) {
             guard let group = try await CustomerGroup(of: holder.id, services),

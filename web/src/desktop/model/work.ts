@@ -99,6 +99,7 @@ export function writableKinds({ state, segment, data }: Work): TextKind[] {
   return state === "consulting" ? [...kinds, "consult"] : kinds;
 }
 
-export function canLinkCustomer({ data: { conversation }, state }: Work): boolean {
-  return state !== "loading" && !conversation?.customerId && conversation?.identification !== "forgotten";
+export function canLinkCustomer({ data: { conversation }, segment, wrapUp }: Work): boolean {
+  const isAssigned = segment !== undefined || wrapUp?.isRequired === true;
+  return isAssigned && !conversation?.customerId && conversation?.identification !== "forgotten";
 }
