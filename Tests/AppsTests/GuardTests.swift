@@ -103,6 +103,17 @@ import WebChat
         #expect(problem?.status == 415 && problem?.detail.contains(reason) == true)
     }
 
+    @Test func `file transfers are bounded for each client and in total, until they end`() throws {
+        let budget = TransferBudget(total: 10, perClient: 6)
+        var held = [try budget.reserve(6, for: "a"), try budget.reserve(3, for: "b")]
+        #expect(throws: Problem.self) { try budget.reserve(1, for: "a") }
+        #expect(throws: Problem.self) { try budget.reserve(2, for: "c") }
+        held.removeFirst()
+        held += [try budget.reserve(1, for: "a"), try budget.reserve(6, for: "c")]
+        #expect(throws: Problem.self) { try budget.reserve(1, for: "d") }
+        withExtendedLifetime(held) {}
+    }
+
     @Test func `a chat closes when the visitor has left or a connected one is silent`() {
         let timeout = ChatTimeout(idleSeconds: 900, disconnectSeconds: 60)
         #expect(timeout.decide(now: start + 59, lastSeen: start, silentSince: start) == .checkAgain(at: start + 60))

@@ -26,7 +26,8 @@ struct ConversationRoutes: Sendable {
                 query: Attachments.uploadQuery, input: .bytes, statuses: [201], handler: upload),
             Route(.get, "\(files)/{fileId}", "Download an attached file", access: .conversation(nil), output: .bytes) {
                 call, reader in
-                try await Attachments(call.services).download(call["fileId"], conversations: [reader.conversation])
+                try await Attachments(call.services).download(
+                    call["fileId"], conversations: [reader.conversation], client: reader.user.id)
             },
         ]
     }
@@ -34,7 +35,7 @@ struct ConversationRoutes: Sendable {
     @Sendable private func upload(_ call: Call, _ reader: ConversationReader) async throws -> StoredFile {
         try uploads.take(reader.user.id, now: call.services.now)
         let attachments = Attachments(call.services)
-        let file = try await attachments.upload(call, owner: "user:\(reader.user.id)")
+        let file = try await attachments.upload(call, owner: "user:\(reader.user.id)", client: reader.user.id)
         try await attachments.link([file.id], to: reader.conversation)
         return file
     }

@@ -23,7 +23,7 @@ struct TabConnection {
     private let services: Services
     private let socket: WebSocket
     private let user: Principal
-    /// The conversations that the tab asked for and that the cluster has not refused.
+    /// The conversations that the tab asked for.
     private var wanted: Set<String> = []
     private var watches: [String: Watch] = [:]
     private var typing = RateLimit(count: 10, seconds: 10)
@@ -89,15 +89,15 @@ struct TabConnection {
     }
 
     private mutating func watch(_ conversations: [String]) async throws {
-        guard conversations.count <= Self.watchLimit, conversations.allSatisfy(\.isIdentifier) else {
-            throw Problem.malformed("A tab watches at most \(Self.watchLimit) conversations, by their ids.")
+        guard conversations.count <= Self.watchLimit else {
+            throw Problem.malformed("A tab watches at most \(Self.watchLimit) conversations.")
         }
-        wanted = Set(conversations)
+        wanted = Set(conversations.filter(\.isIdentifier))
         watches = watches.filter { wanted.contains($0.key) }
         await checkAccess(announcing: true)
     }
 
-    /// Asks the cluster about new and stale watches. One that it cannot answer for now is tried again at the next pong.
+    /// Asks the cluster about new and stale watches. One that is not granted is tried again at the next pong.
     private mutating func checkAccess(announcing: Bool) async {
         let (now, before) = (services.now, Set(watches.keys))
         let due = wanted.filter { watches[$0].map { $0.checkedAt + Self.recheck <= now } ?? true }
@@ -106,7 +106,6 @@ struct TabConnection {
                 watches[conversation] = Watch(
                     subscription: watches[conversation]?.subscription ?? subscribe(conversation), checkedAt: now)
             } else {
-                wanted.remove(conversation)
                 watches[conversation] = nil
             }
         }

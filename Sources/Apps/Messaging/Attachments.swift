@@ -31,6 +31,10 @@ package struct Attachments: Sendable {
     /// A file that no conversation uses is deleted after this long.
     private static let unusedLifetime: TimeInterval = 86_400
 
+    private static let transfers = TransferBudget(total: 200 << 20, perClient: 60 << 20)
+    /// A download is written in parts of this size, so that a slow client holds no second copy of the file.
+    private static let chunkSize = 128 << 10
+
     private let services: Services
 
     package init(_ services: Services) { self.services = services }
@@ -41,7 +45,11 @@ package struct Attachments: Sendable {
     }
 
     /// Stores the body of an upload request.
-    package func upload(_ call: Call, owner: String) async throws -> StoredFile {
+    /// - Parameter client: the user or address whose limit on transfers applies.
+    package func upload(_ call: Call, owner: String, client: String) async throws -> StoredFile {
+        let announced = call.request.headers[.contentLength].flatMap { Int($0) } ?? Self.sizeLimit
+        let reservation = try Self.transfers.reserve(min(max(announced, 0), Self.sizeLimit), for: client)
+        defer { withExtendedLifetime(reservation) {} }
         let name = FileType.safeName(call.query["name"] ?? "")
         let content = try await call.bytes(limit: Self.sizeLimit)
         let type = try FileType.of(name: name, content: content).contentType
@@ -78,19 +86,29 @@ package struct Attachments: Sendable {
     }
 
     /// Returns a file that belongs to `owner` or to one of `conversations`, in a form that a browser never runs.
-    package func download(_ id: String, conversations: [String], owner: String? = nil) async throws -> Response {
+    package func download(
+        _ id: String, conversations: [String], owner: String? = nil, client: String
+    ) async throws -> Response {
         let rows = try await services.database.query(
             """
             SELECT * FROM files WHERE id = \(id) AND (owner = \(owner) OR EXISTS (
                 SELECT FROM conversation_files WHERE file = files.id AND conversation = ANY(\(conversations))))
             """)
-        guard let row = rows.first, let content = try await services.files.get(id) else {
-            throw Problem.notFound("file '\(id)'")
+        let missing = Problem.notFound("file '\(id)'")
+        guard let row = rows.first else { throw missing }
+        let reservation = try Self.transfers.reserve(row.get("size"), for: client)
+        guard let content = try await services.files.get(id) else { throw missing }
+        let body = ResponseBody(contentLength: content.count) { writer in
+            defer { withExtendedLifetime(reservation) {} }
+            for start in stride(from: 0, to: content.count, by: Self.chunkSize) {
+                try await writer.write(ByteBuffer(bytes: content[start...].prefix(Self.chunkSize)))
+            }
+            try await writer.finish(nil)
         }
         let (name, type): (String, String) = (try row.get("name"), try row.get("content_type"))
         let encodedName =
             name.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union([".", "-", "_"])) ?? "file"
-        var response = Response(200, content, type: type)
+        var response = Response(status: .ok, headers: [.contentType: type], body: body)
         response.headers[.contentDisposition] =
             "\(type.hasPrefix("image/") ? "inline" : "attachment"); filename*=UTF-8''\(encodedName)"
         response.headers[.contentSecurityPolicy] = "default-src 'none'; sandbox"

@@ -31,6 +31,7 @@ final class VisitorPresence: Sendable {
             count(id, -1)
             throw Problem(429, "rate-limited", "Too many connections", "This chat is open in too many tabs.")
         }
+        try? await sessions.markSeen([id])
         await body()
         // Recorded before the count drops, so that a timeout that runs in between still finds the visitor.
         try? await sessions.markSeen([id])

@@ -127,10 +127,10 @@ struct VisitorThread: Sendable {
                 "the cluster refused a web conversation", error, ["deployment": "\(session.deployment)"])
             throw Self.closed("Chat is not available at the moment.")
         }
-        try await sessions.add(conversation.id, to: session)
         if let greeting = conversation.treatment?.message?.trimmed, !session.conversations.contains(conversation.id) {
             try await postOnce(greeting, in: conversation.id, key: "greeting")
         }
+        try await sessions.add(conversation.id, to: session)
         return conversation.id
     }
 

@@ -31,20 +31,23 @@ package struct WebDeployment: ConfigurationKind {
         "welcomeMessage": FieldRule(.text(0...1_000), standard: "Hello! How can we help?", widget: .multiline),
         "color": FieldRule(.text(7...7, colorPattern), standard: "#2f5bea", widget: .color),
         "position": FieldRule(note: "The corner of the page.", standard: "right"),
-        "askName": FieldRule(note: "Asks for a name before the first message.", standard: true),
+        "askName": FieldRule(title: "Ask for a name", note: "Shown before the first message.", standard: true),
         "askEmail": FieldRule(
-            note: "Asks for an email address, which identifies the customer without proof.", standard: true),
+            title: "Ask for an email address", note: "It identifies the customer without proof.", standard: true),
         "topics": FieldRule(note: "Visitors choose one if there are several.", count: 1...20, unique: "id"),
         "hoursServiceLine": FieldRule(
-            .identifier, note: "The service line whose opening hours apply. Without one it is always open.",
+            .identifier, title: "Opening hours",
+            note: "The service line whose opening hours apply. Without one it is always open.",
             references: "service-lines"),
         "closedMessage": FieldRule(.text(1...1_000), standard: "We are closed at the moment.", widget: .multiline),
         "idleSeconds": FieldRule(
-            .integer(30...86_400), note: "A connected chat closes after this much silence.", standard: 900),
+            .integer(30...86_400), title: "Idle timeout (seconds)",
+            note: "A connected chat closes after this much silence.", standard: 900),
         "idleMessage": FieldRule(
             .text(1...1_000), standard: "This chat was closed because of inactivity.", widget: .multiline),
         "disconnectSeconds": FieldRule(
-            .integer(20...3_600), note: "A chat closes this long after the visitor has left the site.", standard: 60),
+            .integer(20...3_600), title: "Disconnect timeout (seconds)",
+            note: "A chat closes this long after the visitor has left the site.", standard: 60),
         "allowFiles": FieldRule(note: "Visitors may send files and images.", standard: true),
         "division": FieldRule(.identifier, note: "Limits it to the queues and service lines of this division."),
     ]

@@ -45,7 +45,8 @@ struct WidgetRoutes: Sendable {
                 call, visitor in
                 try await Attachments(call.services)
                     .download(
-                        call["id"], conversations: visitor.session.conversations, owner: visitor.session.fileOwner)
+                        call["id"], conversations: visitor.session.conversations, owner: visitor.session.fileOwner,
+                        client: call.client)
             },
         ]
     }
@@ -93,6 +94,6 @@ struct WidgetRoutes: Sendable {
         guard visitor.deployment.allowFiles else { throw Problem.forbidden("This chat does not accept files.") }
         try uploadsBySession.take(visitor.session.id, now: call.services.now)
         try uploadsByAddress.take(call.client, now: call.services.now)
-        return try await Attachments(call.services).upload(call, owner: visitor.session.fileOwner)
+        return try await Attachments(call.services).upload(call, owner: visitor.session.fileOwner, client: call.client)
     }
 }

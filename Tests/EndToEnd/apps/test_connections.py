@@ -38,3 +38,9 @@ def test_a_websocket_opens_on_a_connection_that_has_served_requests(stack, centr
 def test_an_upgrade_that_the_server_does_not_make_is_a_plain_request(connection, protocol):
     for _ in range(2):
         assert status_of(connection, "/livez", Connection="Upgrade", Upgrade=protocol) == 200
+
+
+def test_a_mistyped_conversation_id_does_not_close_the_desktops_socket(centre):
+    chat = centre.chat()
+
+    assert chat.agent_socket.watch("not an id)", chat.id) == [chat.id]

@@ -193,3 +193,23 @@ def test_a_standard_response_is_filled_in_and_an_unfilled_placeholder_is_not_sen
     expect(desk.ui.conversation.get_by_role("alert")).to_contain_text("Fill in {{attributes.order}}")
     desk.page.keyboard.type("FW-1\n")
     until_equal(visitor.texts, ["Hello", "Hi Zoe, Ann of Support here. FW-1 is late."])
+
+
+def test_wrapping_up_keeps_a_note_that_is_not_saved_yet(open_desk, centre):
+    desk = open_desk(wrapUpCodes=[centre.wrap_up_code("Solved")], afterContactWork={"kind": "mandatory"})
+    _, conversation = desk.chat()
+    desk.page.route("**/notes", lambda route: route.abort() if route.request.method == "POST" else route.continue_())
+
+    desk.ui.conversation.get_by_role("tab", name="Internal note").click()
+    desk.ui.conversation.get_by_role("textbox", name="Internal note", exact=True).fill("Call back on Monday")
+    desk.page.keyboard.press("Enter")
+    desk.ui.end()
+    desk.ui.wrap_up_form.get_by_role("radio", name="Solved").check()
+    desk.ui.wrap_up_form.get_by_role("button", name="Finish wrap-up").click()
+
+    expect(desk.page.get_by_text("A note has not been saved yet.")).to_be_visible()
+    expect(desk.ui.work).to_have_count(1)
+    desk.page.unroute("**/notes")
+    expect(desk.ui.unsent).to_have_count(0)
+    notes = desk.agent.api.get(f"/conversations/{conversation}/notes")["items"]
+    assert [note["text"] for note in notes] == ["Call back on Monday"]

@@ -70,7 +70,12 @@ class EventStream {
     const next = [...new Set(conversations)].slice(0, maxWatched).sort();
     if (next.join() === this.watched.join()) return;
     this.watched = next;
-    this.send({ type: "watch", conversations: next });
+    this.renewWatches();
+  }
+
+  /** Asks again for the watched conversations, including those that the server refused. */
+  renewWatches(): void {
+    this.send({ type: "watch", conversations: this.watched });
   }
 
   /** Reports that the user is typing. It may be called for every key: it sends at most one frame in 2 s. */
@@ -84,7 +89,7 @@ class EventStream {
     this.disconnect();
     const socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}${basePath}/session/events`);
     socket.onopen = () => {
-      if (this.watched.length > 0) this.send({ type: "watch", conversations: this.watched });
+      if (this.watched.length > 0) this.renewWatches();
     };
     socket.onmessage = (message: MessageEvent<string>) => this.receive(JSON.parse(message.data));
     socket.onclose = ({ code }) => {

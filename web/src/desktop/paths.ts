@@ -1,5 +1,7 @@
 import { matchPath, navigate, usePath } from "../router";
+import { toast } from "../ui";
 import type { Desktop } from "./state/Desktop";
+import { t } from "./texts";
 
 export const desktopPath = "/desktop";
 
@@ -14,6 +16,10 @@ export function useSelectedId(): string | undefined {
 
 /** Closes a finished conversation and, if it is on screen, moves on to the work that needs the agent most. */
 export function closeAndMoveOn(desktop: Desktop, id: string): void {
+  if (desktop.hasUnsentNote(id)) {
+    toast(t("noteUnsent"), "warning");
+    return;
+  }
   if (location.pathname === conversationPath(id)) {
     const others = desktop.work.get().filter((work) => work.id !== id);
     const next = others.find(({ unread }) => unread > 0) ?? others.find(({ segment }) => segment) ?? others[0];

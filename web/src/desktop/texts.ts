@@ -121,6 +121,7 @@ export const t = defineTexts({
   parkedHint: "Parked. It stays yours but leaves room for other work. Unpark it to reply.",
   endQuestion: "End this conversation?",
   endHint: "{title} will be told that it is over, and you will not be able to reply.",
+  noteUnsent: "A note has not been saved yet. Wait for it, or discard it, and then close the conversation.",
   repliesUnsent: "A reply has not been sent yet. Wait for it, or discard it, and try again.",
   dialingHint: "Call {number}, then record how it went.",
   reached: "Customer reached",

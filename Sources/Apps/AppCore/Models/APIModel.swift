@@ -48,18 +48,21 @@ package struct FieldRule: Sendable {
 
     /// - Parameters:
     ///   - schema: replaces the derived schema; for a list or a dictionary, that of its values.
+    ///   - title: the label in a form; by default the field's name in words.
     ///   - standard: the default, which makes the field optional in requests.
     ///   - count: the number of items of a list or a dictionary.
     ///   - unique: the field that no two items of a list share; empty for the items themselves.
     ///   - references: the list route, such as `queues`, whose ids this field takes.
     package init(
-        _ schema: Schema? = nil, note: String? = nil, standard: JSONValue? = nil, count: ClosedRange<Int>? = nil,
+        _ schema: Schema? = nil, title: String? = nil, note: String? = nil, standard: JSONValue? = nil,
+        count: ClosedRange<Int>? = nil,
         unique: String? = nil, widget: Widget? = nil, references: String? = nil
     ) {
         (self.schema, self.note, self.standard, self.count, self.unique) = (schema, note, standard, count, unique)
         hints =
             JSONValue.fields([
-                "x-widget": widget.map { .text($0.rawValue) }, "x-references": references.map { .text($0) },
+                "title": title.map { .text($0) }, "x-widget": widget.map { .text($0.rawValue) },
+                "x-references": references.map { .text($0) },
             ]).members ?? []
     }
 

@@ -117,8 +117,14 @@ export class Desktop {
     await this.live.get(id)?.reloadConversation();
   }
 
-  /** Removes a finished conversation from My work, with its draft and the messages that failed. */
+  /** Whether a note is still to be delivered. Unlike a reply, it can be after the conversation has ended. */
+  hasUnsentNote(id: string): boolean {
+    return this.outbox.of(id).some(({ kind, state }) => kind !== "reply" && state !== "refused");
+  }
+
+  /** Removes a finished conversation from My work, with its draft and the replies that failed, unless it has an unsent note. */
   close(id: string): void {
+    if (this.hasUnsentNote(id)) return;
     const finished = this.live.get(id)?.data.conversation?.segments.filter(({ endedAt }) => endedAt) ?? [];
     this.closedSegments.push(...finished.map((segment) => segment.id));
     this.open = this.open.filter((each) => each !== id);
@@ -146,6 +152,9 @@ export class Desktop {
     const [entity, id = ""] = subject.split("/");
     if (entity !== "conversation") {
       if (type === "com.tandem.offer.ended.v1") this.endOffer(String(data.offerId), data.outcome);
+      // An offer grants access to a conversation that the agent may have opened, and been refused, before.
+      const named = String(data.conversation);
+      if (this.live.has(named) && !this.watched.includes(named)) events.renewWatches();
       this.agent.reload();
       this.agent.reloadQueues();
     } else if (type === "com.tandem.conversation.messagePosted.v1") {
