@@ -42,16 +42,21 @@ package final class Hub: Sendable {
 
     private struct Envelope: Codable {
         let instance: String
-        let signal: Signal
+        let signals: [Signal]
     }
 
-    /// Signals that wait to be sent to other instances; beyond it the oldest are dropped.
+    /// Signals that wait to be sent to other instances; more are dropped.
     private static let outboxLimit = 10_000
+    /// Signals are collected for this long after each send, so that typing does not cost a statement for every visitor.
+    private static let sendInterval = Duration.milliseconds(100)
+    /// A notification holds less than 8,000 bytes, and a signal at most 500.
+    private static let signalsPerNotification = 15
 
     private let instance = Signer.randomID()
     private let listener: NotificationListener
     private let subscribers = Mutex<[String: [ObjectIdentifier: @Sendable (Update) -> Void]]>([:])
-    private let outbox = AsyncStream.makeStream(of: Signal.self, bufferingPolicy: .bufferingNewest(outboxLimit))
+    private let outbox = Mutex<[Signal]>([])
+    private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     private let isFollowing = Atomic(false)
 
     init(listener: NotificationListener) { self.listener = listener }
@@ -71,7 +76,8 @@ package final class Hub: Sendable {
     /// Delivers a signal here at once, and to other instances as soon as PostgreSQL passes it on.
     package func publish(_ signal: Signal) {
         deliver(.signal(signal), to: signal.topic)
-        outbox.continuation.yield(signal)
+        outbox.withLock { if $0.count < Self.outboxLimit { $0.append(signal) } }
+        wakeUps.continuation.yield()
     }
 
     /// Sends and receives signals until the task is cancelled.
@@ -80,12 +86,20 @@ package final class Hub: Sendable {
             guard let envelope = try? TandemJSON.decode(Envelope.self, from: Array(payload.utf8)),
                 envelope.instance != instance
             else { return }
-            deliver(.signal(envelope.signal), to: envelope.signal.topic)
+            for signal in envelope.signals { deliver(.signal(signal), to: signal.topic) }
         }
-        for await signal in outbox.stream {
-            // During an outage the other instances lose their connections too, and reset when they are back.
-            try? await listener.publish(
-                String(decoding: TandemJSON.encode(Envelope(instance: instance, signal: signal)), as: UTF8.self))
+        for await _ in wakeUps.stream {
+            let signals = outbox.withLock { outbox in
+                defer { outbox = [] }
+                return outbox
+            }
+            for start in stride(from: 0, to: signals.count, by: Self.signalsPerNotification) {
+                let envelope = Envelope(
+                    instance: instance, signals: Array(signals[start...].prefix(Self.signalsPerNotification)))
+                // During an outage the other instances lose their connections too, and reset when they are back.
+                try? await listener.publish(String(decoding: TandemJSON.encode(envelope), as: UTF8.self))
+            }
+            try? await Task.sleep(for: Self.sendInterval)
         }
         await receiving
     }

@@ -7,6 +7,9 @@ import { element, icon, iconButton, setText } from "./dom";
 /** The key code of a key press that an input method has taken. */
 const imeKeyCode = 229;
 
+/** Laying out a megabyte of text freezes the page for seconds, so a paste of more than this is cancelled. */
+const maxPasteLength = 100_000;
+
 /** The message box, with the files for the next message. */
 export class Composer {
   readonly element: HTMLElement;
@@ -37,6 +40,11 @@ export class Composer {
     const box = element("div", { class: "box" }, this.input, this.attachButton, this.sendButton, this.picker);
     this.element = element("div", { class: "composer" }, this.error, this.chips, box);
 
+    this.input.addEventListener("beforeinput", (event) => {
+      if (!event.data || event.data.length <= maxPasteLength) return;
+      event.preventDefault();
+      setText(this.error, texts.tooLong(event.data.length, chat.settings.maxMessageLength));
+    });
     this.input.addEventListener("input", () => {
       const text = this.input.value;
       setText(this.error, lengthRefusal(text.trim(), chat.settings.maxMessageLength) ?? "");
