@@ -7,6 +7,8 @@ from testing.runner import Step
 ACCEPTANCE = r"^AcceptanceTests\."
 # These suites start several nodes each, and run apart from those that start one.
 CLUSTER_ACCEPTANCE = r"^AcceptanceTests\.(GrowthTests|BackupTests|[A-Z0-9]*ClusterTests)/"
+# Slow tests in those suites that are no numbered check. `make test` leaves them to `make test-full`.
+ARCHIVE_REPAIR = r"^AcceptanceTests\.CE05ClusterTests/.*(whose archive is damaged|one of two nodes is emptied)"
 BUILD_LIMIT_SECONDS = 90 * 60
 
 
@@ -38,9 +40,9 @@ def pytest(name: str, *arguments: str) -> Step:
     return Step(name, [".build/venv/bin/pytest", "--verbose", *arguments], report_option="--junitxml")
 
 
-def all_acceptance() -> list[Step]:
+def all_acceptance(skip: Sequence[str] = ()) -> list[Step]:
     return [
         swift_tests("Acceptance in Swift, one node", ACCEPTANCE, skip=[CLUSTER_ACCEPTANCE]),
-        swift_tests("Acceptance in Swift, several nodes", CLUSTER_ACCEPTANCE),
+        swift_tests("Acceptance in Swift, several nodes", CLUSTER_ACCEPTANCE, skip),
         pytest("End-to-end tests", "Tests/EndToEnd"),
     ]

@@ -63,7 +63,7 @@ final class WebSocketUpgrade: ChannelDuplexHandler, RemovableChannelHandler {
         let (channel, pipeline) = (context.channel, context.pipeline.syncOperations)
         let headers = Self.handshake.buildUpgradeResponse(
             channel: channel, upgradeRequest: head, initialResponseHeaders: [:])
-        // The decoder leaves asynchronously, so it goes before the client is told that it may send frames.
+        // The decoder leaves asynchronously, so it goes before the response that lets the client send frames.
         channel.eventLoop
             .makeCompletedFuture(withResultOf: {
                 pipeline.removeHandler(try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self))

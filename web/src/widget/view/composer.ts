@@ -94,8 +94,7 @@ export class Composer {
     }
     this.attachButton.hidden = !settings.allowFiles;
     this.picker.accept = settings.fileExtensions.map((extension) => `.${extension}`).join();
-    const isEmpty = !draft.text.trim() && draft.files.length + this.uploads.size === 0;
-    this.sendButton.setAttribute("aria-disabled", String(isEmpty));
+    this.sendButton.setAttribute("aria-disabled", String(this.isEmpty));
     this.renderChips();
   }
 
@@ -126,7 +125,13 @@ export class Composer {
     );
   }
 
+  private get isEmpty(): boolean {
+    const { text, files } = this.chat.draft;
+    return !text.trim() && files.length + this.uploads.size === 0;
+  }
+
   private send(): void {
+    if (this.isEmpty) return;
     this.sendsAfterUploads = this.uploads.size > 0;
     if (this.sendsAfterUploads) return;
     const refusal = this.chat.sendDraft();
