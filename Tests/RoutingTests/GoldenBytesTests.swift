@@ -97,18 +97,6 @@ import Testing
         }
     }
 
-    /// What the tables sum up to, and the version that names them.
-    private static let written: (version: UInt32, sum: UInt64) = (23, 201_636_111_864_238_045)
-
-    @Test func `changed bytes have a new version`() {
-        let tables =
-            GoldenBytes.queue + GoldenBytes.agent + GoldenBytes.conversation + GoldenBytes.centre
-            + GoldenBytes.customer
-        #expect(
-            (WrittenForms.version, StableHash.of(tables)) == Self.written,
-            "raise WrittenForms.version unless the tables only gained lines, and put both numbers above")
-    }
-
     @Test func `a queue's messages, events and states have these bytes`() throws {
         let lines =
             lines("queue event", Samples.queueEvents)

@@ -41,11 +41,14 @@ public struct DecisionContext: Sendable {
     public let wordsAreInstant: Bool
     /// For what is put aside and not for everybody's eyes.
     public let sealer: any Sealer
+    /// The shard's format. A decision must not log or send an encoding that a later format introduced.
+    public let format: FormatVersion
 
     public init(
         now: Instant, random: SeededRandom, shardCount: UInt32, planted: PlantedBug? = nil,
-        wordsAreInstant: Bool = false, sealer: any Sealer = NoSealer()
+        wordsAreInstant: Bool = false, sealer: any Sealer = NoSealer(), format: FormatVersion = .newest
     ) {
+        self.format = format
         self.sealer = sealer
         self.wordsAreInstant = wordsAreInstant
         self.now = now

@@ -122,7 +122,7 @@ extension TandemSystem {
 extension MethodTable {
     /// The kinds of entity of a contact centre.
     public static var contactCentre: MethodTable {
-        var table = MethodTable(forms: WrittenForms.version)
+        var table = MethodTable()
         table.register(CentreState.self)
         table.register(QueueState.self)
         table.register(AgentState.self)

@@ -114,7 +114,7 @@ public struct AssembledNode: Sendable {
         do {
             storage = try NodeStorage(
                 directory: directory, cluster: configuration.cluster, node: configuration.node.name,
-                forms: WrittenForms.version, now: now
+                forms: FormatVersion.v23.rawValue, now: now
             ) { [logger] error in
                 logger.critical("the log cannot go on; the node ends", metadata: ["tandem.error": "\(error)"])
                 _exit(70)

@@ -1,7 +1,7 @@
 import Cluster
 import NodeIO
 import NodeLog
-import Routing
+import Primitives
 
 /// The log of a node that does not run, as its recovery would read it.
 struct StoppedNode {
@@ -18,8 +18,8 @@ struct StoppedNode {
     init(_ directory: String) throws {
         disk = try POSIXDisk(root: directory)
         let inspector = try LogInspector(disk)
-        guard inspector.identity.forms == WrittenForms.version else {
-            throw LogError.otherForms(found: inspector.identity.forms, expected: WrittenForms.version)
+        guard inspector.identity.forms == FormatVersion.v23.rawValue else {
+            throw LogError.otherForms(found: inspector.identity.forms, expected: FormatVersion.v23.rawValue)
         }
         try disk.lock(Self.lockFile)
         snapshots = SnapshotFiles(disk)

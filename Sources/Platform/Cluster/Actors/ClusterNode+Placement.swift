@@ -37,6 +37,9 @@ extension ClusterNode {
     /// Where shards are, as far as this node has heard.
     public var map: ShardMap { currentMap.withLock { $0 } }
 
+    /// The format of the cluster's version floor, as far as this node knows.
+    public var format: FormatVersion { FormatVersion(floor: currentMap.withLock { $0.floor }) ?? .newest }
+
     /// Asks the registry of the cluster, which answers wherever it is.
     public func ask(
         _ command: ClusterCommand, patience: Span = .seconds(2),

@@ -62,7 +62,12 @@ actor Shard {
     /// One input for the core, then everything that follows from it.
     func input(_ give: (ShardCore, Instant) -> Void) {
         guard let core, let node else { return }
-        give(core, clock.now)
+        let now = clock.now
+        // Before the input, which may need the new format, and after it, since it may have made this replica the leader.
+        let format = node.format
+        core.adopt(format, at: now)
+        give(core, now)
+        core.adopt(format, at: now)
         // What is done may bring a further input: its effects follow after these, in order.
         if isPerforming { return }
         isPerforming = true

@@ -80,7 +80,7 @@ public struct NodeProfile: Sendable, Equatable, WireValue {
 /// a member then.
 public struct FormatRange: Sendable, Equatable, WireValue, CustomStringConvertible {
     /// Of this build.
-    public static let ours = FormatRange(oldest: 1, newest: 1)
+    public static let ours = FormatRange(oldest: FormatVersion.oldest.floor, newest: FormatVersion.newest.floor)
 
     public let oldest: UInt32
     public let newest: UInt32

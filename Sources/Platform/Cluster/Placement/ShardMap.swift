@@ -19,7 +19,7 @@ public struct ShardMap: Sendable, Equatable {
     /// Names the cluster as it was founded: two nodes with different foundings never talk.
     public let founding: UInt64
     /// The newest forms that may be written: every member reads them (``FormatRange``). Only rises.
-    public package(set) var floor: UInt32 = FormatRange.ours.oldest
+    public package(set) var floor: UInt32
     /// All nodes that are part of the cluster, in order of their names.
     public package(set) var members: [ClusterMember]
     /// The number that the next node gets; numbers are never used again.
@@ -32,16 +32,19 @@ public struct ShardMap: Sendable, Equatable {
     /// - Parameters:
     ///   - shardCount: a power of two from 1 to 1,024.
     ///   - replicationFactor: at most the number of nodes.
-    public init(shardCount: UInt32, nodes: [NodeID], replicationFactor: Int = 1) {
+    public init(shardCount: UInt32, nodes: [NodeID], replicationFactor: Int = 1, format: FormatVersion = .newest) {
         precondition(!nodes.isEmpty, "a shard map needs a node")
         precondition((1...nodes.count).contains(replicationFactor), "\(nodes.count) nodes, \(replicationFactor) copies")
         let sorted = nodes.sorted()
         epoch = 1
+        floor = format.floor
         self.shardCount = shardCount
         self.replicationFactor = replicationFactor
         let seed = UInt64(shardCount) << 8 | UInt64(replicationFactor)
         founding = sorted.reduce(seed) { StableHash.combine($0, StableHash.of($1.name)) }
-        members = sorted.enumerated().map { ClusterMember(node: $1, number: UInt32($0) + 1) }
+        // Until a founder announces its range, it is only known to read the format of the founding.
+        let profile = NodeProfile(formats: FormatRange(oldest: format.floor, newest: format.floor))
+        members = sorted.enumerated().map { ClusterMember(node: $1, number: UInt32($0) + 1, profile: profile) }
         nextNumber = UInt32(sorted.count) + 1
         places = (0..<shardCount + 2).map { group in
             let first = group >= shardCount ? 0 : Int(group) % sorted.count

@@ -4,12 +4,9 @@ public import Primitives
 /// peer ever chooses code.
 public struct MethodTable: Sendable {
     private var entries: [EntityKind: EntityFunctions] = [:]
-    /// The version of what commands and events look like: nodes with another one would misread each other.
-    private let forms: UInt32
 
     /// - Parameter registry: what keeps the registry of the cluster; a simulation looks at it more closely.
-    public init<Registry: Entity>(forms: UInt32 = 0, registry: Registry.Type = ClusterState.self) {
-        self.forms = forms
+    public init<Registry: Entity>(registry: Registry.Type = ClusterState.self) {
         register(EchoState.self)
         register(registry)
     }
@@ -26,7 +23,7 @@ public struct MethodTable: Sendable {
 
     /// Changes with every kind, method number and version of a form.
     public var hash: UInt64 {
-        var hash = UInt64(Frame.version) << 32 | UInt64(forms)
+        var hash = UInt64(Frame.version) << 32 | UInt64(FormatVersion.v23.rawValue)
         for kind in EntityKind.allCases {
             hash = StableHash.combine(hash, UInt64(entries[kind]?.method ?? 0) << 8 | UInt64(kind.rawValue))
         }

@@ -29,6 +29,12 @@ extension ShardCore {
         if !releases.isEmpty || !decided.outgoing.isEmpty || decided.notices.contains(where: \.isAwaited) { hurry() }
     }
 
+    /// Logs the cluster's format if this replica leads and the shard still uses an older one.
+    func adopt(_ format: FormatVersion, at clock: Instant) {
+        guard isLeading, overlay.format < format else { return }
+        append(ShardRecord(time: now(clock), cause: .format(format)), releases: [])
+    }
+
     private func begin(_ decided: ShardRecord) -> Draft {
         var record = ShardRecord(time: decided.time, cause: decided.cause)
         record.number = nextNumber

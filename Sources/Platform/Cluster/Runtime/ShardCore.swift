@@ -374,7 +374,7 @@ final class ShardCore {
     func context(at clock: Instant) -> DecisionContext {
         DecisionContext(
             now: now(clock), random: random, shardCount: settings.map.shardCount, planted: settings.planted,
-            sealer: settings.sealer)
+            sealer: settings.sealer, format: overlay.format)
     }
 }
 

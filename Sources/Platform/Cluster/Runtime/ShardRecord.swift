@@ -9,6 +9,8 @@ struct ShardRecord: WireValue, Equatable {
         case work
         /// Another shard's recovery epoch became known; when another was known before, what that shard held is gone.
         case peer(ShardID, epoch: UInt64)
+        /// The version floor has risen: later records may use this format.
+        case format(FormatVersion)
     }
 
     struct Change: WireValue, Equatable {
@@ -106,6 +108,9 @@ struct ShardRecord: WireValue, Equatable {
             writer.write(UInt8(2))
             writer.write(shard.number)
             writer.write(epoch)
+        case .format(let format):
+            writer.write(UInt8(3))
+            writer.write(format)
         }
         writer.write(marks)
         writer.write(trims)
@@ -126,6 +131,7 @@ struct ShardRecord: WireValue, Equatable {
         case 0: cause = .genesis(epoch: try reader.read(UInt64.self))
         case 1: cause = .work
         case 2: cause = .peer(ShardID(try reader.read(UInt32.self)), epoch: try reader.read(UInt64.self))
+        case 3: cause = .format(try reader.read())
         case let tag: throw .unknownTag("record cause", Int(tag))
         }
         marks = try reader.readList()

@@ -7,6 +7,8 @@ struct ShardState {
     var time = Instant.zero
     /// The recovery epoch of the shard; 0 before its first record.
     var epoch: UInt64 = 0
+    /// The format of the records from here on. It changes at the same index on every replica.
+    var format = FormatVersion.v23
     var streams = ShardStreams()
     var requests = RequestTable()
     var archive = ShardArchive()
@@ -16,6 +18,7 @@ struct ShardState {
         self.index = index
         time = max(time, record.time)
         if case .genesis(let epoch) = record.cause { self.epoch = epoch }
+        if case .format(let format) = record.cause { self.format = format }
         streams.apply(record, map: map, planted: planted)
         for item in record.archived { archive.add(item.content, of: item.entity, at: record.time) }
         requests.forget(record.forgotten)
@@ -25,10 +28,9 @@ struct ShardState {
 
 /// The beginning of a snapshot; the entities follow.
 extension ShardState {
-    private static let version: UInt8 = 1
-
     func encode(into writer: inout ByteWriter) {
-        writer.write(Self.version)
+        // The snapshot's version is the floor of its format.
+        writer.write(UInt8(format.floor))
         writer.write(time)
         writer.write(epoch)
         writer.write(streams)
@@ -38,7 +40,10 @@ extension ShardState {
 
     init(fromSnapshot reader: inout ByteReader, index: UInt64) throws(WireError) {
         let version = try reader.read(UInt8.self)
-        guard version == Self.version else { throw .unknownTag("snapshot version", Int(version)) }
+        guard let format = FormatVersion(floor: UInt32(version)) else {
+            throw .unknownTag("snapshot version", Int(version))
+        }
+        self.format = format
         self.index = index
         time = try reader.readInstant()
         epoch = try reader.read(UInt64.self)
@@ -59,6 +64,7 @@ struct ShardOverlay {
 
     var time: Instant
     var epoch: UInt64
+    var format: FormatVersion
     var marks: [ShardID: UInt64]
     var epochs: [ShardID: UInt64]
     /// Shards that spoke with another epoch than the one known (nil: with several): when they are told the known one again,
@@ -71,6 +77,7 @@ struct ShardOverlay {
     init(over state: ShardState) {
         time = state.time
         epoch = state.epoch
+        format = state.format
         marks = state.streams.marks
         epochs = state.streams.epochs
     }
@@ -79,6 +86,7 @@ struct ShardOverlay {
     mutating func note(_ decided: ShardRecord, number: UInt64) {
         time = max(time, decided.time)
         if case .genesis(let epoch) = decided.cause { self.epoch = epoch }
+        if case .format(let format) = decided.cause { self.format = format }
         for kept in decided.kept {
             requests[kept.key.scope] = Kept(body: kept.key.body, reply: kept.reply, number: number)
         }
