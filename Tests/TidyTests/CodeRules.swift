@@ -86,7 +86,7 @@ enum CodeRules {
     /// Whether the line limit applies, which it does to Swift, TypeScript, CSS and Python.
     static func hasLineLimit(_ file: ProjectFile) -> Bool {
         let isCode = file.isPython || [".swift", ".ts", ".tsx", ".css"].contains { file.path.hasSuffix($0) }
-        return isCode && !longFiles.contains(file.path)
+        return isCode && !longFiles.contains(file.path) && !file.path.contains("/Generated/")
     }
 
     static func overlong(_ file: ProjectFile) -> [Finding] {

@@ -83,6 +83,18 @@ public struct ByteReader: Sendable {
         }
     }
 
+    @inlinable public mutating func readSigned() throws(WireError) -> Int64 {
+        let number = try readVariable()
+        return Int64(bitPattern: number >> 1) ^ -Int64(bitPattern: number & 1)
+    }
+
+    /// Reads a number of up to 32 bits that was written in as few bytes as it needs.
+    @inlinable public mutating func readVariable32() throws(WireError) -> UInt32 {
+        let number = try readVariable()
+        guard let small = UInt32(exactly: number) else { throw .tooLong(Int(clamping: number)) }
+        return small
+    }
+
     /// Reads a count of things that take at least `each` bytes, bounded by the bytes left and by `limit`.
     /// With `each` 0 the count is a number by itself, bounded by `limit` alone.
     @inlinable public mutating func readCount(each: Int = 1, limit: Int = .max) throws(WireError) -> Int {
@@ -153,6 +165,15 @@ public struct ByteReader: Sendable {
         values.reserveCapacity(count)
         for _ in 0..<count { values.append(try Value(from: &self)) }
         return values
+    }
+
+    /// Reads a list whose elements do not conform to ``WireValue``.
+    @inlinable public mutating func readElements<Element>(
+        limit: Int, _ read: (inout ByteReader) throws(WireError) -> Element
+    ) throws(WireError) -> [Element] {
+        var elements: [Element] = []
+        for _ in 0..<(try readCount(limit: limit)) { elements.append(try read(&self)) }
+        return elements
     }
 
     /// Says that the value must end here.

@@ -5,11 +5,17 @@
 public struct ByteWriter: Sendable {
     @usableFromInline var buffer: [UInt8] = []
 
+    /// The oldest format whose programs can decode everything written so far.
+    public private(set) var requiredFormat = FormatVersion.v23
+
     @inlinable public var bytes: [UInt8] { buffer }
 
     public init(reserving capacity: Int = 128) { buffer.reserveCapacity(capacity) }
 
     @inlinable public var count: Int { buffer.count }
+
+    /// Records that the value being written does not exist in formats before this one. Writes no bytes.
+    public mutating func require(_ format: FormatVersion) { requiredFormat = max(requiredFormat, format) }
 
     @inlinable public mutating func write<Number: FixedWidthInteger>(_ number: Number) {
         if MemoryLayout<Number>.size == 1 { return buffer.append(UInt8(truncatingIfNeeded: number)) }
@@ -32,6 +38,11 @@ public struct ByteWriter: Sendable {
             rest >>= 7
         }
         buffer.append(UInt8(truncatingIfNeeded: rest))
+    }
+
+    /// Writes a number of either sign; the nearer to 0, the fewer bytes (zigzag, then LEB128).
+    @inlinable public mutating func write(signed number: Int64) {
+        writeVariable(UInt64(bitPattern: (number << 1) ^ (number >> 63)))
     }
 
     public mutating func write(_ text: String) {
@@ -77,18 +88,15 @@ public struct ByteWriter: Sendable {
     }
 }
 
-/// A value with a positional binary form. Decoding is total: any bytes give a value or a ``WireError``.
+/// A value with a positional binary encoding. Decoding any bytes returns a value or throws a ``WireError``.
 ///
-/// Versions: what is logged outlives its build, so every form that was ever written stays readable.
-/// - An entity's state (``Entity/encodeState(into:)``) begins with a version byte, from 1. It is written in the newest
-///   version and read in all of them.
-/// - Commands, events and replies have no version of their own: their enum's tag is it. A case whose form changes gets
-///   a new tag; the old tag keeps its old form, is read for ever, and never means anything else.
-/// - A part (a ticket, a document of settings) has neither. Who changes one changes every form that holds it: each
-///   case gets a new tag, each state a new version, and the old ones read the part as it was.
-/// - What is new is read one release before it is written, so that two neighbouring releases can share a cluster.
+/// Logs and backups outlive the program that wrote them, so a released encoding never changes:
+/// - A new enum case takes an unused tag. A released tag keeps its layout and meaning.
+/// - A new field has a default value and is written only when it differs from it (``AddedFields``).
+/// - An entity's state (``Entity/encodeState(into:)``) starts with a version byte, and every version stays readable.
+/// - New cases, fields and versions are stored or sent only once the cluster's version floor allows their format.
 ///
-/// Golden bytes in the tests hold each form in place. Once released, they are only ever added to.
+/// `Scripts/generate-codecs` writes both methods for an annotated type: see `docs/contributor/codecs.md`.
 public protocol WireValue: Sendable {
     func encode(into writer: inout ByteWriter)
     init(from reader: inout ByteReader) throws(WireError)
@@ -100,6 +108,13 @@ extension WireValue {
         var writer = ByteWriter()
         encode(into: &writer)
         return writer.bytes
+    }
+
+    /// The oldest format that can represent this value. Costs one encoding.
+    public var requiredFormat: FormatVersion {
+        var writer = ByteWriter()
+        encode(into: &writer)
+        return writer.requiredFormat
     }
 
     /// Decodes a value that fills `bytes` completely.

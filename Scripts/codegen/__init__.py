@@ -1,0 +1,1 @@
+"""The code generator behind Scripts/generate-codecs."""
