@@ -65,19 +65,17 @@ def encoding_of(type_name: str, limit: str | None, style: str | None, options: O
 def integer(type_name: str, style: str | None, options: Options) -> Encoding:
     if style is None and type_name != "Int":
         return Encoding("writer.write(@)", f"try reader.read({type_name}.self)")
-    if style == "varint" and type_name in ("UInt64", "UInt32", "Int"):
-        read = "try reader.readVariable()" if type_name == "UInt64" else "try reader.readVariable32()"
-        if type_name == "Int":
-            return Encoding("writer.writeVariable(UInt64(UInt32(clamping: @)))", f"Int({read})", is_anchor=True)
-        return Encoding("writer.writeVariable(UInt64(@))", read, is_anchor=type_name == "UInt32")
+    if style in ("varint", "varint64"):
+        width = "UInt64" if style == "varint64" or type_name.endswith("64") else "UInt32"
+        read = "try reader.readVariable()" if width == "UInt64" else "try reader.readVariable32()"
+        value, read = ("@", read) if type_name == width else (f"{width}(clamping: @)", f"{type_name}(clamping: {read})")
+        value = value if width == "UInt64" else f"UInt64({value})"
+        return Encoding(f"writer.writeVariable({value})", read, is_anchor=width == "UInt32")
     if style == "signed" and type_name.startswith("Int"):
         return Encoding("writer.write(signed: Int64(@))", f"{type_name}(clamping: try reader.readSigned())")
     if style and INTEGER.fullmatch(style):
         return Encoding(f"writer.write({style}(clamping: @))", f"{type_name}(clamping: try reader.read({style}.self))")
-    raise options.error(
-        f"{type_name} needs `as=varint` (UInt64, UInt32, or an Int in that range), `as=signed`, "
-        "or a width such as `as=UInt8`"
-    )
+    raise options.error(f"{type_name} needs `as=varint`, `as=varint64`, `as=signed`, or a width such as `as=UInt8`")
 
 
 def optional(inner: Encoding) -> Encoding:

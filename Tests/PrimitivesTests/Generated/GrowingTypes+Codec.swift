@@ -70,7 +70,7 @@ extension Grown.Settings {
         var added = try AddedFields(.beforeField, from: &reader)
         self.name = try reader.readString()
         self.version = try reader.read(UInt64.self)
-        self.retries = added.take(0) ? Int(try reader.readVariable32()) : 3
+        self.retries = added.take(0) ? Int(clamping: try reader.readVariable32()) : 3
         self.pauses = added.take(1) ? try reader.readElements(limit: 2) { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) } : []
         try added.finish("added field of Grown.Settings")
     }

@@ -1,49 +1,49 @@
 public import Primitives
 
 /// Everything that an agent is asked or told. Names are those of the offer protocol, section 3.
-public enum AgentCommand: EntityCommand, Equatable {
+public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     // From the queue, logged.
-    indirect case reserve(OfferedWork)
-    indirect case granted(OfferedWork, reservation: UInt64)
-    case gone(reservation: UInt64, queue: QueueID, next: Bid?)
-    case connected(Ticket, attempt: UInt32)
-    case free(Ticket, attempt: UInt32, FreeReason)
+    indirect case reserve(OfferedWork)  // wire: tag=1
+    indirect case granted(OfferedWork, reservation: UInt64)  // wire: tag=2
+    case gone(reservation: UInt64, queue: QueueID, next: Bid?)  // wire: tag=3
+    case connected(Ticket, attempt: UInt32)  // wire: tag=4
+    case free(Ticket, attempt: UInt32, FreeReason)  // wire: tag=5
     // From the conversation, logged.
-    case over(Ticket)
-    case wrappedUp(Ticket, attempt: UInt32, code: String)
-    case handled(Ticket, attempt: UInt32, Handling)
+    case over(Ticket)  // wire: tag=6
+    case wrappedUp(Ticket, attempt: UInt32, code: String)  // wire: tag=7
+    case handled(Ticket, attempt: UInt32, Handling)  // wire: tag=16
     /// The agent wants time after this contact.
-    case wrapUpRequested(Ticket, attempt: UInt32)
+    case wrapUpRequested(Ticket, attempt: UInt32)  // wire: tag=22
     // From the conversation, soft.
     /// Nothing is known of it, and so no code can be given.
-    case unknownConversation(Ticket)
+    case unknownConversation(Ticket)  // wire: tag=25
     // From the queue, soft.
     /// Of one queue and one medium, the highest first; at least one.
-    case bids([Bid])
+    case bids([Bid])  // wire: tag=8 0.limit=Bid.limit
     /// Bids for what the queue means to push in a moment: they keep lower work away, but the agent asks before it awards
     /// one of its own accord. None: those of before are taken back.
-    case tentativeBids(QueueID, [Bid])
-    case announce(QueueID)
+    case tentativeBids(QueueID, [Bid])  // wire: tag=24 1.limit=Bid.limit
+    case announce(QueueID)  // wire: tag=9
     /// What the queue would give the agent were it free of other media; nil: nothing.
-    case prospect(QueueID, Prospect?)
-    case statusAnswer(Ticket, attempt: UInt32, TicketStatus)
+    case prospect(QueueID, Prospect?)  // wire: tag=21
+    case statusAnswer(Ticket, attempt: UInt32, TicketStatus)  // wire: tag=10
     // Requests.
-    case setPresence(Presence, onQueue: Bool)
+    case setPresence(Presence, onQueue: Bool)  // wire: tag=11
     /// The agent begins, or has ended, a call that no queue has sent.
-    case directCall(Bool)
+    case directCall(Bool)  // wire: tag=23
     /// This session of the agent is open. Said again and again.
-    case here(session: UInt64)
+    case here(session: UInt64)  // wire: tag=17
     /// This session is closed.
-    case left(session: UInt64)
+    case left(session: UInt64)  // wire: tag=18
     /// Somebody looks after the agent without a session.
-    case heartbeat
+    case heartbeat  // wire: tag=19
     // Questions.
-    case view
-    case figures
+    case view  // wire: tag=12
+    case figures  // wire: tag=20
     // From the node.
-    indirect case configure(AgentSettings)
-    case due
-    case recovered(ShardID)
+    indirect case configure(AgentSettings)  // wire: tag=13
+    case due  // wire: tag=14
+    case recovered(ShardID)  // wire: tag=15
 
     public typealias Reply = AgentReply
     public static var kind: EntityKind { .agent }
@@ -52,7 +52,7 @@ public enum AgentCommand: EntityCommand, Equatable {
 }
 
 /// A queue's soft word that it has something for an agent; holds nothing.
-public struct Bid: Sendable, Equatable, WireValue {
+public struct Bid: Sendable, Equatable, WireValue {  // wire: since=23
     /// The most that a queue bids an agent at a time.
     static let limit = 16
 
@@ -69,81 +69,36 @@ public struct Bid: Sendable, Equatable, WireValue {
         self.rank = rank
         self.media = media
     }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(queue)
-        writer.write(ticket)
-        writer.write(rank)
-        writer.write(media)
-        writer.write(label)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        queue = try reader.read()
-        ticket = try reader.read()
-        rank = try reader.read()
-        media = try reader.read()
-        label = try reader.readOptional()
-    }
 }
 
 /// The first that an agent could take of a queue were nothing of another medium in hand.
-public struct Prospect: Sendable, Equatable, WireValue {
+public struct Prospect: Sendable, Equatable, WireValue {  // wire: since=23
     public var bid: Bid
     public var waitingSince: Instant
 
     public init(_ bid: Bid, waitingSince: Instant) { (self.bid, self.waitingSince) = (bid, waitingSince) }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(bid)
-        writer.write(waitingSince)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        bid = try reader.read()
-        waitingSince = try reader.readInstant()
-    }
 }
 
 /// The queue's answer to `status?` about an attempt: true for ever when it says free.
-public enum TicketStatus: Sendable, Equatable, WireValue {
-    case current
-    case connected
-    case free(FreeReason)
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .current: writer.write(UInt8(0))
-        case .connected: writer.write(UInt8(1))
-        case .free(let reason):
-            writer.write(UInt8(2))
-            writer.write(reason)
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 0: self = .current
-        case 1: self = .connected
-        case 2: self = .free(try reader.read())
-        case let tag: throw .unknownTag("ticket status", Int(tag))
-        }
-    }
+public enum TicketStatus: Sendable, Equatable, WireValue {  // wire: since=23
+    case current  // wire: tag=0
+    case connected  // wire: tag=1
+    case free(FreeReason)  // wire: tag=2
 }
 
 /// What an agent answers.
-public enum AgentReply: EntityMessage, Equatable {
-    case done
+public enum AgentReply: EntityMessage, Equatable {  // wire: since=23
+    case done  // wire: tag=0
     /// No agent of this id is configured.
-    case unknown
+    case unknown  // wire: tag=1
     /// On queue needs presence `available`.
-    case presenceNotAvailable
-    indirect case view(AgentView)
-    case figures(AgentFigures)
+    case presenceNotAvailable  // wire: tag=2
+    indirect case view(AgentView)  // wire: tag=3
+    case figures(AgentFigures)  // wire: tag=4
 }
 
 /// What may be told of an agent.
-public struct AgentView: Sendable, Equatable, WireValue {
+public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
     public var settings: AgentSettings
     public var presence: Presence
     public var onQueue: Bool
@@ -153,7 +108,7 @@ public struct AgentView: Sendable, Equatable, WireValue {
     public var idleSince: Instant
     /// Somebody sits at the desktop.
     public var isThere: Bool
-    public var slots: [AgentSlot]
+    public var slots: [AgentSlot]  // wire: limit=AgentState.slotLimit
 
     /// Whether one more of this medium and label could be offered.
     public func hasRoom(for media: MediaType, _ label: String?) -> Bool {
@@ -163,28 +118,6 @@ public struct AgentView: Sendable, Equatable, WireValue {
     /// Whether one more fits beside what is in hand, whoever offers it.
     public func fits(_ media: MediaType, _ label: String?) -> Bool {
         Capacity(slots, Utilization().overridden(by: settings.utilization)).free(media, label) > 0
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(settings)
-        writer.write(presence)
-        writer.write(onQueue)
-        writer.write(isInDirectCall)
-        writer.write(notResponding)
-        writer.write(idleSince)
-        writer.write(isThere)
-        writer.write(slots)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        settings = try reader.read()
-        presence = try reader.read()
-        onQueue = try reader.readFlag()
-        isInDirectCall = try reader.readFlag()
-        notResponding = try reader.readFlag()
-        idleSince = try reader.readInstant()
-        isThere = try reader.readFlag()
-        slots = try reader.readList(limit: AgentState.slotLimit)
     }
 
     init(_ state: AgentState) {

@@ -194,17 +194,20 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
 }
 
 /// What an agent does with a connected interaction (routing-semantics 5).
-public enum Handling: String, Sendable, CaseIterable, NamedCase {
-    case active
+public enum Handling: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+    case active  // wire: tag=0
     /// The customer waits, and the agent is kept for it.
-    case held
+    case held  // wire: tag=1
     /// Put aside: the agent may take other work.
-    case parked
+    case parked  // wire: tag=2
 }
 
 /// What leads from one way of handling to another.
-public enum HandlingChange: String, Sendable, CaseIterable, NamedCase {
-    case hold, resume, park, unpark
+public enum HandlingChange: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+    case hold  // wire: tag=0
+    case resume  // wire: tag=1
+    case park  // wire: tag=2
+    case unpark  // wire: tag=3
 
     /// Where it leads from `handling`; nil where it does not.
     func applied(to handling: Handling) -> Handling? {

@@ -1,12 +1,12 @@
 public import Primitives
 
 /// Whether anybody sits at an agent's desktop (routing-semantics 5, "Agent connection").
-public enum Reach: Sendable, Equatable, WireValue {
-    case connected
+public enum Reach: Sendable, Equatable, WireValue {  // wire: since=23
+    case connected  // wire: tag=0
     /// Nothing is offered; connected work stays for a while.
-    case lost(since: Instant)
+    case lost(since: Instant)  // wire: tag=1
     /// For so long that its customers were given to others.
-    case gone(since: Instant)
+    case gone(since: Instant)  // wire: tag=2
 
     var lostSince: Instant? {
         switch self {
@@ -16,27 +16,6 @@ public enum Reach: Sendable, Equatable, WireValue {
     }
 
     var isGone: Bool { if case .gone = self { true } else { false } }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .connected: writer.write(UInt8(0))
-        case .lost(let since):
-            writer.write(UInt8(1))
-            writer.write(since)
-        case .gone(let since):
-            writer.write(UInt8(2))
-            writer.write(since)
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 0: self = .connected
-        case 1: self = .lost(since: try reader.readInstant())
-        case 2: self = .gone(since: try reader.readInstant())
-        case let tag: throw .unknownTag("reach of an agent", Int(tag))
-        }
-    }
 }
 
 extension AgentState {

@@ -1,7 +1,7 @@
 public import Primitives
 
 /// What a conversation keeps of an interaction in a second medium, which is an entity of its own (decision 0031).
-public struct AddedInteraction: Sendable, Equatable {
+public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since=23
     /// Of one conversation, one after the other.
     public static let limit = 20
     /// How long its creation may be under way.
@@ -14,16 +14,5 @@ public struct AddedInteraction: Sendable, Equatable {
     /// - Parameter view: what its entity says; nil where that knows nothing.
     public func isOpen(_ view: ConversationView?, at now: Instant) -> Bool {
         view.map { $0.ended == nil } ?? (now < time + Self.patience)
-    }
-}
-
-extension AddedInteraction: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(time)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(id: try reader.read(), time: try reader.readInstant())
     }
 }

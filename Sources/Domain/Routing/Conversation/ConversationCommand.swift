@@ -1,84 +1,85 @@
 public import Primitives
 
 /// Everything that a conversation is asked or told. Names are those of the offer protocol, section 3.
-public enum ConversationCommand: EntityCommand, Equatable {
+public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     // From the queue, logged.
     /// `attempts` are those that came to nothing before.
-    case connected(Ticket, Connection, attempts: [FinishedAttempt])
+    case connected(Ticket, Connection, attempts: [FinishedAttempt])  // wire: tag=1 attempts.limit=1_000
     /// `attempts` are the finished ones. `triedDirect`: the wait for one named agent is over.
+    // wire: tag=2 attempts.limit=1_000
     case withdrawn(Ticket, wasConnected: Bool, triedDirect: Bool, attempts: [FinishedAttempt])
-    case tooLate(Ticket)
+    case tooLate(Ticket)  // wire: tag=3
     /// Nobody for whom it waits there will take it: it is to move on.
-    case leaveQueue(Ticket, WayOut)
+    case leaveQueue(Ticket, WayOut)  // wire: tag=14
     // From the agent, logged: after-contact work ran out of time.
-    case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)
+    case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)  // wire: tag=4
     /// Also from the agent, logged: it has been away for too long.
-    case agentLost(Ticket, attempt: UInt32, OnAgentLost)
+    case agentLost(Ticket, attempt: UInt32, OnAgentLost)  // wire: tag=17
     /// From the agent, soft: its after-contact work goes on. Answered only where the conversation is unknown.
-    case codeAwaited(Ticket, by: AgentID)
+    case codeAwaited(Ticket, by: AgentID)  // wire: tag=39
     // Requests.
-    indirect case create(NewConversation)
+    indirect case create(NewConversation)  // wire: tag=5
     /// The customer of a thread has written. Creates it where it is not there yet; within this time of its end a new interaction
     /// begins. Then, and while it is open, it says where its ticket stands: a whole view would be kept for each message. Later, and
     /// for another customer, ``ConversationReply/alreadyEnded``.
-    indirect case follow(NewConversation, within: Span)
+    indirect case follow(NewConversation, within: Span)  // wire: tag=30
     /// Changes nothing: makes this id's shard keep the key that the request carries, with the hash of its body.
-    case claimKey
+    case claimKey  // wire: tag=13
     /// Says whose it is, where nobody could tell; answered with what is there then.
-    case identify(CustomerID)
+    case identify(CustomerID)  // wire: tag=28
     /// Forgets that it was this customer's, and all that was said; answered with what is there while it has not ended. Another
     /// customer's stays as it is.
-    case erase(CustomerID?)
+    case erase(CustomerID?)  // wire: tag=29
     /// Where its live ticket stands. A repetition with the same key is told of the same ticket.
-    case locate
-    case end(by: AgentID?)
+    case locate  // wire: tag=26
+    case end(by: AgentID?)  // wire: tag=6
     /// Of a work item: how it ends, whoever has it.
-    case finish(EndReason, by: AgentID?)
-    case abandon
-    indirect case change(ConversationChange)
-    case transfer(Transfer)
+    case finish(EndReason, by: AgentID?)  // wire: tag=23
+    case abandon  // wire: tag=7
+    indirect case change(ConversationChange)  // wire: tag=12
+    case transfer(Transfer)  // wire: tag=15
     /// The owner lets go, and the call goes to this number outside; here it ends.
-    case transferOut(String, by: AgentID?)
+    case transferOut(String, by: AgentID?)  // wire: tag=36
     /// The customer is held while the owner asks somebody.
-    case consult(Transfer)
+    case consult(Transfer)  // wire: tag=18
     /// The consulted agent takes over, or leaves.
-    case changeConsult(ConsultChange, by: AgentID?)
+    case changeConsult(ConsultChange, by: AgentID?)  // wire: tag=19
     /// Somebody takes part beside the owner, or listens.
-    case join(Participation, by: AgentID?)
+    case join(Participation, by: AgentID?)  // wire: tag=24
     /// Somebody takes part no longer; the owner, where another one can have the customer.
-    case leave(SegmentID, by: AgentID?)
+    case leave(SegmentID, by: AgentID?)  // wire: tag=25
     /// The agent has accepted, but the customer could not be joined.
-    case connectFailed(by: AgentID?)
+    case connectFailed(by: AgentID?)  // wire: tag=20
     /// The customer hangs up, and is called when it is its turn. `boost` is added to the priority.
-    case callBack(Callback, boost: Int32)
+    case callBack(Callback, boost: Int32)  // wire: tag=21
     /// How the call to the customer went. The rules are those of the queue, as the asker has them.
-    case dialled(DialOutcome, CallbackRules, by: AgentID?)
+    case dialled(DialOutcome, CallbackRules, by: AgentID?)  // wire: tag=22
     /// Hold, resume, park or unpark the connected contact; nil by somebody who may do it for the agent.
-    case handle(HandlingChange, by: AgentID?)
+    case handle(HandlingChange, by: AgentID?)  // wire: tag=16
     /// The code is one of those that the segment's queue allows.
-    case wrapUp(SegmentID, code: String, notes: String, by: AgentID?)
+    case wrapUp(SegmentID, code: String, notes: String, by: AgentID?)  // wire: tag=8
     /// The segment's agent wants time after the contact, where its queue leaves that to the agent.
-    case requestWrapUp(SegmentID, by: AgentID?)
+    case requestWrapUp(SegmentID, by: AgentID?)  // wire: tag=27
     /// The owner begins an interaction in a second medium, which is an entity of this name.
     /// `after`: the one that was added last, which the asker has found to be over.
-    case add(ConversationID, MediaType, QueueID, after: ConversationID?, by: AgentID?)
+    case add(ConversationID, MediaType, QueueID, after: ConversationID?, by: AgentID?)  // wire: tag=33
     /// Changes nothing: makes the shard keep, with the request's key, which added interaction the request means.
-    case refer(ConversationID?)
+    case refer(ConversationID?)  // wire: tag=34
     /// Why a supervisor intervenes, under the name by which the audit knows it.
-    case giveReason(Attribute)
+    case giveReason(Attribute)  // wire: tag=35
     /// Somebody writes in it; an agent, only while the customer is with it.
-    indirect case post(MessageContent)
+    indirect case post(MessageContent)  // wire: tag=37
     // Questions.
-    case view
+    case view  // wire: tag=9
     /// All that it is, for a backup.
-    case copy
+    case copy  // wire: tag=31
     /// As a backup has it; answered with what is there where it is known.
-    case restore([UInt8])
+    case restore([UInt8])  // wire: tag=32
     /// Some of its messages, as a backup has them.
-    case putAside([Archived])
+    case putAside([Archived])  // wire: tag=38 0.limit=CustomerState.toldLimit
     // From the node.
-    case due
-    case recovered(ShardID)
+    case due  // wire: tag=10
+    case recovered(ShardID)  // wire: tag=11
 
     public typealias Reply = ConversationReply
     public static var kind: EntityKind { .conversation }
@@ -87,24 +88,24 @@ public enum ConversationCommand: EntityCommand, Equatable {
 }
 
 /// What a conversation is made from. The id comes from the idempotency key, so that a retry finds the first.
-public struct NewConversation: Sendable, Equatable, WireValue {
+public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=23
     public var queue: QueueID
     public var division: String
     public var media: MediaType
-    /// What a work item is called.
-    public var subject: String?
     /// Counts in the agents' utilization beside the medium.
     public var label: String?
     public var routing: RoutingRequest
-    public var customer: [Attribute]
-    public var attributes: [Attribute]
+    public var customer: [Attribute]  // wire: limit=Self.attributeLimit
+    public var attributes: [Attribute]  // wire: limit=Self.attributeLimit
     public var externalID: String?
     /// Who is never asked.
-    public var excluded: [AgentID]
+    public var excluded: [AgentID]  // wire: limit=Self.excludedLimit
     /// The agent who has begun it, on behalf of the queue; nil where the customer has.
     public var outboundBy: AgentID?
     /// Where the customer is called instead of waiting.
     public var callback: Callback?
+    /// What a work item is called.
+    public var subject: String?
     public var identification = Identification.anonymous
     public var treatment: AppliedTreatment?
     /// What its customer writes there later belongs to it, too.
@@ -143,48 +144,10 @@ public struct NewConversation: Sendable, Equatable, WireValue {
         identification = .forgotten
         (routing.customer, routing.agentMessage) = (nil, nil)
     }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(queue)
-        writer.write(division)
-        writer.write(media)
-        writer.write(label)
-        writer.write(routing)
-        writer.write(customer)
-        writer.write(attributes)
-        writer.write(externalID)
-        writer.write(excluded)
-        writer.write(outboundBy)
-        writer.write(callback)
-        writer.write(subject)
-        writer.write(identification)
-        writer.write(treatment)
-        writer.write(thread)
-        writer.write(partOf)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        queue = try reader.read()
-        division = try reader.readString()
-        media = try reader.read()
-        label = try reader.readOptional()
-        routing = try reader.read()
-        customer = try reader.readList(limit: Self.attributeLimit)
-        attributes = try reader.readList(limit: Self.attributeLimit)
-        externalID = try reader.readOptional()
-        excluded = try reader.readList(limit: Self.excludedLimit)
-        outboundBy = try reader.readOptional()
-        callback = try reader.readOptional()
-        subject = try reader.readOptional()
-        identification = try reader.read()
-        treatment = try reader.readOptional()
-        thread = try reader.readOptional()
-        partOf = try reader.readOptional()
-    }
 }
 
 /// The agent to whom a queue has given an interaction.
-public struct Connection: Sendable, Equatable, WireValue {
+public struct Connection: Sendable, Equatable, WireValue {  // wire: since=23
     public let agent: AgentID
     public let attempt: UInt32
     public let offered: Instant
@@ -206,44 +169,16 @@ public struct Connection: Sendable, Equatable, WireValue {
         self.offered = offered
         self.owesCode = owesCode
     }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.write(attempt)
-        writer.write(offered)
-        writer.write(owesCode)
-        writer.write(isOwn)
-        writer.write(receipt)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        agent = try reader.read()
-        attempt = try reader.read(UInt32.self)
-        offered = try reader.readInstant()
-        owesCode = try reader.readFlag()
-        isOwn = try reader.readFlag()
-        receipt = try reader.readOptional()
-    }
 }
 
 /// A named text of the customer or of the case.
-public struct Attribute: Sendable, Equatable, WireValue {
+public struct Attribute: Sendable, Equatable, WireValue {  // wire: since=23
     public var name: String
     public var value: String
 
     public init(_ name: String, _ value: String) {
         self.name = name
         self.value = value
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(name)
-        writer.write(value)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        name = try reader.readString()
-        value = try reader.readString()
     }
 }
 
@@ -277,55 +212,55 @@ public struct SegmentID: Sendable, Hashable, WireValue {
 }
 
 /// What a conversation answers.
-public enum ConversationReply: EntityMessage, Equatable {
-    case done
-    case unknown
+public enum ConversationReply: EntityMessage, Equatable {  // wire: since=23
+    case done  // wire: tag=0
+    case unknown  // wire: tag=1
     /// `isNew` is false where an earlier request had created it: that one's stays, and nothing changed.
-    indirect case created(ConversationView, isNew: Bool)
-    case located(Ticket, QueueID)
-    indirect case view(ConversationView)
+    indirect case created(ConversationView, isNew: Bool)  // wire: tag=2
+    case located(Ticket, QueueID)  // wire: tag=19
+    indirect case view(ConversationView)  // wire: tag=3
     /// An agent is connected: too late for what was asked; nothing changed.
-    case alreadyConnected
+    case alreadyConnected  // wire: tag=4
     /// It has ended already; nothing changed.
-    case alreadyEnded
+    case alreadyEnded  // wire: tag=5
     /// Asked by an agent who is not the owner; nothing changed.
-    case notOwner
-    case unknownSegment
+    case notOwner  // wire: tag=6
+    case unknownSegment  // wire: tag=7
     /// The contact of this segment goes on; nothing changed.
-    case segmentOpen
+    case segmentOpen  // wire: tag=8
     /// No agent is connected who could transfer it; nothing changed.
-    case notConnected
+    case notConnected  // wire: tag=9
     /// It is on its way to another queue; nothing changed.
-    case leaving
+    case leaving  // wire: tag=10
     /// The agent to whom it was to go is off queue; nothing changed.
-    case agentOffQueue
+    case agentOffQueue  // wire: tag=11
     /// The contact is not in a state from which this leads; nothing changed.
-    case handledOtherwise(Handling)
+    case handledOtherwise(Handling)  // wire: tag=12
     /// A consult is under way; nothing changed.
-    case consulting
+    case consulting  // wire: tag=13
     /// No consult is under way that could end so; nothing changed.
-    case notConsulting
+    case notConsulting  // wire: tag=14
     /// The customer is called back already: hanging up is not giving up. Nothing changed.
-    case isCallback
+    case isCallback  // wire: tag=15
     /// The customer is being called, or has yet to be; nothing changed.
-    case dialing
+    case dialing  // wire: tag=16
     /// Nobody is being called; nothing changed.
-    case notDialing
+    case notDialing  // wire: tag=17
     /// As many take part as may; nothing changed.
-    case crowded
-    case copy([UInt8])
+    case crowded  // wire: tag=18
+    case copy([UInt8])  // wire: tag=20
     /// It is in that medium itself, or has a second one, or is one; nothing changed.
-    case mediumOpen
+    case mediumOpen  // wire: tag=21
     /// The request means this added interaction; nil: two are open. Nothing changed.
-    case referred(ConversationID?)
+    case referred(ConversationID?)  // wire: tag=22
     /// The place that a message was given. Never its words: answers are kept for repetitions, unsealed.
-    case posted(UInt64, at: Instant)
+    case posted(UInt64, at: Instant)  // wire: tag=23 0.as=varint
     /// Nobody writes in its medium; nothing changed.
-    case notWritten
+    case notWritten  // wire: tag=24
 }
 
 /// Why a conversation ended.
-public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {
+public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {  // wire: since=23
     case completed = 0
     case abandoned = 1
     case cancelled = 2
@@ -349,7 +284,4 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {
         case .transferredOut: "transferredOut"
         }
     }
-
-    public func encode(into writer: inout ByteWriter) { writer.write(rawValue) }
-    public init(from reader: inout ByteReader) throws(WireError) { self = try readCase(EndReason.self, from: &reader) }
 }

@@ -99,29 +99,6 @@ extension ConversationState {
     }
 }
 
-extension ConversationState.Owner: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.writeVariable(UInt64(attempt))
-        writer.write(handling)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(agent: try reader.read(), attempt: try reader.readVariable32(), handling: try reader.read())
-    }
-}
-
-extension ConversationState.Leaver: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.write(since)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(agent: try reader.read(), since: try reader.readInstant())
-    }
-}
-
 extension Segment {
     /// Set beside the state, which takes the lowest three bits.
     private struct Parts: OptionSet {

@@ -17,13 +17,13 @@ public struct ConversationState: Entity, Equatable {
     public static func freshSoft() -> Soft { Soft() }
 
     /// The agent who is connected, as the queue last said.
-    public struct Owner: Sendable, Equatable {
+    public struct Owner: Sendable, Equatable, WireValue {  // wire: since=23
         public let agent: AgentID
-        public let attempt: UInt32
+        public let attempt: UInt32  // wire: as=varint
         public var handling = Handling.active
     }
 
-    struct Leaver: Sendable, Equatable {
+    struct Leaver: Sendable, Equatable, WireValue {  // wire: since=23
         let agent: AgentID
         let since: Instant
     }

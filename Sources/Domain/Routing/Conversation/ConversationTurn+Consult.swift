@@ -1,12 +1,12 @@
-internal import Primitives
+public import Primitives
 
 /// What the owner does with a consult.
-public enum ConsultChange: String, Sendable, CaseIterable, NamedCase {
+public enum ConsultChange: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     /// The customer is whom it consulted's.
-    case complete
-    case cancel
+    case complete  // wire: tag=0
+    case cancel  // wire: tag=1
     /// From the one to whom it talks to the other, who waits.
-    case swap
+    case swap  // wire: tag=2
 }
 
 /// Somebody whom the owner asks, and agents whom the customer loses (routing-semantics 5 and 7).

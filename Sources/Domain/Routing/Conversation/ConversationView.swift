@@ -1,7 +1,7 @@
 public import Primitives
 
 /// What may be told of a conversation from its own log; the live ticket is the queue's to tell.
-public struct ConversationView: Sendable, Equatable, WireValue {
+public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since=23
     public var id: ConversationID
     public var work: NewConversation
     public var created: Instant
@@ -20,12 +20,12 @@ public struct ConversationView: Sendable, Equatable, WireValue {
     /// On its way to another queue, or to its end.
     public var isLeaving: Bool
     /// Who takes part beside the owner, or is asked to.
-    public var participants: [Participant]
-    public var segments: [Segment]
+    public var participants: [Participant]  // wire: limit=ConversationState.participantLimit
+    public var segments: [Segment]  // wire: limit=1_000
     /// Interactions in a second medium, the oldest first; all but the last are over.
-    public var added: [AddedInteraction]
+    public var added: [AddedInteraction]  // wire: limit=AddedInteraction.limit
     /// Why supervisors have intervened, by the names that the audit has.
-    public var reasons: [Attribute]
+    public var reasons: [Attribute]  // wire: limit=ConversationState.reasonLimit
     /// Nil where nothing was written, or is forgotten.
     public var transcript: Transcript?
 
@@ -34,46 +34,6 @@ public struct ConversationView: Sendable, Equatable, WireValue {
 
     /// The customer is not on the line yet.
     public var isToBeCalled: Bool { work.callback.map { !$0.isReached } ?? false }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(work)
-        writer.write(created)
-        writer.write(began)
-        writer.write(waitingSince)
-        writer.write(ticket)
-        writer.write(ended)
-        writer.write(endReason)
-        writer.write(transferredTo)
-        writer.write(owner)
-        writer.write(handling)
-        writer.write(isLeaving)
-        writer.write(participants)
-        writer.write(segments)
-        writer.write(added)
-        writer.write(reasons)
-        writer.write(transcript)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        id = try reader.read()
-        work = try reader.read()
-        created = try reader.readInstant()
-        began = try reader.readInstant()
-        waitingSince = try reader.readInstant()
-        ticket = try reader.read(UInt32.self)
-        ended = try reader.readOptional()
-        endReason = try reader.readOptional()
-        transferredTo = try reader.readOptional()
-        owner = try reader.readOptional()
-        handling = try reader.read()
-        isLeaving = try reader.readFlag()
-        participants = try reader.readList(limit: ConversationState.participantLimit)
-        segments = try reader.readList(limit: 1_000)
-        added = try reader.readList(limit: AddedInteraction.limit)
-        reasons = try reader.readList(limit: ConversationState.reasonLimit)
-        transcript = try reader.readOptional()
-    }
 
     init(_ state: ConversationState, work: NewConversation) {
         id = state.id
@@ -95,8 +55,10 @@ public struct ConversationView: Sendable, Equatable, WireValue {
 }
 
 /// One agent's part in a conversation, from the offer to the code.
-public struct Segment: Sendable, Equatable, WireValue {
-    public enum State: UInt8, Sendable, CustomStringConvertible {
+///
+/// A conversation's state stores segments in a compact, hand-written encoding: add a new field there too.
+public struct Segment: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum State: UInt8, Sendable, CustomStringConvertible, WireValue {  // wire: since=23
         case connected = 0
         case wrapUp = 1
         case completed = 2
@@ -119,7 +81,6 @@ public struct Segment: Sendable, Equatable, WireValue {
     public let id: SegmentID
     public let queue: QueueID
     public let agent: AgentID
-    public internal(set) var role = SegmentRole.owner
     public internal(set) var state: State
     public let offered: Instant
     public internal(set) var connected: Instant?
@@ -132,6 +93,7 @@ public struct Segment: Sendable, Equatable, WireValue {
     public internal(set) var owesCode: Bool
     /// The agent has begun it: nobody waited, and no queue counts it.
     let isOwn: Bool
+    public internal(set) var role = SegmentRole.owner
     /// Why it was offered to this agent; nil where that went down with a lost queue.
     public internal(set) var receipt: Shared<Receipt>?
 
@@ -155,39 +117,5 @@ public struct Segment: Sendable, Equatable, WireValue {
         self.offered = offered
         self.connected = connected
         self.ended = ended
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(queue)
-        writer.write(agent)
-        writer.write(state.rawValue)
-        writer.write(offered)
-        writer.write(connected)
-        writer.write(ended)
-        writer.write(code)
-        writer.write(notes)
-        writer.write(codeByDefault)
-        writer.write(owesCode)
-        writer.write(isOwn)
-        writer.write(role)
-        writer.write(receipt)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        id = try reader.read()
-        queue = try reader.read()
-        agent = try reader.read()
-        state = try readCase(State.self, from: &reader)
-        offered = try reader.readInstant()
-        connected = try reader.readOptional()
-        ended = try reader.readOptional()
-        code = try reader.readOptional()
-        notes = try reader.readOptional()
-        codeByDefault = try reader.readFlag()
-        owesCode = try reader.readFlag()
-        isOwn = try reader.readFlag()
-        role = try reader.read()
-        receipt = try reader.readOptional()
     }
 }

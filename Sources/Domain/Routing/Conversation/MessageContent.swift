@@ -1,12 +1,12 @@
 public import Primitives
 
 /// What somebody writes in a conversation (CE18, CE34).
-public struct MessageContent: Sendable, Equatable, WireValue {
-    public enum Sender: Sendable, Equatable {
-        case customer
-        case agent(AgentID)
+public struct MessageContent: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum Sender: Sendable, Equatable, WireValue {  // wire: since=23
+        case customer  // wire: tag=0
+        case agent(AgentID)  // wire: tag=1
         /// A greeting, an automatic reply, a bot.
-        case system
+        case system  // wire: tag=2
 
         /// As the API and events call it.
         public var name: String {
@@ -21,7 +21,7 @@ public struct MessageContent: Sendable, Equatable, WireValue {
     }
 
     /// A file that lies elsewhere: the cluster never fetches it.
-    public struct Attachment: Sendable, Equatable {
+    public struct Attachment: Sendable, Equatable, WireValue {  // wire: since=23
         public let name: String
         public let contentType: String
         public let url: String
@@ -35,7 +35,7 @@ public struct MessageContent: Sendable, Equatable, WireValue {
 
     public let sender: Sender
     public let text: String
-    public let attachments: [Attachment]
+    public let attachments: [Attachment]  // wire: limit=Self.attachmentLimit
 
     public init(from sender: Sender, _ text: String, attachments: [Attachment] = []) {
         (self.sender, self.text, self.attachments) = (sender, text, attachments)
@@ -44,50 +44,5 @@ public struct MessageContent: Sendable, Equatable, WireValue {
     /// Bytes of all its texts.
     public var size: Int {
         attachments.reduce(text.utf8.count) { $0 + $1.name.utf8.count + $1.contentType.utf8.count + $1.url.utf8.count }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(sender)
-        writer.write(text)
-        writer.write(attachments)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            from: try reader.read(), try reader.readString(),
-            attachments: try reader.readList(limit: Self.attachmentLimit))
-    }
-}
-
-extension MessageContent.Sender: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .customer: writer.write(UInt8(0))
-        case .agent(let agent):
-            writer.write(UInt8(1))
-            writer.write(agent)
-        case .system: writer.write(UInt8(2))
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 0: self = .customer
-        case 1: self = .agent(try reader.read())
-        case 2: self = .system
-        case let tag: throw .unknownTag("sender of a message", Int(tag))
-        }
-    }
-}
-
-extension MessageContent.Attachment: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(name)
-        writer.write(contentType)
-        writer.write(url)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(name: try reader.readString(), contentType: try reader.readString(), url: try reader.readString())
     }
 }

@@ -1,8 +1,8 @@
 public import Primitives
 
 /// Somebody beside the owner, with a ticket beside the conversation's own (docs/models/offer_consult.py).
-public struct Participant: Sendable, Equatable {
-    public let ticket: UInt32
+public struct Participant: Sendable, Equatable, WireValue {  // wire: since=23
+    public let ticket: UInt32  // wire: as=varint
     public let queue: QueueID
     /// `consult` or `conference`.
     public internal(set) var role: SegmentRole
@@ -36,28 +36,8 @@ extension ConversationState {
     }
 }
 
-extension Participant: WireValue {
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeVariable(UInt64(ticket))
-        writer.write(queue)
-        writer.write(role)
-        writer.write(asked)
-        writer.write(connection)
-        writer.write(isLeaving)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        ticket = try reader.readVariable32()
-        queue = try reader.read()
-        role = try reader.read()
-        asked = try reader.readOptional()
-        connection = try reader.readOptional()
-        isLeaving = try reader.readFlag()
-    }
-}
-
 /// Somebody who is to take part beside the owner (routing-semantics 7).
-public struct Participation: Sendable, Equatable, WireValue {
+public struct Participation: Sendable, Equatable, WireValue {  // wire: since=23
     public var agent: AgentID
     /// `conference`, `monitor` or `coach`.
     public var role: SegmentRole
@@ -68,19 +48,5 @@ public struct Participation: Sendable, Equatable, WireValue {
 
     public init(_ agent: AgentID, as role: SegmentRole, isOwn: Bool = false, isFree: Bool = true) {
         (self.agent, self.role, self.isOwn, self.isFree) = (agent, role, isOwn, isFree)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.write(role)
-        writer.write(isOwn)
-        writer.write(isFree)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        agent = try reader.read()
-        role = try reader.read()
-        isOwn = try reader.readFlag()
-        isFree = try reader.readFlag()
     }
 }

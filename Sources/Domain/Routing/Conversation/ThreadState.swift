@@ -59,74 +59,28 @@ public struct ThreadState: Entity, Equatable {
     }
 }
 
-public enum ThreadCommand: EntityCommand, Equatable {
-    case current
+public enum ThreadCommand: EntityCommand, Equatable {  // wire: since=23
+    case current  // wire: tag=1
     /// This conversation takes it from now on, unless another one does; `instead` names one that does no longer.
-    case begin(ConversationID, instead: ConversationID?)
+    case begin(ConversationID, instead: ConversationID?)  // wire: tag=2
     /// From the conversation, logged: it is forgotten.
-    case letGo(ConversationID)
-    case recovered(ShardID)
+    case letGo(ConversationID)  // wire: tag=3
+    case recovered(ShardID)  // wire: tag=4
 
     public typealias Reply = ThreadReply
     public static var kind: EntityKind { .thread }
     public static var method: UInt16 { 11 }
     public var isRead: Bool { self == .current }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .current: writer.write(UInt8(1))
-        case .begin(let new, let over):
-            writer.write(UInt8(2))
-            writer.write(new)
-            writer.write(over)
-        case .letGo(let old):
-            writer.write(UInt8(3))
-            writer.write(old)
-        case .recovered(let shard):
-            writer.write(UInt8(4))
-            writer.write(shard.number)
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 1: self = .current
-        case 2: self = .begin(try reader.read(), instead: try reader.readOptional())
-        case 3: self = .letGo(try reader.read())
-        case 4: self = .recovered(ShardID(try reader.read(UInt32.self)))
-        case let tag: throw .unknownTag("thread command", Int(tag))
-        }
-    }
 }
 
-public enum ThreadEvent: WireValue, Equatable {
-    case begun(ConversationID)
-    case letGo
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .begun(let new):
-            writer.write(UInt8(1))
-            writer.write(new)
-        case .letGo: writer.write(UInt8(2))
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 1: self = .begun(try reader.read())
-        case 2: self = .letGo
-        case let tag: throw .unknownTag("thread event", Int(tag))
-        }
-    }
+public enum ThreadEvent: WireValue, Equatable {  // wire: since=23
+    case begun(ConversationID)  // wire: tag=1
+    case letGo  // wire: tag=2
 }
 
 /// The conversation that takes it, after a `begin` one at least.
-public struct ThreadReply: EntityMessage, Equatable {
+public struct ThreadReply: EntityMessage, Equatable {  // wire: since=23
     public let conversation: ConversationID?
 
     public init(_ conversation: ConversationID?) { self.conversation = conversation }
-
-    public func encode(into writer: inout ByteWriter) { writer.write(conversation) }
-    public init(from reader: inout ByteReader) throws(WireError) { conversation = try reader.readOptional() }
 }

@@ -51,23 +51,13 @@ public struct Transcript: Sendable, Equatable, WireValue {
 }
 
 /// A message with its place in a transcript.
-public struct PostedMessage: Sendable, Equatable, WireValue {
-    public let number: UInt64
+public struct PostedMessage: Sendable, Equatable, WireValue {  // wire: since=23
+    public let number: UInt64  // wire: as=varint
     /// When the conversation took it.
     public let time: Instant
     public let content: MessageContent
 
     public init(_ number: UInt64, at time: Instant, _ content: MessageContent) {
         (self.number, self.time, self.content) = (number, time, content)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeVariable(number)
-        writer.write(time)
-        writer.write(content)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self.init(try reader.readVariable(), at: try reader.readInstant(), try reader.read())
     }
 }

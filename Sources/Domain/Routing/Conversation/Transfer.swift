@@ -65,7 +65,7 @@ public struct Transfer: Sendable, Equatable, WireValue {
 }
 
 /// Where a conversation goes when its ticket is out of its line.
-public struct Destination: Sendable, Equatable, WireValue {
+public struct Destination: Sendable, Equatable, WireValue {  // wire: since=23
     public let queue: QueueID
     /// False where the wait begins anew.
     public let keepsAge: Bool
@@ -76,17 +76,5 @@ public struct Destination: Sendable, Equatable, WireValue {
         self.queue = queue
         self.keepsAge = keepsAge
         self.leaver = leaver
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(queue)
-        writer.write(keepsAge)
-        writer.write(leaver)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        queue = try reader.read()
-        keepsAge = try reader.readFlag()
-        leaver = try reader.readOptional()
     }
 }

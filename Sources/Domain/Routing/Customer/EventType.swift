@@ -1,27 +1,17 @@
 public import Primitives
 
 /// Why events of a type are kept, and for how long (GDPR, article 5).
-public struct EventType: Sendable, Equatable, WireValue {
+public struct EventType: Sendable, Equatable, WireValue {  // wire: since=23
     /// Days that anything is kept for at most.
     public static let longest = 3_650
 
     public var purpose: String
     /// Since it happened; nil: as long as the journey.
-    public var keepDays: UInt16?
+    public var keepDays: UInt16?  // wire: as=UInt64
 
     public init(purpose: String, keepDays: UInt16? = nil) { (self.purpose, self.keepDays) = (purpose, keepDays) }
 
     public func end(from time: Instant) -> Instant? { keepDays.map { time + .seconds(86_400) * Int64($0) } }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(purpose)
-        writer.write(optional: keepDays.map { UInt64($0) })
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        purpose = try reader.readString()
-        keepDays = (try reader.readOptionalNumber()).map { UInt16(clamping: $0) }
-    }
 }
 
 extension CentreState {

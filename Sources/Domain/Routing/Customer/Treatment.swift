@@ -3,23 +3,23 @@ public import Primitives
 /// How interactions of customers of whom something is known are treated (CE05, BL2 and BL3).
 ///
 /// The first one in order that fits is applied, and no other. Decision tables will be able to stand in its place (CE46).
-public struct Treatment: Sendable, Equatable, WireValue {
+public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
     public static let conditionLimit = 20
     public static let queueLimit = 500
 
     public var name: String
     /// The lowest is asked first; among equals, by id.
-    public var order: Int32 = 0
+    public var order: Int32 = 0  // wire: as=signed
     /// Empty: all in which customers come.
     public var media: MediaSet = []
     /// Empty: all.
-    public var queues: [QueueID] = []
+    public var queues: [QueueID] = []  // wire: limit=Self.queueLimit
     /// All of them have to hold; none: it is for everybody, known or not.
-    public var conditions: [Condition] = []
+    public var conditions: [Condition] = []  // wire: limit=Self.conditionLimit
     /// Added to the interaction's own.
-    public var priority: Int32 = 0
+    public var priority: Int32 = 0  // wire: as=signed
     /// Asked for beside those of the interaction.
-    public var skills: [SkillRequest] = []
+    public var skills: [SkillRequest] = []  // wire: limit=RoutingRequest.skillLimit
     /// Who is waited for first, unless the interaction names somebody.
     public var agent: AgentID?
     /// What the customer is told.
@@ -30,34 +30,6 @@ public struct Treatment: Sendable, Equatable, WireValue {
     public var agentMessage: String?
 
     public init(name: String) { self.name = name }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(name)
-        writer.write(signed: Int64(order))
-        writer.write(media)
-        writer.write(queues)
-        writer.write(conditions)
-        writer.write(signed: Int64(priority))
-        writer.write(skills)
-        writer.write(agent)
-        writer.write(message)
-        writer.write(acknowledgement)
-        writer.write(agentMessage)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        name = try reader.readString()
-        order = Int32(truncatingIfNeeded: try reader.readSigned())
-        media = try reader.read()
-        queues = try reader.readList(limit: Self.queueLimit)
-        conditions = try reader.readList(limit: Self.conditionLimit)
-        priority = Int32(truncatingIfNeeded: try reader.readSigned())
-        skills = try reader.readList(limit: RoutingRequest.skillLimit)
-        agent = try reader.readOptional()
-        message = try reader.readOptional()
-        acknowledgement = try reader.readOptional()
-        agentMessage = try reader.readOptional()
-    }
 
     /// - Parameter facts: nil where nobody knows whose it is.
     func fits(_ work: NewConversation, _ facts: CustomerFacts?) -> Bool {
@@ -159,23 +131,11 @@ public struct CustomerFacts: Sendable, Equatable {
 }
 
 /// What a treatment has come to for one interaction.
-public struct AppliedTreatment: Sendable, Equatable, WireValue {
+public struct AppliedTreatment: Sendable, Equatable, WireValue {  // wire: since=23
     public let id: String
     /// What the customer is told by whoever brought the interaction.
     public let message: String?
     public let agentMessage: String?
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(message)
-        writer.write(agentMessage)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        id = try reader.readString()
-        message = try reader.readOptional()
-        agentMessage = try reader.readOptional()
-    }
 
     init(_ id: String, _ treatment: Treatment, of work: NewConversation, _ profile: CustomerProfile?) {
         self.id = id

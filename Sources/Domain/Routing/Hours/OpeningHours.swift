@@ -1,7 +1,7 @@
 public import Primitives
 
 /// When something is open, by the wall clocks of a zone (routing-semantics 11).
-public struct OpeningHours: Sendable, Equatable {
+public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
     /// A span of time, once or again and again.
     public struct Opening: Sendable, Hashable {
         public var start: CivilTime
@@ -16,7 +16,7 @@ public struct OpeningHours: Sendable, Equatable {
 
     /// The IANA name.
     public var zone: String
-    public var openings: [Opening]
+    public var openings: [Opening]  // wire: limit=ScheduleDocument.openingLimit
 
     public init(zone: String, openings: [Opening]) { (self.zone, self.openings) = (zone, openings) }
 

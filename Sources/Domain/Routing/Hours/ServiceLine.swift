@@ -1,29 +1,32 @@
 public import Primitives
 
 /// Opening hours with a name, as the centre keeps them.
-public struct ScheduleDocument: Sendable, Equatable {
+public struct ScheduleDocument: Sendable, Equatable, WireValue {  // wire: since=23
     public var name: String
     public var hours: OpeningHours
+
+    /// Openings of one schedule.
+    public static let openingLimit = 100
 
     public init(name: String, hours: OpeningHours) { (self.name, self.hours) = (name, hours) }
 }
 
 /// Where customers come in: numbers and addresses, the queue behind them, and what happens instead while it is closed
 /// (routing-semantics 11).
-public struct ServiceLine: Sendable, Equatable {
+public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
     /// What becomes of a customer who is not let in.
-    public enum Action: Sendable, Equatable {
+    public enum Action: Sendable, Equatable, WireValue {  // wire: since=23
         /// Told this, and no more.
-        case message(String)
-        case queue(QueueID)
+        case message(String)  // wire: tag=1
+        case queue(QueueID)  // wire: tag=2
         /// To a number outside.
-        case number(String)
+        case number(String)  // wire: tag=3
         /// Offered a callback.
-        case callback
-        case end
+        case callback  // wire: tag=4
+        case end  // wire: tag=0
     }
 
-    public struct SpecialDay: Sendable, Equatable {
+    public struct SpecialDay: Sendable, Equatable, WireValue {  // wire: since=23
         public var name: String
         public var span: OpeningHours.Opening
         public var action: Action
@@ -33,7 +36,7 @@ public struct ServiceLine: Sendable, Equatable {
         }
     }
 
-    public struct Emergency: Sendable, Equatable {
+    public struct Emergency: Sendable, Equatable, WireValue {  // wire: since=23
         public var isActive: Bool
         public var action: Action
 
@@ -41,20 +44,20 @@ public struct ServiceLine: Sendable, Equatable {
     }
 
     public var name: String
+    public var queue: QueueID
     public var division = ""
-    public var addresses: [String] = []
+    public var addresses: [String] = []  // wire: limit=Self.addressLimit
     /// nil: always open.
     public var schedule: String?
     /// By the clock of the schedule's zone; the first that applies counts.
-    public var specialDays: [SpecialDay] = []
+    public var specialDays: [SpecialDay] = []  // wire: limit=Self.specialDayLimit
     public var emergency: Emergency?
     public var closedAction = Action.end
-    public var queue: QueueID
-    public var skills: [SkillRequest] = []
+    public var skills: [SkillRequest] = []  // wire: limit=RoutingRequest.skillLimit
     public var language: String?
-    public var priority: Int32 = 0
+    public var priority: Int32 = 0  // wire: as=signed
     /// What callers choose first; empty: nothing.
-    public var menu: [MenuOption] = []
+    public var menu: [MenuOption] = []  // wire: limit=MenuOption.optionLimit
 
     public static let addressLimit = 1_000
     public static let specialDayLimit = 200

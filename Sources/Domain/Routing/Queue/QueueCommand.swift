@@ -1,59 +1,61 @@
 public import Primitives
 
 /// Everything that a queue is asked or told. Names are those of the offer protocol, section 3.
-public enum QueueCommand: EntityCommand, Equatable {
+public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     // From the conversation, logged.
-    indirect case enqueue(Enqueue)
-    case withdraw(Ticket, WithdrawKind)
+    indirect case enqueue(Enqueue)  // wire: tag=1
+    case withdraw(Ticket, WithdrawKind)  // wire: tag=2
     /// What it asks from now on, and the number at which its customer is to be called back; an offer that rings is not
     /// disturbed.
-    case change(Ticket, RoutingRequest, callsBack: String? = nil)
+    case change(Ticket, RoutingRequest, callsBack: String? = nil)  // wire: tag=17
     /// The connected agent and the customer were never joined. `retryAt`: when to call the customer again.
-    case failed(Ticket, attempt: UInt32, retryAt: Instant? = nil)
+    case failed(Ticket, attempt: UInt32, retryAt: Instant? = nil)  // wire: tag=18
     /// Work has a code that its agent did not know when it was done with, perhaps instead of another one.
-    case coded(HandledWork, insteadOf: String?)
+    case coded(HandledWork, insteadOf: String?)  // wire: tag=27
     // From the agent, logged.
-    case ringing(Ticket, attempt: UInt32, AgentID)
-    case refused(Ticket, attempt: UInt32, AgentSnapshot)
+    case ringing(Ticket, attempt: UInt32, AgentID)  // wire: tag=3
+    case refused(Ticket, attempt: UInt32, AgentSnapshot)  // wire: tag=4
     /// `beaten`: the best bids of other queues that the agent has passed over, for the receipt.
+    // wire: tag=5 beaten.limit=Receipt.othersListed
     case award(Ticket, reservation: UInt64, media: MediaType, AgentSnapshot, beaten: [Rank] = [])
-    case release(Ticket, attempt: UInt32, AgentID)
-    case decline(Ticket, attempt: UInt32, AgentID, why: DeclineReason)
+    case release(Ticket, attempt: UInt32, AgentID)  // wire: tag=6
+    case decline(Ticket, attempt: UInt32, AgentID, why: DeclineReason)  // wire: tag=7
     /// The agent is done with an interaction.
-    case worked(HandledWork, Ticket, AgentID)
+    case worked(HandledWork, Ticket, AgentID)  // wire: tag=19
     // From the agent, soft.
     /// `awards` are under way and may be for what waits here: so many more of the best are bid. `queues`: all of the
     /// agent's, where it has several and room for more.
+    // wire: tag=8 longTag=30 awards.as=UInt8 queues.limit=SharedAgents.queueLimit
     case available(AgentSnapshot, awards: Int, queues: [QueueID] = [])
-    case status(Ticket, attempt: UInt32, AgentID)
+    case status(Ticket, attempt: UInt32, AgentID)  // wire: tag=9
     // From other queues, soft.
     /// Asks how this queue stands.
-    case measure(for: QueueID)
-    case measured(QueueID, QueueMetrics)
+    case measure(for: QueueID)  // wire: tag=20
+    case measured(QueueID, QueueMetrics)  // wire: tag=21
     /// On the agent's word of this sequence, the sender has pushed to it the last of a medium that it has room for.
-    case spokenFor(AgentID, MediaType, sequence: Instant)
+    case spokenFor(AgentID, MediaType, sequence: Instant)  // wire: tag=31
     // From the desktop, requests.
     /// What waits is this agent's at once: ``Approach/taken`` or ``Approach/forced``.
-    case assign(Ticket, to: AgentID, Approach)
-    case acceptOffer(OfferID, AgentID)
-    case declineOffer(OfferID, AgentID)
+    case assign(Ticket, to: AgentID, Approach)  // wire: tag=28
+    case acceptOffer(OfferID, AgentID)  // wire: tag=10
+    case declineOffer(OfferID, AgentID)  // wire: tag=11
     // Questions.
-    case waiting(limit: UInt32)
+    case waiting(limit: UInt32)  // wire: tag=12
     /// How many interactions it has: in the line, to be called later, or with agents.
-    case openTickets
+    case openTickets  // wire: tag=25
     /// A page of the interactions that it has, wherever they stand.
-    case interactions(after: ConversationID?, limit: UInt32)
-    case ticket(Ticket)
-    case whyWaiting(Ticket)
+    case interactions(after: ConversationID?, limit: UInt32)  // wire: tag=29
+    case ticket(Ticket)  // wire: tag=13
+    case whyWaiting(Ticket)  // wire: tag=26
     /// What a new interaction would wait.
-    case expectedWait(MediaType, [SkillRequest])
-    case figures
+    case expectedWait(MediaType, [SkillRequest])  // wire: tag=22 1.limit=RoutingRequest.skillLimit
+    case figures  // wire: tag=23
     /// Only one open callback of a queue has a number: the first that claims it.
-    case claim(number: String, ConversationID)
+    case claim(number: String, ConversationID)  // wire: tag=24
     // From the node.
-    indirect case configure(QueueSettings)
-    case due
-    case recovered(ShardID)
+    indirect case configure(QueueSettings)  // wire: tag=14
+    case due  // wire: tag=15
+    case recovered(ShardID)  // wire: tag=16
 
     public typealias Reply = QueueReply
     public static var kind: EntityKind { .queue }
@@ -68,7 +70,7 @@ public enum QueueCommand: EntityCommand, Equatable {
 }
 
 /// What a conversation enters a line with.
-public struct Enqueue: Sendable, Equatable, WireValue {
+public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     public var ticket: Ticket
     public var media: MediaType
     public var label: String?
@@ -103,34 +105,10 @@ public struct Enqueue: Sendable, Equatable, WireValue {
         self.waitingSince = waitingSince
         self.exclusions = exclusions
     }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(ticket)
-        writer.write(media)
-        writer.write(label)
-        writer.write(routing)
-        writer.write(waitingSince)
-        writer.write(exclusions)
-        writer.write(role)
-        writer.write(assignment)
-        writer.write(number)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        ticket = try reader.read()
-        media = try reader.read()
-        label = try reader.readOptional()
-        routing = try reader.read()
-        waitingSince = try reader.readOptional()
-        exclusions = try reader.read()
-        role = try reader.read()
-        assignment = try reader.readOptional()
-        number = try reader.readOptional()
-    }
 }
 
 /// Why a ticket is taken out of its line.
-public enum WithdrawKind: UInt8, Sendable, WireValue {
+public enum WithdrawKind: UInt8, Sendable, WireValue {  // wire: since=23
     /// Abandon, end of work, expiry, cancel: always takes effect.
     case end = 0
     /// To another line while nobody is connected; `tooLate` once somebody is.
@@ -141,15 +119,10 @@ public enum WithdrawKind: UInt8, Sendable, WireValue {
     case callOff = 3
     /// The customer gave up: as `end`.
     case abandon = 4
-
-    public func encode(into writer: inout ByteWriter) { writer.write(rawValue) }
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self = try readCase(WithdrawKind.self, from: &reader)
-    }
 }
 
 /// What a queue may know of an agent: soft, and true when it was sent.
-public struct AgentSnapshot: Sendable, Equatable, WireValue {
+public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23 validated
     public var agent: AgentID
     /// Shard time of the agent when this was said; an older word never replaces a newer.
     public var sequence: Instant
@@ -161,7 +134,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
     public var roomAlone: Room?
     /// What the agent is kept for: the queue goes on telling whether that waits.
     public var keptFor: Ticket?
-    public var skills: [HeldSkill]
+    public var skills: [HeldSkill]  // wire: limit=500
     public var idleSince: Instant
     /// The same without the moment of going on queue.
     public var lastEnd: Instant
@@ -171,7 +144,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
     public var load: PerMedia
     public var maximum: PerMedia
     /// Thousandths of the agent's time that go to the queue which is told this (routing-semantics 9).
-    public var timeShare = TimeShares.whole
+    public var timeShare: Int = TimeShares.whole  // wire: as=varint
 
     public init(
         agent: AgentID, sequence: Instant, isAvailable: Bool = true, room: Room, skills: [HeldSkill],
@@ -190,36 +163,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
         self.idleSince = idleSince
     }
 
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.write(sequence)
-        writer.write(isAvailable)
-        writer.write(room)
-        writer.write(roomAlone)
-        writer.write(keptFor)
-        writer.write(skills)
-        writer.write(idleSince)
-        writer.write(lastEnd)
-        writer.write(idleFromInbound)
-        writer.write(load)
-        writer.write(maximum)
-        writer.writeVariable(UInt64(clamping: timeShare))
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        agent = try reader.read()
-        sequence = try reader.readInstant()
-        isAvailable = try reader.readFlag()
-        room = try reader.read()
-        roomAlone = try reader.readOptional()
-        keptFor = try reader.readOptional()
-        skills = try reader.readList(limit: 500)
-        idleSince = try reader.readInstant()
-        lastEnd = try reader.readInstant()
-        idleFromInbound = try reader.readInstant()
-        load = try reader.read()
-        maximum = try reader.read()
-        timeShare = Int(try reader.readVariable32())
+    func validateDecoded() throws(WireError) {
         guard timeShare <= TimeShares.whole else { throw .unknownTag("share of time", timeShare) }
     }
 
@@ -239,30 +183,30 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {
 }
 
 /// What a queue answers.
-public enum QueueReply: EntityMessage, Equatable {
-    case done
+public enum QueueReply: EntityMessage, Equatable {  // wire: since=23
+    case done  // wire: tag=0
     /// The accept is committed: the work is this agent's.
-    case accepted(Ticket)
+    case accepted(Ticket)  // wire: tag=1
     /// Over, taken by somebody else, or never offered to this agent: 410, nothing changed.
-    case gone
-    case waiting(total: UInt32, [QueuedTicketView])
-    case openTickets(UInt32)
+    case gone  // wire: tag=2
+    case waiting(total: UInt32, [QueuedTicketView])  // wire: tag=3 1.limit=1_000
+    case openTickets(UInt32)  // wire: tag=8
     /// Behind `next` come more.
-    case interactions([QueuedTicketView], next: ConversationID?)
-    indirect case ticket(QueuedTicketView?)
+    case interactions([QueuedTicketView], next: ConversationID?)  // wire: tag=10 0.limit=1_000
+    indirect case ticket(QueuedTicketView?)  // wire: tag=4
     /// nil: it does not wait here.
-    indirect case reason(WhyWaiting?)
+    indirect case reason(WhyWaiting?)  // wire: tag=9
     /// nil: nobody can tell. With how good such words of the queue have been.
-    case wait(ExpectedWait?, ToldWaits?)
+    case wait(ExpectedWait?, ToldWaits?)  // wire: tag=5
     /// With how many wait now.
-    indirect case figures(QueueFigures, waiting: UInt32)
+    indirect case figures(QueueFigures, waiting: UInt32)  // wire: tag=6
     /// Another callback has the number.
-    case taken(ConversationID)
+    case taken(ConversationID)  // wire: tag=7
 }
 
 /// What may be told of a ticket. The nonce of an attempt is not part of it.
-public struct QueuedTicketView: Sendable, Equatable, WireValue {
-    public enum State: UInt8, Sendable {
+public struct QueuedTicketView: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum State: UInt8, Sendable, WireValue {  // wire: since=23
         case waiting = 0
         case held = 1
         case alerting = 2
@@ -282,7 +226,7 @@ public struct QueuedTicketView: Sendable, Equatable, WireValue {
     public var attempt: UInt32
     public var since: Instant
     // Only for a question about this one ticket:
-    public var finished: [FinishedAttempt]
+    public var finished: [FinishedAttempt]  // wire: limit=1_000
     /// Why it is offered to `agent`, until the conversation has heard of it.
     public var receipt: Shared<Receipt>?
     /// From now on.
@@ -305,35 +249,5 @@ public struct QueuedTicketView: Sendable, Equatable, WireValue {
         self.attempt = attempt
         self.since = since
         self.finished = finished
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(ticket)
-        writer.write(state.rawValue)
-        writer.write(media)
-        writer.write(priority)
-        writer.write(waitingSince)
-        writer.write(position)
-        writer.write(agent)
-        writer.write(attempt)
-        writer.write(since)
-        writer.write(finished)
-        writer.write(receipt)
-        writer.write(expectedWait)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        ticket = try reader.read()
-        state = try readCase(State.self, from: &reader)
-        media = try reader.read()
-        priority = try reader.read(Int32.self)
-        waitingSince = try reader.readInstant()
-        position = try reader.read(UInt32.self)
-        agent = try reader.readOptional()
-        attempt = try reader.read(UInt32.self)
-        since = try reader.readInstant()
-        finished = try reader.readList(limit: 1_000)
-        receipt = try reader.readOptional()
-        expectedWait = try reader.readOptional()
     }
 }

@@ -1,167 +1,52 @@
 public import Primitives
 
 /// What happened to a queue: the only way in which its state changes.
-public enum QueueEvent: WireValue, Equatable {
-    indirect case configured(QueueSettings)
+public enum QueueEvent: WireValue, Equatable {  // wire: since=23
+    indirect case configured(QueueSettings)  // wire: tag=1
     /// `waiting`.
-    indirect case enqueued(Enqueue, waitingSince: Instant, sequence: UInt64)
+    indirect case enqueued(Enqueue, waitingSince: Instant, sequence: UInt64)  // wire: tag=2
     /// `waiting → held(agent, k)`.
+    // wire: tag=3
     case held(
         Ticket, AgentID, attempt: UInt32, nonce: UInt64, answerBy: Instant, receipt: Shared<Receipt>,
         approach: Approach = .offered)
     /// It has to wait, as the first answer about its wait says, which counts on so many thousandths of agents.
-    case told(Ticket, shares: UInt32)
+    case told(Ticket, shares: UInt32)  // wire: tag=17 shares.as=varint
     /// `held → alerting(agent, k)`.
-    case alerting(Ticket, until: Instant)
+    case alerting(Ticket, until: Instant)  // wire: tag=4
     /// `held | alerting → waiting`; the rank does not change.
-    case returned(Ticket, FinishedAttempt.Outcome, excludedUntil: Instant?)
+    case returned(Ticket, FinishedAttempt.Outcome, excludedUntil: Instant?)  // wire: tag=5
     /// The clock changed something for a ticket: an exclusion is over, a ring opens, a skill is not asked any more, or a
     /// callback's time in the line has come.
-    case timePassed(Ticket)
+    case timePassed(Ticket)  // wire: tag=6
     /// `held | alerting → connected(agent, k)`.
-    case connected(Ticket)
+    case connected(Ticket)  // wire: tag=7
     /// A waiting ticket comes to a stage.
-    case staged(Ticket, StageProgress)
+    case staged(Ticket, StageProgress)  // wire: tag=9
     /// It asks something else, or is a callback from now on.
-    indirect case changed(Ticket, RoutingRequest, callsBack: Bool = false)
+    indirect case changed(Ticket, RoutingRequest, callsBack: Bool = false)  // wire: tag=10
     /// `connected → scheduled`: nobody was reached, and it comes back to the line later.
-    case postponed(Ticket, until: Instant)
-    case numberClaimed(String, ConversationID)
+    case postponed(Ticket, until: Instant)  // wire: tag=14
+    case numberClaimed(String, ConversationID)  // wire: tag=15
     /// `→ closed`: the ticket is gone for ever.
-    case closed(Ticket, Closing)
+    case closed(Ticket, Closing)  // wire: tag=8
     /// It waited in vain, or too many did: it is on its way out.
-    case flowedOut(Ticket)
+    case flowedOut(Ticket)  // wire: tag=11
     /// A rule of `conditionalGroups` became current, and held or not.
-    case ruleAsked(Ticket, holds: Bool)
+    case ruleAsked(Ticket, holds: Bool)  // wire: tag=12
     /// An agent is done with an interaction.
-    case handled(HandledWork)
+    case handled(HandledWork)  // wire: tag=13
     /// Work that was handled has a code now, or another one.
-    case coded(HandledWork, insteadOf: String?)
+    case coded(HandledWork, insteadOf: String?)  // wire: tag=16
     /// These rules of rank are to hold once all tickets are ranked by them, instead of any that were wanted before.
-    case rankWanted(RankRules)
+    case rankWanted(RankRules)  // wire: tag=18
     /// One slice of so many tickets: they are ranked by the wanted rules, or what is left of another order is freed.
-    case reranked(UInt32)
+    case reranked(UInt32)  // wire: tag=19 0.as=varint
 
     /// Why a ticket is closed, as far as it counts.
-    public enum Closing: UInt8, Sendable {
+    public enum Closing: UInt8, Sendable, WireValue {  // wire: since=23
         case over = 0
         case abandoned = 1
         case transferred = 2
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .configured(let settings):
-            writer.write(UInt8(1))
-            writer.write(settings)
-        case .enqueued(let entry, let waitingSince, let sequence):
-            writer.write(UInt8(2))
-            writer.write(entry)
-            writer.write(waitingSince)
-            writer.write(sequence)
-        case .held(let ticket, let agent, let attempt, let nonce, let answerBy, let receipt, let approach):
-            writer.write(UInt8(3))
-            writer.write(ticket)
-            writer.write(agent)
-            writer.write(attempt)
-            writer.write(nonce)
-            writer.write(answerBy)
-            writer.write(receipt)
-            writer.write(approach)
-        case .alerting(let ticket, let until):
-            writer.write(UInt8(4))
-            writer.write(ticket)
-            writer.write(until)
-        case .returned(let ticket, let outcome, let excludedUntil):
-            writer.write(UInt8(5))
-            writer.write(ticket)
-            writer.write(outcome.rawValue)
-            writer.write(excludedUntil)
-        case .timePassed(let ticket):
-            writer.write(UInt8(6))
-            writer.write(ticket)
-        case .connected(let ticket):
-            writer.write(UInt8(7))
-            writer.write(ticket)
-        case .closed(let ticket, let closing):
-            writer.write(UInt8(8))
-            writer.write(ticket)
-            writer.write(closing.rawValue)
-        case .staged(let ticket, let progress):
-            writer.write(UInt8(9))
-            writer.write(ticket)
-            writer.write(progress)
-        case .changed(let ticket, let routing, let callsBack):
-            writer.write(UInt8(10))
-            writer.write(ticket)
-            writer.write(routing)
-            writer.write(callsBack)
-        case .flowedOut(let ticket):
-            writer.write(UInt8(11))
-            writer.write(ticket)
-        case .ruleAsked(let ticket, let holds):
-            writer.write(UInt8(12))
-            writer.write(ticket)
-            writer.write(holds)
-        case .handled(let work):
-            writer.write(UInt8(13))
-            writer.write(work)
-        case .postponed(let ticket, let until):
-            writer.write(UInt8(14))
-            writer.write(ticket)
-            writer.write(until)
-        case .numberClaimed(let number, let conversation):
-            writer.write(UInt8(15))
-            writer.write(number)
-            writer.write(conversation)
-        case .coded(let work, let before):
-            writer.write(UInt8(16))
-            writer.write(work)
-            writer.write(before)
-        case .told(let ticket, let shares):
-            writer.write(UInt8(17))
-            writer.write(ticket)
-            writer.writeVariable(UInt64(shares))
-        case .rankWanted(let rules):
-            writer.write(UInt8(18))
-            writer.write(rules)
-        case .reranked(let count):
-            writer.write(UInt8(19))
-            writer.writeVariable(UInt64(count))
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 1: self = .configured(try reader.read())
-        case 2:
-            self = .enqueued(
-                try reader.read(), waitingSince: try reader.readInstant(), sequence: try reader.read(UInt64.self))
-        case 3:
-            self = .held(
-                try reader.read(), try reader.read(), attempt: try reader.read(UInt32.self),
-                nonce: try reader.read(UInt64.self), answerBy: try reader.readInstant(), receipt: try reader.read(),
-                approach: try reader.read())
-        case 4: self = .alerting(try reader.read(), until: try reader.readInstant())
-        case 5:
-            self = .returned(
-                try reader.read(), try readCase(FinishedAttempt.Outcome.self, from: &reader),
-                excludedUntil: try reader.readOptional())
-        case 6: self = .timePassed(try reader.read())
-        case 7: self = .connected(try reader.read())
-        case 8: self = .closed(try reader.read(), try readCase(Closing.self, from: &reader))
-        case 9: self = .staged(try reader.read(), try reader.read())
-        case 10: self = .changed(try reader.read(), try reader.read(), callsBack: try reader.readFlag())
-        case 11: self = .flowedOut(try reader.read())
-        case 12: self = .ruleAsked(try reader.read(), holds: try reader.readFlag())
-        case 13: self = .handled(try reader.read())
-        case 14: self = .postponed(try reader.read(), until: try reader.readInstant())
-        case 15: self = .numberClaimed(try reader.readString(), try reader.read())
-        case 16: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
-        case 17: self = .told(try reader.read(), shares: try reader.readVariable32())
-        case 18: self = .rankWanted(try reader.read())
-        case 19: self = .reranked(try reader.readVariable32())
-        case let tag: throw .unknownTag("queue event", Int(tag))
-        }
     }
 }

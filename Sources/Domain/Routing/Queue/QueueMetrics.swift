@@ -74,7 +74,7 @@ struct OtherQueues: Sendable, Equatable {
 }
 
 /// What a customer may be told of the wait (routing-semantics 9), with an interval that holds for eight of ten.
-public struct ExpectedWait: Sendable, Equatable, WireValue {
+public struct ExpectedWait: Sendable, Equatable, WireValue {  // wire: since=23
     public var seconds: Double
     public var low: Double
     public var high: Double
@@ -96,17 +96,5 @@ public struct ExpectedWait: Sendable, Equatable, WireValue {
         func quantile(_ root: Double) -> Double { max(0, root) * max(0, root) * max(0, root) }
         low = seconds * quantile(middle - step)
         high = seconds * quantile(middle + step)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(seconds)
-        writer.write(low)
-        writer.write(high)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        seconds = try reader.readDouble()
-        low = try reader.readDouble()
-        high = try reader.readDouble()
     }
 }

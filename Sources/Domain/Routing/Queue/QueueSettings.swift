@@ -1,18 +1,18 @@
 public import Primitives
 
 /// What the centre's configuration says of one queue, with its members.
-public struct QueueSettings: Sendable, Equatable, WireValue {
+public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     /// The configuration version that last touched this queue; an older one never replaces a newer.
     public var version: UInt64
     public var name: String
     public var division: String
-    public var media: [MediaType]
+    public var media: [MediaType]  // wire: limit=16
     public var rank: RankRules
     public var routing: RoutingRules
     public var offers: OfferRules
-    public var wrapUpCodes: [String]
+    public var wrapUpCodes: [String]  // wire: limit=1_000
     public var defaultWrapUpCode: String?
-    public var serviceLevel: [ServiceLevel]
+    public var serviceLevel: [ServiceLevel]  // wire: limit=16
     /// What leaves the queue unserved; nil: nothing.
     public var overflow: Overflow?
     public var callback = CallbackRules()
@@ -22,9 +22,9 @@ public struct QueueSettings: Sendable, Equatable, WireValue {
     public var assumedHandle: [MediaType: Span] = [:]
     /// How long after its end a conversation goes on, where the queue says so.
     public var threading: [MediaType: Span] = [:]
-    public var members: [Membership]
+    public var members: [Membership]  // wire: limit=Self.memberLimit
     /// Those that the rules name.
-    public var groups: [AgentGroup]
+    public var groups: [AgentGroup]  // wire: limit=Self.groupLimit
 
     public init(
         version: UInt64 = 0, name: String = "", division: String = "", media: [MediaType] = MediaType.routed,
@@ -63,54 +63,10 @@ public struct QueueSettings: Sendable, Equatable, WireValue {
     static let memberLimit = 20_000
     /// Groups that the rules of one queue name.
     static let groupLimit = 100
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(version)
-        writer.write(name)
-        writer.write(division)
-        writer.write(media)
-        writer.write(rank)
-        writer.write(routing)
-        writer.write(offers)
-        writer.write(wrapUpCodes)
-        writer.write(defaultWrapUpCode)
-        writer.write(serviceLevel)
-        writer.write(overflow)
-        writer.write(callback)
-        writer.write(callableHours)
-        writer.write(perMedia: assumedHandle) { $0.write($1.microseconds) }
-        writer.write(perMedia: threading) { $0.write($1.microseconds) }
-        writer.write(members)
-        writer.write(groups)
-    }
-
-    private static func span(_ reader: inout ByteReader) throws(WireError) -> Span {
-        Span(microseconds: try reader.read(Int64.self))
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        version = try reader.read(UInt64.self)
-        name = try reader.readString()
-        division = try reader.readString()
-        media = try reader.readList(limit: 16)
-        rank = try reader.read()
-        routing = try reader.read()
-        offers = try reader.read()
-        wrapUpCodes = try reader.readList(limit: 1_000)
-        defaultWrapUpCode = try reader.readOptional()
-        serviceLevel = try reader.readList(limit: 16)
-        overflow = try reader.readOptional()
-        callback = try reader.read()
-        callableHours = try reader.readOptional()
-        assumedHandle = try reader.readPerMedia(Self.span)
-        threading = try reader.readPerMedia(Self.span)
-        members = try reader.readList(limit: Self.memberLimit)
-        groups = try reader.readList(limit: Self.groupLimit)
-    }
 }
 
 /// The goal that a share of a medium's interactions is answered within so many seconds.
-public struct ServiceLevel: Sendable, Equatable, WireValue {
+public struct ServiceLevel: Sendable, Equatable, WireValue {  // wire: since=23
     public var media: MediaType
     public var percent: Double
     public var seconds: Int64
@@ -119,17 +75,5 @@ public struct ServiceLevel: Sendable, Equatable, WireValue {
         self.media = media
         self.percent = percent
         self.seconds = seconds
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(media)
-        writer.write(percent)
-        writer.write(seconds)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        media = try reader.read(MediaType.self)
-        percent = try reader.readDouble()
-        seconds = try reader.read(Int64.self)
     }
 }

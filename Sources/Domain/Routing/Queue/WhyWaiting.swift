@@ -3,41 +3,41 @@ public import Primitives
 /// Why a ticket waits at this moment, and what changes next (routing-semantics 12).
 public struct WhyWaiting: Sendable, Equatable {
     /// What keeps an agent from being given it, the first of these that applies.
-    public enum Obstacle: String, Sendable, CaseIterable, NamedCase {
+    public enum Obstacle: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// Off queue, or not responding.
-        case away
+        case away  // wire: tag=0
         /// Nothing was heard yet: the queue has just changed its leader, or asks for the first time.
-        case unheard
+        case unheard  // wire: tag=1
         /// The interaction does not ask this agent, now or ever.
-        case excluded
+        case excluded  // wire: tag=2
         /// A ring, a delay, or a preferred agent's score keeps it closed to this agent.
-        case notYetOpen
-        case unskilled
+        case notYetOpen  // wire: tag=3
+        case unskilled  // wire: tag=4
         /// Without room for one more of this medium.
-        case busy
+        case busy  // wire: tag=5
         /// Free, and in the moment of being asked.
-        case beingAsked
+        case beingAsked  // wire: tag=6
     }
 
     /// What a rule or the clock does next.
-    public enum Change: String, Sendable, CaseIterable, NamedCase {
+    public enum Change: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// A callback's time in the line comes.
-        case entersLine
+        case entersLine  // wire: tag=0
         /// The stage for named agents is over.
-        case stageEnds
-        case ringOpens
-        case groupsOpen
+        case stageEnds  // wire: tag=1
+        case ringOpens  // wire: tag=2
+        case groupsOpen  // wire: tag=3
         /// A rule of `conditionalGroups` is looked at.
-        case ruleIsAsked
+        case ruleIsAsked  // wire: tag=4
         /// Fewer skills are asked, or lower levels.
-        case asksLess
+        case asksLess  // wire: tag=5
         /// Members with a delay, or with lower scores, come in.
-        case agentsJoin
+        case agentsJoin  // wire: tag=6
         /// Somebody who declined may be asked again.
-        case exclusionEnds
-        case flowsOut
+        case exclusionEnds  // wire: tag=7
+        case flowsOut  // wire: tag=8
         /// The hours begin or end in which customers are called.
-        case callableHours
+        case callableHours  // wire: tag=9
     }
 
     public var stage: StageProgress.Stage

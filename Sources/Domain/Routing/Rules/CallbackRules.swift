@@ -1,25 +1,25 @@
 public import Primitives
 
 /// Who dials, once an agent has accepted a callback (routing-semantics 8).
-public enum DialMode: String, Sendable, CaseIterable, NamedCase {
+public enum DialMode: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     /// The centre, at once.
-    case agentFirst
+    case agentFirst  // wire: tag=0
     /// The agent, after a look at what is known of the customer.
-    case preview
+    case preview  // wire: tag=1
 }
 
 /// Callbacks of a queue (routing-semantics 8).
-public struct CallbackRules: Sendable, Equatable, WireValue {
+public struct CallbackRules: Sendable, Equatable, WireValue {  // wire: since=23
     public var isEnabled = false
     /// Added to the priority of an interaction that becomes a callback.
-    public var priorityBoost: Int32 = 0
+    public var priorityBoost: Int32 = 0  // wire: as=signed
     /// Between a failed attempt and the next.
     public var gap = Span.seconds(300)
     /// Attempts before the callback is exhausted.
-    public var attempts = 3
+    public var attempts = 3  // wire: as=varint64
     public var dialMode = DialMode.agentFirst
     /// What a number begins with that may be called; empty: anything.
-    public var prefixes: [String] = []
+    public var prefixes: [String] = []  // wire: limit=Self.prefixLimit
     /// The schedule in whose hours customers are called; nil: at any time.
     public var schedule: String?
 
@@ -28,26 +28,6 @@ public struct CallbackRules: Sendable, Equatable, WireValue {
     public init() {}
 
     public func allows(_ number: String) -> Bool { prefixes.isEmpty || prefixes.contains { number.hasPrefix($0) } }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(isEnabled)
-        writer.write(signed: Int64(priorityBoost))
-        writer.write(gap.microseconds)
-        writer.writeVariable(UInt64(clamping: attempts))
-        writer.write(dialMode)
-        writer.write(prefixes)
-        writer.write(schedule)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        isEnabled = try reader.readFlag()
-        priorityBoost = Int32(clamping: try reader.readSigned())
-        gap = Span(microseconds: try reader.read(Int64.self))
-        attempts = Int(clamping: try reader.readVariable())
-        dialMode = try reader.read()
-        prefixes = try reader.readList(limit: Self.prefixLimit)
-        schedule = try reader.readOptional()
-    }
 }
 
 /// When customers may be called, by the wall clocks of a zone as the node knew them that told it.

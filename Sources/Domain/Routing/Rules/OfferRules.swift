@@ -1,28 +1,28 @@
 public import Primitives
 
 /// What a declined offer does to the agent (routing-semantics 5).
-public enum DeclineAction: String, Sendable, CaseIterable, NamedCase {
-    case stayAvailable
-    case notResponding
+public enum DeclineAction: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+    case stayAvailable  // wire: tag=0
+    case notResponding  // wire: tag=1
 }
 
 /// Where a declined interaction goes (routing-semantics 5).
-public enum DeclineReturn: String, Sendable, CaseIterable, NamedCase {
+public enum DeclineReturn: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     /// To its rank.
-    case rank
+    case rank  // wire: tag=0
     /// Before all others of its queue.
-    case front
+    case front  // wire: tag=1
 }
 
 /// What becomes of an interaction whose agent is lost for too long (routing-semantics 5).
-public enum OnAgentLost: String, Sendable, CaseIterable, NamedCase {
+public enum OnAgentLost: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     /// It waits for the next one, as long as it has.
-    case requeue
-    case end
+    case requeue  // wire: tag=0
+    case end  // wire: tag=1
 }
 
 /// How offers of a queue ring and end (routing-semantics 5).
-public struct OfferRules: Sendable, Equatable, WireValue {
+public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
     /// How long an offer rings, where the queue says so.
     public var alert: [MediaType: Span] = [:]
     public var autoAnswer = false
@@ -40,24 +40,4 @@ public struct OfferRules: Sendable, Equatable, WireValue {
 
     /// How long an offer of this medium rings.
     public func alert(_ media: MediaType) -> Span { alert[media] ?? media.defaultAlert }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(perMedia: alert) { $0.write($1.microseconds) }
-        writer.write(autoAnswer)
-        writer.write(declineAction)
-        writer.write(declineReturn)
-        writer.write(afterContactWork)
-        writer.write(onAgentLost)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        alert = try reader.readPerMedia { (reader) throws(WireError) in
-            Span(microseconds: try reader.read(Int64.self))
-        }
-        autoAnswer = try reader.readFlag()
-        declineAction = try reader.read()
-        declineReturn = try reader.read()
-        afterContactWork = try reader.read()
-        onAgentLost = try reader.read()
-    }
 }

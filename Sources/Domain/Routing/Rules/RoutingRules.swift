@@ -1,29 +1,29 @@
 public import Primitives
 
 /// How a queue chooses among candidates (routing-semantics 3).
-public enum Evaluation: String, Sendable, CaseIterable, NamedCase {
+public enum Evaluation: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     /// All skills asked now are held; the longest idle wins.
-    case allSkills
+    case allSkills  // wire: tag=0
     /// The same, then the highest average proficiency over the skills asked.
-    case bestAvailableSkills
+    case bestAvailableSkills  // wire: tag=1
     /// The longest idle, whatever is asked.
-    case disregardSkills
+    case disregardSkills  // wire: tag=2
     /// The smallest share of capacity in use.
-    case leastLoaded
+    case leastLoaded  // wire: tag=3
 }
 
 /// Which events start an agent's idle clock in a queue (routing-semantics 3).
-public enum IdleClock: String, Sendable, CaseIterable, NamedCase {
-    case any
-    case inboundOnly
-    case lastInteraction
+public enum IdleClock: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+    case any  // wire: tag=0
+    case inboundOnly  // wire: tag=1
+    case lastInteraction  // wire: tag=2
 }
 
 /// How a queue's interactions find their agents, stage by stage (routing-semantics 3 and 4).
-public struct RoutingRules: Sendable, Equatable {
+public struct RoutingRules: Sendable, Equatable, WireValue {  // wire: since=23
     public var evaluation = Evaluation.allSkills
     /// `bestAvailableSkills` looks at so many of the longest idle; nil at all.
-    public var candidateWindow: Int?
+    public var candidateWindow: Int?  // wire: codec=NilAsZero
     public var idleClock = IdleClock.any
     /// How long the agent of the previous exchange is waited for; nil where the queue has no such stage.
     public var lastAgent: Span?
@@ -31,13 +31,16 @@ public struct RoutingRules: Sendable, Equatable {
     public var preferred = PreferredStage()
     public var method = RoutingMethod.standard
     /// By `after`, ascending.
-    public var cascade: [CascadeStep] = []
+    public var cascade: [CascadeStep] = []  // wire: limit=Self.stepLimit
+
+    /// Steps of a cascade, rings, and rules of the preferred stage.
+    static let stepLimit = 100
 
     public init() {}
 }
 
 /// One named agent, member or not, and where to go when the wait for it is over.
-public struct DirectStage: Sendable, Equatable {
+public struct DirectStage: Sendable, Equatable, WireValue {  // wire: since=23
     public var wait = Span.seconds(60)
     /// nil: the queue itself.
     public var backupQueue: QueueID?
@@ -46,11 +49,11 @@ public struct DirectStage: Sendable, Equatable {
 }
 
 /// The agents whom an interaction prefers, in growing pools.
-public struct PreferredStage: Sendable, Equatable {
+public struct PreferredStage: Sendable, Equatable, WireValue {  // wire: since=23
     /// A step of the pool: all of at least this score.
-    public struct Rule: Sendable, Equatable {
+    public struct Rule: Sendable, Equatable, WireValue {  // wire: since=23
         /// 0 admits any.
-        public var minimumScore: Int
+        public var minimumScore: Int  // wire: as=varint64
         public var wait: Span
 
         public init(minimumScore: Int = 0, wait: Span = .seconds(5)) {
@@ -59,17 +62,17 @@ public struct PreferredStage: Sendable, Equatable {
         }
     }
 
-    public var rules = [Rule()]
+    public var rules: [Rule] = [Rule()]  // wire: limit=RoutingRules.stepLimit
     public var asksSkills = false
 
     public init() {}
 }
 
 /// The last stage: the queue's own.
-public enum RoutingMethod: Sendable, Equatable {
-    case standard
-    case bullseye([Ring])
-    case conditionalGroups([ConditionalRule])
+public enum RoutingMethod: Sendable, Equatable, WireValue {  // wire: since=23
+    case standard  // wire: tag=0
+    case bullseye([Ring])  // wire: tag=1 0.limit=RoutingRules.stepLimit
+    case conditionalGroups([ConditionalRule])  // wire: tag=2 0.limit=RoutingRules.stepLimit
 
     /// All groups that it may open, each once, in byte order.
     public var groups: [String] {
@@ -82,10 +85,10 @@ public enum RoutingMethod: Sendable, Equatable {
 }
 
 /// A ring of a bullseye: what changes when it is left after `wait`.
-public struct Ring: Sendable, Equatable {
+public struct Ring: Sendable, Equatable, WireValue {  // wire: since=23
     public var wait: Span
-    public var dropSkills: [String]
-    public var addGroups: [String]
+    public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
+    public var addGroups: [String]  // wire: limit=RoutingRules.stepLimit
 
     public init(wait: Span, dropSkills: [String] = [], addGroups: [String] = []) {
         self.wait = wait
@@ -95,28 +98,28 @@ public struct Ring: Sendable, Equatable {
 }
 
 /// Opens groups while a metric of a queue fulfils a comparison at the moment at which the rule becomes current.
-public struct ConditionalRule: Sendable, Equatable {
-    public enum Metric: String, Sendable, CaseIterable, NamedCase {
+public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum Metric: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// Seconds that a new interaction would wait.
-        case ewt
+        case ewt  // wire: tag=0
         /// Percent of the running half-hour.
-        case serviceLevel
+        case serviceLevel  // wire: tag=1
         /// Interactions in the line.
-        case waiting
+        case waiting  // wire: tag=2
     }
 
-    public enum Comparison: String, Sendable, CaseIterable, NamedCase {
-        case lessThan
-        case lessThanOrEqual
-        case greaterThan
-        case greaterThanOrEqual
+    public enum Comparison: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+        case lessThan  // wire: tag=0
+        case lessThanOrEqual  // wire: tag=1
+        case greaterThan  // wire: tag=2
+        case greaterThanOrEqual  // wire: tag=3
     }
 
     public var metric: Metric
     public var queue: QueueID
     public var comparison: Comparison
     public var value: Double
-    public var groups: [String]
+    public var groups: [String]  // wire: limit=RoutingRules.stepLimit
     /// Until the next rule becomes current.
     public var wait: Span
 
@@ -133,10 +136,10 @@ public struct ConditionalRule: Sendable, Equatable {
 }
 
 /// What is asked less of an interaction that has been in the queue for `after`.
-public struct CascadeStep: Sendable, Equatable {
+public struct CascadeStep: Sendable, Equatable, WireValue {  // wire: since=23
     public var after: Span
     public var dropSupplementary: Bool
-    public var dropSkills: [String]
+    public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
     /// Tenths of a level.
     public var lowerMinimumBy: UInt8
 
@@ -149,28 +152,28 @@ public struct CascadeStep: Sendable, Equatable {
 }
 
 /// Where an interaction goes that its queue lets go of.
-public enum WayOut: Sendable, Equatable {
-    case queue(QueueID)
+public enum WayOut: Sendable, Equatable, WireValue {  // wire: since=23
+    case queue(QueueID)  // wire: tag=0
     /// Its customer is called back. `boost` is added to the priority.
-    case callback(boost: Int32)
+    case callback(boost: Int32)  // wire: tag=1
     /// Its customer is asked to leave a message.
-    case message
-    case end
+    case message  // wire: tag=2
+    case end  // wire: tag=3
     /// Its customer cannot be called: the number is not allowed, or somebody else's callback has it.
-    case noCall
+    case noCall  // wire: tag=4
 }
 
 /// When work leaves a queue that cannot serve it, and where to (routing-semantics 4). Each is a flow-out.
-public struct Overflow: Sendable, Equatable {
-    public enum Action: Sendable, Equatable {
-        case queue(QueueID)
-        case callback
-        case message
-        case end
+public struct Overflow: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum Action: Sendable, Equatable, WireValue {  // wire: since=23
+        case queue(QueueID)  // wire: tag=0
+        case callback  // wire: tag=1
+        case message  // wire: tag=2
+        case end  // wire: tag=3
     }
 
     /// An interaction that would make the line longer flows out.
-    public var maxWaiting: Int?
+    public var maxWaiting: Int?  // wire: as=UInt64
     /// So does one that has waited so long.
     public var maxWait: Span?
     /// Nobody on queue: true lets everything flow out, false keeps it.

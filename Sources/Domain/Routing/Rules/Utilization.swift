@@ -2,11 +2,11 @@ public import Primitives
 
 /// How much an agent handles at once (routing-semantics 6): the organization's rules with the agent's own over them.
 public struct Utilization: Sendable, Equatable {
-    public enum Mode: String, Sendable, CaseIterable, NamedCase {
+    public enum Mode: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// A maximum for each medium.
-        case perMedia
+        case perMedia  // wire: tag=0
         /// A weight for each interaction, and a capacity for their sum.
-        case weighted
+        case weighted  // wire: tag=1
     }
 
     /// What holds for one medium.

@@ -1,29 +1,24 @@
 public import Primitives
 
 /// How an attempt to reach a customer went (routing-semantics 8).
-public enum DialOutcome: String, Sendable, CaseIterable, NamedCase {
-    case connected, busy, noAnswer, wrongNumber, machine, failed
+public enum DialOutcome: String, Sendable, CaseIterable, WireValue {  // wire: since=23
+    case connected  // wire: tag=0
+    case busy  // wire: tag=1
+    case noAnswer  // wire: tag=2
+    case wrongNumber  // wire: tag=3
+    case machine  // wire: tag=4
+    case failed  // wire: tag=5
 }
 
 /// A customer who is called instead of waiting on the line (routing-semantics 8).
-public struct Callback: Sendable, Equatable, WireValue {
-    public struct Attempt: Sendable, Equatable, WireValue {
+public struct Callback: Sendable, Equatable, WireValue {  // wire: since=23
+    public struct Attempt: Sendable, Equatable, WireValue {  // wire: since=23
         public let ended: Instant
         public let outcome: DialOutcome
 
         public init(ended: Instant, outcome: DialOutcome) {
             self.ended = ended
             self.outcome = outcome
-        }
-
-        public func encode(into writer: inout ByteWriter) {
-            writer.write(ended)
-            writer.write(outcome)
-        }
-
-        public init(from reader: inout ByteReader) throws(WireError) {
-            ended = try reader.readInstant()
-            outcome = try reader.read()
         }
     }
 
@@ -32,7 +27,7 @@ public struct Callback: Sendable, Equatable, WireValue {
     /// When it enters the line, and from when on its rank counts; nil where the customer stood there before.
     public var due: Instant?
     /// The oldest first, at most ``attemptLimit``.
-    public internal(set) var attempts: [Attempt] = []
+    public internal(set) var attempts: [Attempt] = []  // wire: limit=Self.attemptLimit
 
     static let attemptLimit = 100
     /// How far ahead a callback may be agreed.
@@ -55,16 +50,4 @@ public struct Callback: Sendable, Equatable, WireValue {
 
     /// The customer has answered, and is on the line since then.
     public var isReached: Bool { attempts.last?.outcome == .connected }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(number)
-        writer.write(due)
-        writer.write(attempts)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        number = try reader.readString()
-        due = try reader.readOptional()
-        attempts = try reader.readList(limit: Self.attemptLimit)
-    }
 }

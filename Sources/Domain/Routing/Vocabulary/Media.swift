@@ -1,7 +1,7 @@
 public import Primitives
 
 /// The kinds of work.
-public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, CustomStringConvertible {
+public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, CustomStringConvertible {  // wire: since=23
     case voice = 0
     case callback = 1
     case chat = 2
@@ -76,11 +76,6 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
 
     /// True when one ringing alert of this medium keeps every other alert away.
     public var ringsAlone: Bool { self == .voice || self == .callback }
-
-    public func encode(into writer: inout ByteWriter) { writer.write(rawValue) }
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self = try readCase(MediaType.self, from: &reader)
-    }
 }
 
 /// A number for each medium, small and without hashing.

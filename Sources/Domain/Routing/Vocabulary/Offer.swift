@@ -1,7 +1,7 @@
 public import Primitives
 
 /// What an agent needs to know of an offer, and keeps while it holds the slot.
-public struct OfferedWork: Sendable, Equatable, WireValue {
+public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     public var ticket: Ticket
     public var queue: QueueID
     /// k of the protocol: increasing per ticket, never reused.
@@ -18,9 +18,9 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
     public var role: SegmentRole
     public var approach: Approach
     /// What it asked of the agent when it was offered.
-    public var skills: [SkillRequest]
+    public var skills: [SkillRequest]  // wire: limit=RoutingRequest.skillLimit
     /// Those that it asks for and did not ask of this agent: it counts under them, too.
-    public var droppedSkills: [String]
+    public var droppedSkills: [String]  // wire: limit=RoutingRequest.skillLimit
     public var afterContactWork: AfterContactWork
     /// What is set when the time for the code runs out.
     public var defaultWrapUpCode: String?
@@ -65,50 +65,6 @@ public struct OfferedWork: Sendable, Equatable, WireValue {
     public var isOwn: Bool { approach == .own }
 
     public var offer: OfferID { OfferID(queue: queue, ticket: ticket, attempt: attempt, nonce: nonce) }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(ticket)
-        writer.write(queue)
-        writer.write(attempt)
-        writer.write(rank)
-        writer.write(nonce)
-        writer.write(media)
-        writer.write(label)
-        writer.write(customer)
-        writer.write(agentMessage)
-        writer.write(isDegraded)
-        writer.write(role)
-        writer.write(approach)
-        writer.write(skills)
-        writer.write(droppedSkills)
-        writer.write(afterContactWork)
-        writer.write(defaultWrapUpCode)
-        writer.write(alert.microseconds)
-        writer.write(declineAction)
-        writer.write(onAgentLost)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        ticket = try reader.read(Ticket.self)
-        queue = try reader.read(QueueID.self)
-        attempt = try reader.read(UInt32.self)
-        rank = try reader.read(Rank.self)
-        nonce = try reader.read(UInt64.self)
-        media = try reader.read(MediaType.self)
-        label = try reader.readOptional()
-        customer = try reader.readOptional()
-        agentMessage = try reader.readOptional()
-        isDegraded = try reader.readFlag()
-        role = try reader.read()
-        approach = try reader.read()
-        skills = try reader.readList(limit: RoutingRequest.skillLimit)
-        droppedSkills = try reader.readList(limit: RoutingRequest.skillLimit)
-        afterContactWork = try reader.read(AfterContactWork.self)
-        defaultWrapUpCode = try reader.readOptional()
-        alert = Span(microseconds: try reader.read(Int64.self))
-        declineAction = try reader.read()
-        onAgentLost = try reader.read()
-    }
 }
 
 /// The name of one attempt to give one ticket to one agent. Holding it proves the ring.
@@ -151,16 +107,16 @@ public struct OfferID: Sendable, Hashable, WireValue {
 }
 
 /// What an agent does between the end of a contact and the next offer (routing-semantics 5).
-public enum AfterContactWork: Sendable, Hashable, WireValue {
-    case none
+public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
+    case none  // wire: tag=0
     /// A code may be given; the slot is free at once.
-    case optional
+    case optional  // wire: tag=1
     /// The slot stays until a code is given.
-    case mandatory
+    case mandatory  // wire: tag=2
     /// The same, at most so long; then the queue's default code is set. Fixed: the slot stays so long, code or not.
-    case mandatoryTimed(Span, isFixed: Bool = false)
+    case mandatoryTimed(Span, isFixed: Bool = false)  // wire: tag=3
     /// None, unless the agent asks for it during the contact; then the slot stays until a code is given, at most so long.
-    case agentRequested(Span?)
+    case agentRequested(Span?)  // wire: tag=4
 
     public var owesCode: Bool {
         switch self {
@@ -180,37 +136,10 @@ public enum AfterContactWork: Sendable, Hashable, WireValue {
 
     /// How long the slot stays whatever the agent does.
     var fixedTime: Span? { if case .mandatoryTimed(let length, true) = self { length } else { nil } }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .none: writer.write(UInt8(0))
-        case .optional: writer.write(UInt8(1))
-        case .mandatory: writer.write(UInt8(2))
-        case .mandatoryTimed(let length, let isFixed):
-            writer.write(UInt8(3))
-            writer.write(length.microseconds)
-            writer.write(isFixed)
-        case .agentRequested(let limit):
-            writer.write(UInt8(4))
-            writer.write(optional: limit.map { UInt64(bitPattern: $0.microseconds) })
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 0: self = .none
-        case 1: self = .optional
-        case 2: self = .mandatory
-        case 3: self = .mandatoryTimed(Span(microseconds: try reader.read(Int64.self)), isFixed: try reader.readFlag())
-        case 4:
-            self = .agentRequested(try reader.readOptionalNumber().map { Span(microseconds: Int64(bitPattern: $0)) })
-        case let tag: throw .unknownTag("after-contact work", Int(tag))
-        }
-    }
 }
 
 /// Why a slot is freed.
-public enum FreeReason: UInt8, Sendable, Hashable, WireValue {
+public enum FreeReason: UInt8, Sendable, Hashable, WireValue {  // wire: since=23
     /// Withdrawn, given up, or the agent went off queue: no consequence.
     case off = 0
     /// The alert ran out: the agent stops responding until it says otherwise.
@@ -223,13 +152,10 @@ public enum FreeReason: UInt8, Sendable, Hashable, WireValue {
     case failed = 4
     /// The called customer was not reached: work is over, and nothing follows it.
     case notReached = 5
-
-    public func encode(into writer: inout ByteWriter) { writer.write(rawValue) }
-    public init(from reader: inout ByteReader) throws(WireError) { self = try readCase(FreeReason.self, from: &reader) }
 }
 
 /// Why an attempt is declined. Only ``declined`` excludes the agent from the ticket for a while.
-public enum DeclineReason: UInt8, Sendable, Hashable, WireValue {
+public enum DeclineReason: UInt8, Sendable, Hashable, WireValue {  // wire: since=23
     /// By the agent's own choice.
     case declined = 0
     /// The agent went off queue while it rang.
@@ -238,16 +164,13 @@ public enum DeclineReason: UInt8, Sendable, Hashable, WireValue {
     case disconnected = 2
     /// The agent has lost a skill that was asked.
     case unskilled = 3
-
-    public func encode(into writer: inout ByteWriter) { writer.write(rawValue) }
-    public init(from reader: inout ByteReader) throws(WireError) {
-        self = try readCase(DeclineReason.self, from: &reader)
-    }
 }
 
 /// How one attempt ended; becomes a segment of the conversation.
-public struct FinishedAttempt: Sendable, Equatable, WireValue {
-    public enum Outcome: UInt8, Sendable {
+///
+/// A queue's state stores attempts in a compact, hand-written encoding: add a new field there too.
+public struct FinishedAttempt: Sendable, Equatable, WireValue {  // wire: since=23
+    public enum Outcome: UInt8, Sendable, WireValue {  // wire: since=23
         case declined = 0
         case unanswered = 1
         case withdrawn = 2
@@ -265,26 +188,6 @@ public struct FinishedAttempt: Sendable, Equatable, WireValue {
     public var outcome: Outcome
     /// Why it was made; nil where the conversation knows that already.
     public var receipt: Shared<Receipt>?
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(attempt)
-        writer.write(agent)
-        writer.write(offered)
-        writer.write(connected)
-        writer.write(ended)
-        writer.write(outcome.rawValue)
-        writer.write(receipt)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        attempt = try reader.read(UInt32.self)
-        agent = try reader.read(AgentID.self)
-        offered = try reader.readInstant()
-        connected = try reader.readOptional(Instant.self)
-        ended = try reader.readInstant()
-        outcome = try readCase(Outcome.self, from: &reader)
-        receipt = try reader.readOptional()
-    }
 
     public init(
         attempt: UInt32, agent: AgentID, offered: Instant, connected: Instant?, ended: Instant, outcome: Outcome,

@@ -3,17 +3,17 @@ public import Primitives
 /// What a queue went by when it gave a ticket to an agent (routing-semantics 12).
 public struct Receipt: Sendable, Equatable {
     /// Who was sought for whom.
-    public enum Cause: String, Sendable, CaseIterable, NamedCase {
+    public enum Cause: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// An agent for the interaction.
-        case interaction
+        case interaction  // wire: tag=0
         /// Work for an agent who had got free.
-        case agent
+        case agent  // wire: tag=1
         /// Nobody: it was meant for this agent alone.
-        case assignment
+        case assignment  // wire: tag=2
         /// Nobody: the agent has picked it from the line.
-        case taken
+        case taken  // wire: tag=3
         /// Nobody: somebody has given it to the agent, whatever was in hand.
-        case forced
+        case forced  // wire: tag=4
     }
 
     /// An agent who could have been chosen, and what counted for it.

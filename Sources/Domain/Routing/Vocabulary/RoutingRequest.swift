@@ -1,11 +1,11 @@
 public import Primitives
 
 /// What an interaction asks of routing; may change as long as it waits (routing-semantics 1, 2 and 4).
-public struct RoutingRequest: Sendable, Equatable, WireValue {
-    public var priority: Int32
-    public var skills: [SkillRequest]
+public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=23
+    public var priority: Int32  // wire: codec=SignedInt32
+    public var skills: [SkillRequest]  // wire: limit=Self.skillLimit
     /// So much longer its rank says that it has waited. The reported wait does not change.
-    public var ageOffset: Span
+    public var ageOffset: Span  // wire: codec=SignedSpan
     /// Whom it aims at before its queue's own method.
     public var targets: TargetedAgents
     /// When the service line closes at which it came in; nil: never, or it came in elsewhere.
@@ -42,29 +42,5 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {
         var copy = self
         copy.targets = TargetedAgents()
         return copy
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(signed: Int64(priority))
-        writer.write(skills)
-        writer.write(signed: ageOffset.microseconds)
-        writer.write(targets)
-        writer.write(closing)
-        writer.write(customer)
-        writer.write(agentMessage)
-        writer.write(isDegraded)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        let wide = try reader.readSigned()
-        guard let priority = Int32(exactly: wide) else { throw .tooLong(Int(clamping: wide)) }
-        self.priority = priority
-        skills = try reader.readList(limit: Self.skillLimit)
-        ageOffset = Span(microseconds: try reader.readSigned())
-        targets = try reader.read()
-        closing = try reader.readOptional()
-        customer = try reader.readOptional()
-        agentMessage = try reader.readOptional()
-        isDegraded = try reader.readFlag()
     }
 }

@@ -37,23 +37,13 @@ public struct SkillRequest: Sendable, Hashable, WireValue {
 }
 
 /// A skill that an agent holds. Without a stated level it counts as 1.0, ten tenths.
-public struct HeldSkill: Sendable, Hashable, WireValue {
+public struct HeldSkill: Sendable, Hashable, WireValue {  // wire: since=23
     public var skill: String
     public var level: UInt8
 
     public init(skill: String, level: UInt8 = 10) {
         self.skill = skill
         self.level = level
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(skill)
-        writer.write(level)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        skill = try reader.readString()
-        level = try reader.read(UInt8.self)
     }
 }
 

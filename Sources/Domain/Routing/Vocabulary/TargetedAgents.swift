@@ -1,29 +1,19 @@
 public import Primitives
 
 /// An agent whom an interaction prefers, and how much.
-public struct PreferredAgent: Sendable, Hashable, WireValue {
+public struct PreferredAgent: Sendable, Hashable, WireValue {  // wire: since=23
     public var agent: AgentID
     /// 0 to 100.
-    public var score: Int
+    public var score: Int  // wire: as=UInt8
 
     public init(_ agent: AgentID, score: Int = 100) {
         self.agent = agent
         self.score = score
     }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(agent)
-        writer.write(UInt8(clamping: score))
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        agent = try reader.read()
-        score = Int(try reader.read(UInt8.self))
-    }
 }
 
 /// The agents whom an interaction aims at before its queue's own method (routing-semantics 4).
-public struct TargetedAgents: Sendable, Equatable, WireValue {
+public struct TargetedAgents: Sendable, Equatable, WireValue {  // wire: since=23
     /// The agent of the previous exchange.
     public var lastAgent: AgentID?
     /// One named agent, member or not.
@@ -33,7 +23,7 @@ public struct TargetedAgents: Sendable, Equatable, WireValue {
     /// How often somebody said who is to have it: a new word counts, though it names the same agent.
     public var assignments: UInt8 = 0
     /// At most ``preferredLimit``.
-    public var preferred: [PreferredAgent]
+    public var preferred: [PreferredAgent]  // wire: limit=Self.preferredLimit
 
     public static let preferredLimit = 100
     /// The longest that the owner of a callback is waited for.
@@ -43,21 +33,5 @@ public struct TargetedAgents: Sendable, Equatable, WireValue {
         self.lastAgent = lastAgent
         self.direct = direct
         self.preferred = preferred
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(lastAgent)
-        writer.write(direct)
-        writer.write(optional: patience.map { UInt64(bitPattern: $0.microseconds) })
-        writer.write(assignments)
-        writer.write(preferred)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        lastAgent = try reader.readOptional()
-        direct = try reader.readOptional()
-        patience = (try reader.readOptionalNumber()).map { Span(microseconds: Int64(bitPattern: $0)) }
-        assignments = try reader.read(UInt8.self)
-        preferred = try reader.readList(limit: Self.preferredLimit)
     }
 }

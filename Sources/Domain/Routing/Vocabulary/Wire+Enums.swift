@@ -1,4 +1,4 @@
-public import Primitives
+internal import Primitives
 
 /// Reads the tag of an enum with raw values; an unknown one is an error that names the type.
 func readCase<Case: RawRepresentable>(
@@ -7,21 +7,6 @@ func readCase<Case: RawRepresentable>(
     let raw = try reader.read(UInt8.self)
     guard let value = Case(rawValue: raw) else { throw .unknownTag("\(type)", Int(raw)) }
     return value
-}
-
-/// An enum whose cases have names in the API. On the wire a case is its place: new ones come behind the others.
-public protocol NamedCase: WireValue, CaseIterable, Equatable {}
-
-extension NamedCase {
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(UInt8(clamping: Self.allCases.enumerated().first { $0.element == self }?.offset ?? 0))
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        let place = Int(try reader.read(UInt8.self))
-        guard let found = Self.allCases.dropFirst(place).first else { throw .unknownTag("\(Self.self)", place) }
-        self = found
-    }
 }
 
 extension ByteWriter {
