@@ -152,7 +152,7 @@ def version(stage, dice):
     with open(identity, "rb") as file:
         own = file.read()
     forms, = struct.unpack_from("<I", own, FORMS_OFFSET)
-    other = forms + dice.choice([-1, 1])
+    other = dice.choice([22, forms + 1])
     content = own[:FORMS_OFFSET] + struct.pack("<I", other) + own[FORMS_OFFSET + 4:-4]
     with open(identity, "wb") as file:
         file.write(content + struct.pack("<I", crc32c(content)))

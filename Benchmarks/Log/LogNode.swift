@@ -24,8 +24,6 @@ struct LogNode {
     }
 
     static let cluster = "bench"
-    /// Of its own entries, which no other build reads.
-    static let forms: UInt32 = 1
 
     let node: ClusterNode
     let storage: NodeStorage
@@ -42,7 +40,7 @@ struct LogNode {
             shardCount: settings.shardCount, nodes: settings.nodes.map { NodeID($0) },
             replicationFactor: ShardMap.defaultReplicationFactor(nodes: settings.nodes.count))
         let storage = try NodeStorage(
-            directory: settings.data, cluster: cluster, node: settings.node, forms: forms, settings: settings.log,
+            directory: settings.data, cluster: cluster, node: settings.node, settings: settings.log,
             now: clock.now
         ) { error in
             FileHandle.standardError.write(Data("the log cannot go on: \(error)\n".utf8))

@@ -8,7 +8,7 @@ import Testing
 
     private func founded() -> RegistryDesk {
         var desk = RegistryDesk()
-        desk.ask(.found(ShardMap(shardCount: 8, nodes: Array(ids.prefix(3)), replicationFactor: 3)))
+        desk.ask(.found(ShardMap(shardCount: 8, nodes: Array(ids.prefix(3)), replicationFactor: 3, format: .v23)))
         return desk
     }
 
@@ -111,8 +111,8 @@ import Testing
         #expect(desk.map.floor == 2)
         #expect(desk.ask(.raise(floor: 1)) == .refused(.cannotRaise))
         desk.ask(.admit(RegistryDesk.token(1)))
-        #expect(desk.ask(join(ids[3], 4, token: 1)) == .refused(.outsideFloor))
         let old = NodeProfile(disk: 1, formats: FormatRange(oldest: 1, newest: 1))
+        #expect(desk.ask(.join(ids[3], old, digest: RegistryDesk.digest(1))) == .refused(.outsideFloor))
         #expect(desk.ask(.announce(ids[0], old)) == .refused(.outsideFloor))
         let able = NodeProfile(disk: 4, formats: FormatRange(oldest: 2, newest: 4))
         #expect(desk.ask(.join(ids[3], able, digest: RegistryDesk.digest(1))) == .map(desk.map))

@@ -39,13 +39,13 @@ final class TestCluster: @unchecked Sendable {
     private var cut: Set<NodeID> = []
 
     init(
-        nodes: Int, shardCount: UInt32 = 8, shelf: (any SnapshotShelf)? = nil,
+        nodes: Int, shardCount: UInt32 = 8, format: FormatVersion = .newest, shelf: (any SnapshotShelf)? = nil,
         adapting adapt: @escaping (inout ClusterNode.Settings) -> Void = { _ in }
     ) {
         self.adapt = adapt
         self.shelf = shelf
         let ids = (1...nodes).map { NodeID("n\($0)") }
-        map = ShardMap(shardCount: shardCount, nodes: ids)
+        map = ShardMap(shardCount: shardCount, nodes: ids, format: format)
         for id in ids { machines[id] = Machine(log: TestLog(map: map)) }
         for id in ids { start(id) }
         settle()

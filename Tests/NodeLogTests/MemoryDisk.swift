@@ -24,6 +24,8 @@ final class MemoryDisk: Disk {
     /// Zeroing of recycled segments is claimed, and not done.
     var ignoresZeros = false
     var syncs = 0
+    /// "rename" or "syncDirectory": that operation fails without effect.
+    var failingOperation: String?
     /// Told how many bytes are about to be written.
     var willWrite: @Sendable (Int) -> Void = { _ in }
 
@@ -49,6 +51,7 @@ final class MemoryDisk: Disk {
     }
 
     func rename(_ path: String, to newPath: String) throws(DiskError) {
+        if failingOperation == "rename" { throw .full(path) }
         guard let content = files.removeValue(forKey: path) else { throw .notFound(path) }
         files[newPath] = content
     }
@@ -58,6 +61,7 @@ final class MemoryDisk: Disk {
     }
 
     func syncDirectory(_ path: String) throws(DiskError) {
+        if failingOperation == "syncDirectory" { throw .failedSync(path) }
         let prefix = path.isEmpty ? "" : path + "/"
         func isHere(_ name: String) -> Bool { name.hasPrefix(prefix) && !name.dropFirst(prefix.count).contains("/") }
         syncedFiles = syncedFiles.filter { !isHere($0.key) }

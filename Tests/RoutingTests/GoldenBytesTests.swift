@@ -97,6 +97,20 @@ import Testing
         }
     }
 
+    @Test func `released encodings never change`() throws {
+        let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        let tables = [
+            "queue": GoldenBytes.queue, "agent": GoldenBytes.agent, "conversation": GoldenBytes.conversation,
+            "centre": GoldenBytes.centre, "customer": GoldenBytes.customer,
+        ]
+        for (kind, table) in tables {
+            let file = tests.appending(path: "Released/d226b56/encodings/\(kind).txt")
+            let current = Set(try bytes(table).values)
+            let changed = try bytes(String(contentsOf: file, encoding: .utf8)).filter { !current.contains($0.value) }
+            #expect(changed.keys.sorted() == [], "\(kind): see docs/contributor/formats.md")
+        }
+    }
+
     @Test func `a queue's messages, events and states have these bytes`() throws {
         let lines =
             lines("queue event", Samples.queueEvents)

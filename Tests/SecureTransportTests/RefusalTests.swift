@@ -162,6 +162,21 @@ import Testing
         try await expectUnharmed(b, port: port)
     }
 
+    @Test func `a peer above this node's newest format is refused by name`() async throws {
+        let b = try nodeB()
+        let port = try await b.transport.start()
+        let next = FormatVersion.newest.floor + 1
+        let hello = Hello(
+            cluster: "test", node: NodeID("a"), linkClass: .calls, incarnation: 1, methodTable: 42, shardCount: 64,
+            formats: FormatRange(oldest: next, newest: next))
+        let client = try await authenticated("a", port: port)
+        client.send(hello.frame(.hello).bytes)
+        try await wait("the refusal") { b.refusals(.noCommonFormat) == 1 && client.isClosed }
+        let answer = String(decoding: client.received.dropFirst(Frame.headerSize), as: UTF8.self)
+        #expect(answer.hasSuffix("'a' requires \(hello.formats); upgrade 'b'"), "\(answer)")
+        try await expectUnharmed(b, port: port)
+    }
+
     @Test func `a hello that does not fit is refused by name`() async throws {
         let b = try nodeB { $0.peers.append(TLSTransport.Peer(NodeID("c"), host: "127.0.0.1", port: 1)) }
         let port = try await b.transport.start()
@@ -214,7 +229,7 @@ import Testing
         var oversized = Frame(.call).bytes
         oversized.replaceSubrange(0..<4, with: [1, 0, 0x40, 0])
         var badVersion = Frame(.call).bytes
-        badVersion[5] = Frame.version + 1
+        badVersion[5] = Frame.version + UInt8(FormatVersion.allCases.count)
         let cases: [([UInt8], RefusalReason)] = [
             (oversized, .oversizedFrame),
             (badVersion, .garbageFrame),

@@ -5,8 +5,8 @@ import Testing
 @Suite struct BackupFileTests {
     private let path = FileManager.default.temporaryDirectory.appending(path: "backup-\(UUID().uuidString)").path()
 
-    private func written() throws -> Data {
-        var file = try BackupFile.Writer(path, .records, of: "7")
+    private func written(format: UInt32 = 24) throws -> Data {
+        var file = try BackupFile.Writer(path, .records, header: BackupHeader(cluster: "7", format: format))
         for id in ["a", "b"] { try file.write(.object(["kind": .string("customer"), "id": .string(id)])) }
         try file.finish()
         return try #require(FileManager.default.contents(atPath: path))
@@ -16,6 +16,16 @@ import Testing
         var ids: [String] = []
         try await BackupFile.read(path, kind) { ids.append($0["id"]?.text ?? "") }
         return ids
+    }
+
+    @Test(arguments: [(23, 1), (24, 2)] as [(UInt32, Double)])
+    func `only a backup of format 23 has the file version that its release reads`(
+        format: UInt32, version: Double
+    ) async throws {
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        let line = try written(format: format).prefix { $0 != UInt8(ascii: "\n") }
+        #expect(try JSONValue(json: Array(line))["version"] == .number(version))
+        #expect(try await BackupFile.read(path, .records) { _ in }.format == format)
     }
 
     @Test func `a backup is read whole or not at all`() async throws {

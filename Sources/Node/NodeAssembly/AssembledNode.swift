@@ -113,8 +113,7 @@ public struct AssembledNode: Sendable {
         let storage: NodeStorage
         do {
             storage = try NodeStorage(
-                directory: directory, cluster: configuration.cluster, node: configuration.node.name,
-                forms: FormatVersion.v23.rawValue, now: now
+                directory: directory, cluster: configuration.cluster, node: configuration.node.name, now: now
             ) { [logger] error in
                 logger.critical("the log cannot go on; the node ends", metadata: ["tandem.error": "\(error)"])
                 _exit(70)
@@ -175,7 +174,7 @@ public struct AssembledNode: Sendable {
         node.life = storage.life
         node.retention = ArchiveRetention(
             age: configuration.data.journeyAge, parts: configuration.data.journeyBytes / node.archivePartBytes)
-        node.disk = storage.disk
+        connect(storage, to: &node)
         node.announceRefused = { [logger] reason in
             logger.warning("the registry does not take what this node says of itself: \(reason)")
             if reason == .otherDisk { _exit(1) }
@@ -217,6 +216,21 @@ public struct AssembledNode: Sendable {
                 disk: { [thread = storage.thread] in thread.counters.figures },
                 certificateEnds: { [ends = credentials.clusterEnds] in ends }, sealer: DataSealer(),
                 seed: entropy.next()))
+    }
+
+    private func connect(_ storage: NodeStorage, to node: inout ClusterNode.Settings) {
+        node.disk = storage.disk
+        node.storedFormat = storage.format
+        node.foundingFormat = storage.foundingFormat
+        node.storeFormat = { [logger] format in
+            do { try storage.store(format) } catch {
+                logger.critical(
+                    "the identity file cannot be rewritten; the node ends", metadata: ["tandem.error": "\(error)"])
+                _exit(70)
+            }
+            logger.info("the data directory now has format \(format) (version floor \(format.floor))")
+            return true
+        }
     }
 
     private func makeTransport(

@@ -28,9 +28,10 @@ struct ClusterEntry {
     /// The file says how the cluster begins; after that the map of its registry counts.
     private func founded(_ storage: NodeStorage) throws -> ShardMap {
         let directory = configuration.data.directory
+        // Every release computes the same initial map. A newer format is chosen when the registry is founded.
         let founding = ShardMap(
             shardCount: configuration.shardCount, nodes: configuration.peers.map(\.node),
-            replicationFactor: ShardMap.defaultReplicationFactor(nodes: configuration.peers.count))
+            replicationFactor: ShardMap.defaultReplicationFactor(nodes: configuration.peers.count), format: .v23)
         guard let map = storage.map else {
             let strange = storage.recovered.groups.contains { !founding.hosts(configuration.node, ShardID($0.group)) }
             guard !strange else {
@@ -63,7 +64,7 @@ struct ClusterEntry {
     private func readable(_ map: ShardMap) throws -> ShardMap {
         guard FormatRange.ours.contains(map.floor) else {
             throw Failure(
-                "the cluster writes forms up to \(map.floor) (tandemctl version-floor show), and this build reads "
+                "the cluster uses format \(FormatVersion.number(ofFloor: map.floor)) (version floor \(map.floor)), and this build reads "
                     + "\(FormatRange.ours); start a newer build\nThe node did not start; nothing was changed.", code: 1)
         }
         return map

@@ -7,14 +7,15 @@ enum DataDirectory {
         guard identity.cluster.utf8.count <= NodeIdentity.nameLimit, identity.node.utf8.count <= NodeIdentity.nameLimit
         else { throw .invalidSettings("the names of cluster and node have at most \(NodeIdentity.nameLimit) bytes") }
         if let found = try read(disk) {
-            let written = NodeIdentity(
-                cluster: identity.cluster, node: identity.node, generation: identity.generation, forms: found.forms)
+            let written = identity.with(format: found.forms)
             guard found == written else { throw .foreign(found: "\(found)", expected: "\(identity)") }
             guard found == identity else { throw .otherForms(found: found.forms, expected: identity.forms) }
             let names = try LogError.onDisk { () throws(DiskError) in try disk.list("") }
             for name in [LogPath.log, LogPath.snapshots, LogPath.votes] where !names.contains(name) {
                 throw .wiped("the data directory of \(identity) has lost its \(name)")
             }
+            // A kill may have come between the rename of a new identity file and the sync that makes it durable.
+            try LogError.onDisk { () throws(DiskError) in try disk.syncDirectory("") }
             return
         }
         let leftovers = try contents(disk)
@@ -64,12 +65,7 @@ enum DataDirectory {
             let votes = try disk.open(LogPath.votes, creating: true)
             defer { votes.close() }
             try VoteFile.format(votes, identity: identity)
-            let file = try disk.open(LogPath.identityPart, creating: true)
-            defer { file.close() }
-            try file.write(identity.bytes, at: 0)
-            try file.sync()
-            try disk.rename(LogPath.identityPart, to: LogPath.identity)
-            try disk.syncDirectory("")
+            try identity.store(on: disk)
         }
     }
 }

@@ -20,7 +20,7 @@ public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
     case damaged(String)
     /// Written by a newer version. Nothing was changed; run that version.
     case unsupportedVersion(file: String, version: UInt32)
-    /// Entries and snapshots are written as another build writes them. Nothing was changed.
+    /// The directory has a format that this build does not read; `expected` is the nearest that it does.
     case otherForms(found: UInt32, expected: UInt32)
     /// Settings that contradict each other.
     case invalidSettings(String)
@@ -51,8 +51,8 @@ public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
         case .unsupportedVersion(let file, let version):
             "\(file) has format version \(version), which this build does not read; nothing was changed: \(Self.remedy)"
         case .otherForms(let found, let expected):
-            "the data directory is written in version \(found), this build reads \(expected); nothing was changed: "
-                + Self.remedy
+            "the data directory is written in version \(found) of the storage format, and this build reads nothing "
+                + "\(found > expected ? "newer" : "older") than \(expected); nothing was changed: run the release that wrote it"
         case .invalidSettings(let what): "the settings of the log contradict each other: \(what)"
         }
     }

@@ -4,8 +4,7 @@ public struct NodeIdentity: Sendable, Equatable, CustomStringConvertible {
     public let node: String
     /// Given to the directory when it is made: another one in its place has another, and its replicas are others.
     public let generation: UInt64
-    /// The version of what stands in entries and snapshots. The log reads neither, and keeps builds apart that would
-    /// read them differently.
+    /// The newest format that entries and snapshots may have. The log itself decodes neither.
     public let forms: UInt32
 
     public init(cluster: String, node: String, generation: UInt64, forms: UInt32) {
@@ -40,9 +39,28 @@ public struct NodeIdentity: Sendable, Equatable, CustomStringConvertible {
         return bytes
     }
 
-    /// Names the owner in the header of every other file: the checksum that ends this one. That of the whole file, its
-    /// checksum included, would be the same for everybody.
-    package var checksum: UInt32 { bytes.little32(at: bytes.count - 4) }
+    /// Owner checksums treat later formats as this one, so that raising the format leaves all other files valid.
+    private static let ownerFormat: UInt32 = 23
+
+    /// Names the owner in the header of every other file: the checksum that ends the identity file in format 23.
+    package var checksum: UInt32 {
+        let bytes = with(format: min(forms, Self.ownerFormat)).bytes
+        return bytes.little32(at: bytes.count - 4)
+    }
+
+    public func with(format: UInt32) -> NodeIdentity {
+        NodeIdentity(cluster: cluster, node: node, generation: generation, forms: format)
+    }
+
+    /// Replaces the identity file atomically: after a crash, the directory has either the old or the new one.
+    public func store(on disk: any Disk) throws(DiskError) {
+        let file = try disk.open(LogPath.identityPart, creating: true)
+        defer { file.close() }
+        try file.write(bytes, at: 0)
+        try file.sync()
+        try disk.rename(LogPath.identityPart, to: LogPath.identity)
+        try disk.syncDirectory("")
+    }
 
     init(file bytes: [UInt8]) throws(LogError) {
         let version = bytes.little32(at: 4)

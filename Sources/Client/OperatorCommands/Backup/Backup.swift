@@ -22,14 +22,19 @@ struct Backup: AsyncParsableCommand {
     ) async throws -> (count: Int, first: JSONValue) {
         let first = try await page(of: list, after: nil, from: client)
         var page = first
-        let cluster = page["cluster"]?.text ?? ""
-        if kind == .keys { try expectKeys(path, of: cluster) }
-        var file = try BackupFile.Writer(path, kind, of: cluster)
+        guard let header = BackupHeader(fields: first) else {
+            throw CommandFailure(.failed, "The response is not a page of a backup. Is --server the address of a node?")
+        }
+        if kind == .keys { try expectKeys(path, of: header.cluster) }
+        var file = try BackupFile.Writer(path, kind, header: header)
         do {
             while true {
                 for item in page["items"]?.items ?? [] { try file.write(item) }
                 guard let cursor = page["nextCursor"]?.text else { break }
                 page = try await self.page(of: list, after: cursor, from: client)
+                guard BackupHeader(fields: page)?.format == header.format else {
+                    throw CommandFailure(.failed, "The version floor rose during the backup. Run the command again.")
+                }
             }
             try file.finish()
             return (file.count, first)

@@ -10,7 +10,6 @@ package enum BackupFile {
         case keys = "tandem-backup-keys"
     }
 
-    private static let version = 1.0
     private static let end = "end"
 
     /// Writes a file as a whole: one that is there already stays until then.
@@ -19,13 +18,9 @@ package enum BackupFile {
         private var sum: UInt64 = 0
         package private(set) var count = 0
 
-        /// - Parameter cluster: as the API names it.
-        package init(_ path: String, _ kind: Kind, of cluster: String) throws {
+        package init(_ path: String, _ kind: Kind, header: BackupHeader) throws {
             file = try PrivateFile(path)
-            let head: JSONValue = .object([
-                "kind": .string(kind.rawValue), "version": .number(BackupFile.version), "cluster": .string(cluster),
-            ])
-            try file.write(try head.json() + [UInt8(ascii: "\n")])
+            try file.write(try header.json(kind).json() + [UInt8(ascii: "\n")])
         }
 
         package mutating func write(_ record: JSONValue) throws {
@@ -53,26 +48,16 @@ package enum BackupFile {
         guard let head = FileHandle(forReadingAtPath: path).flatMap({ try? $0.read(upToCount: 4_096) }) else {
             throw CommandFailure(.failed, "\(path) cannot be read; nothing was done.")
         }
-        return try cluster(in: Array(head.prefix { $0 != UInt8(ascii: "\n") }), path, kind)
-    }
-
-    private static func cluster(in head: [UInt8], _ path: String, _ kind: Kind) throws -> String {
-        guard let value = try? JSONValue(json: head), value["kind"]?.text == kind.rawValue,
-            value["version"]?.number == version, let cluster = value["cluster"]?.text
-        else {
-            throw CommandFailure(
-                .failed, "\(path) does not begin as a \(kind.rawValue) of version 1; nothing was done.")
-        }
-        return cluster
+        return try BackupHeader(line: Array(head.prefix { $0 != UInt8(ascii: "\n") }), of: path, kind).cluster
     }
 
     /// Reads all records, each as it stands in its line.
-    /// - Returns: of which cluster they are.
+    /// - Returns: the file's header.
     /// - Throws: a ``CommandFailure`` where it is no such file, or not all of one.
     @discardableResult
     package static func read(
         _ path: String, _ kind: Kind, each: (JSONValue) async throws -> Void
-    ) async throws -> String {
+    ) async throws -> BackupHeader {
         guard let handle = FileHandle(forReadingAtPath: path) else {
             throw CommandFailure(.failed, "\(path) cannot be read; nothing was done.")
         }
@@ -90,7 +75,7 @@ package enum BackupFile {
 
         private let path: String
         private let kind: Kind
-        private var cluster: String?
+        private var header: BackupHeader?
         private var line: [UInt8] = []
         private var count = 0
         private var sum: UInt64 = 0
@@ -111,16 +96,16 @@ package enum BackupFile {
             return records
         }
 
-        /// Of which cluster the records were.
-        package func finish() throws -> String {
-            guard isWhole, line.isEmpty, let cluster else { throw broken(path, behind: count) }
-            return cluster
+        /// Returns the header, if the file was complete.
+        package func finish() throws -> BackupHeader {
+            guard isWhole, line.isEmpty, let header else { throw broken(path, behind: count) }
+            return header
         }
 
         private mutating func endLine() throws -> JSONValue? {
             defer { line = [] }
-            guard cluster != nil else {
-                cluster = try BackupFile.cluster(in: line, path, kind)
+            guard header != nil else {
+                header = try BackupHeader(line: line, of: path, kind)
                 return nil
             }
             guard !isWhole, let value = try? JSONValue(json: line) else { throw broken(path, behind: count) }

@@ -1,6 +1,7 @@
 import APIClient
 import ArgumentParser
 import Foundation
+import Primitives
 
 /// `tandemctl backup restore`.
 struct BackupRestore: AsyncParsableCommand {
@@ -19,13 +20,15 @@ struct BackupRestore: AsyncParsableCommand {
 
     func run() async throws {
         var known: [String: JSONValue] = [:]
-        let cluster = try await BackupFile.read(keys, .keys) { known[RestoreRun.holder(of: $0) ?? ""] = $0["keys"] }
+        let keysHeader = try await BackupFile.read(keys, .keys) { known[RestoreRun.holder(of: $0) ?? ""] = $0["keys"] }
         // The whole file is looked at before anything is done.
         var count = 0
-        guard try await BackupFile.read(file, .records, each: { _ in count += 1 }) == cluster else {
+        let header = try await BackupFile.read(file, .records) { _ in count += 1 }
+        guard header.cluster == keysHeader.cluster else {
             throw CommandFailure(
                 .failed, "\(keys) has no keys for \(file), which is of another cluster; nothing was done.")
         }
+        try await requireCluster(at: max(header.format, keysHeader.format))
         try confirm.confirm("\(count) records are restored to \(options.servers.joined(separator: ", ")).")
         var run = RestoreRun(keys: known, client: try options.client())
         for kind in RestoreRun.kinds {
@@ -43,6 +46,15 @@ struct BackupRestore: AsyncParsableCommand {
             throw CommandFailure(
                 .failed, "\(run.refused.count) records were refused, as above; nothing was done for them.")
         }
+    }
+
+    private func requireCluster(at format: UInt32) async throws {
+        let current = FormatVersion.number(ofFloor: try await FloorStatus.read(options).floor)
+        guard current < format else { return }
+        throw CommandFailure(
+            .failed,
+            "\(file) needs format \(format), and the cluster uses format \(current). Upgrade the cluster and raise its "
+                + "version floor first (tandemctl version-floor show); nothing was done.")
     }
 }
 

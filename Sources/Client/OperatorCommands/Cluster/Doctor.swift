@@ -6,7 +6,7 @@ struct Doctor: AsyncParsableCommand {
         abstract: "Look for what is wrong with the cluster, and say what to do.",
         discussion: """
             Reads the state of nodes, shards and operations and changes nothing. Findings come in the order of their \
-            severity. Exit 0 when there is none, 1 when there is one.
+            severity. Exit 0 when there is none, 1 when there is one. A hint about an unfinished upgrade is not a finding.
             """)
 
     @OptionGroup var output: OutputOptions
@@ -14,11 +14,16 @@ struct Doctor: AsyncParsableCommand {
 
     func run() async throws {
         let findings = Diagnosis.findings(try await ClusterReading.take(options))
+        let hints = [try await FloorStatus.read(options).hint].compactMap(\.self)
         switch output.output {
         case .json:
-            let list = JSONValue.object(["findings": .array(findings.map(\.json))])
+            let list = JSONValue.object([
+                "findings": .array(findings.map(\.json)), "hints": .array(hints.map { .string($0) }),
+            ])
             Console.say(String(decoding: try list.json(pretty: true), as: UTF8.self))
-        case .table: Self.show(findings)
+        case .table:
+            Self.show(findings)
+            for hint in hints { Console.say(TextTable.printable("Hint: \(hint)")) }
         }
         if !findings.isEmpty { throw ExitCode(ExitStatus.failed.rawValue) }
     }

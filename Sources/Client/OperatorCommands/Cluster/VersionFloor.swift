@@ -3,54 +3,52 @@ import ArgumentParser
 /// `tandemctl version-floor`.
 struct VersionFloor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "version-floor", abstract: "Look at what may be written to the log, and allow newer forms.",
+        commandName: "version-floor", abstract: "Show or raise the version floor, which finishes an upgrade.",
         discussion: """
-            A build reads and writes forms of records up to some number. Newer ones are written only when the floor has reached \
-            them; a node whose build does not read them cannot join then.
+            The version floor selects the storage format that all nodes write. Until you raise it, an upgraded cluster keeps \
+            the old format: nodes can be rolled back, and features that need the new format are off.
             """, subcommands: [VersionFloorShow.self, VersionFloorRaise.self], defaultSubcommand: VersionFloorShow.self)
 }
 
 /// `tandemctl version-floor show`.
 struct VersionFloorShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show the floor and each node's range.")
+        commandName: "show", abstract: "Show the version floor and the floors that each node supports.")
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
-        let answer = try await ClusterRequest(options: options, failure: "The floor could not be read")
-            .send("GET", "/version-floor")
+        let status = try await FloorStatus.read(options)
         if output.output == .json {
-            return Console.say(String(decoding: try answer.json(pretty: true), as: UTF8.self))
+            return Console.say(String(decoding: try status.json.json(pretty: true), as: UTF8.self))
         }
-        func number(_ value: JSONValue?) -> String { value?.number.map { "\(Int($0))" } ?? "–" }
-        var table = TextTable("NODE", "OLDEST", "NEWEST")
-        for node in answer["nodes"]?.items ?? [] {
-            table.add([node["id"]?.text ?? "–", number(node["oldest"]), number(node["newest"])])
-        }
-        for line in table.lines { Console.say(line) }
-        Console.say("Version floor: \(number(answer["floor"])). It can rise to \(number(answer["highestPossible"])).")
+        for line in status.table { Console.say(line) }
+        Console.say("Version floor: \(FloorStatus.text(status.floor)).")
+        Console.say(TextTable.printable(status.hint ?? "This is the highest floor that the nodes support."))
     }
 }
 
 /// `tandemctl version-floor raise`.
 struct VersionFloorRaise: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "raise", abstract: "Allow newer forms; there is no way back to older builds.")
+        commandName: "raise", abstract: "Switch the cluster to a newer format. This cannot be undone.")
 
     @Argument(help: "The new floor.") var floor: Int
     @OptionGroup var confirm: ConfirmOptions
     @OptionGroup var options: ServerOptions
 
     func validate() throws {
-        guard (1...Int(UInt32.max)).contains(floor) else { throw ValidationError("\(floor) is no floor.") }
+        guard (1...Int(UInt32.max)).contains(floor) else {
+            throw ValidationError("The floor must be between 1 and \(UInt32.max).")
+        }
     }
 
     func run() async throws {
-        try confirm.confirm("Builds that do not read forms up to \(floor) can never join this cluster again.")
-        _ = try await ClusterRequest(options: options, failure: "The floor stays as it was")
+        let text = FloorStatus.text(UInt32(floor))
+        try confirm.confirm("Releases that do not support version floor \(text) can never run in this cluster again.")
+        _ = try await ClusterRequest(options: options, failure: "The version floor was not raised")
             .send("POST", "/version-floor", .object(["floor": .number(Double(floor))]))
-        Console.say("The version floor is \(floor) now.")
+        Console.say("The version floor is now \(text).")
     }
 }

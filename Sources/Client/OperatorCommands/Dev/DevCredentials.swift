@@ -53,7 +53,7 @@ package struct DevCredentials: Sendable {
         try plan.write(to: layout.tokensFile, key: try signingKey(), expires: now + Self.days(tokenDays))
     }
 
-    /// Returns the token that loads the sample.
+    /// Returns the token that loads the sample and raises the version floor.
     func loaderToken(now: Instant) throws -> String {
         try signingKey().sign(
             TokenClaims(

@@ -144,8 +144,10 @@ struct DevStack: Sendable {
         try configuration.write(toFile: layout.configurationFile(name), atomically: true, encoding: .utf8)
     }
 
+    /// Returns when all nodes are ready and the cluster uses the newest format.
     private func waitForNodes() async throws {
         for (node, url) in zip(nodes, layout.nodeURLs) { try await waitUntilReady(node, at: url) }
+        try await DevUpgrade.raiseFloor(Self.client(layout.nodeURLs[0], token: credentials.loaderToken(now: .present)))
     }
 
     private func waitUntilReady(_ child: ProcessSupervisor, at url: String) async throws {

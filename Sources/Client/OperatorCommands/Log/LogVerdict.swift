@@ -82,7 +82,7 @@ package struct LogVerdict {
 
     package var lines: [String] {
         let report = recovered.report
-        var lines = ["\(identity)"]
+        var lines = ["\(identity), format \(identity.forms)"]
         lines.append("\(report.records) records in \(report.segments) segments, \(recovered.groups.count) groups")
         for finding in report.findings {
             let place = finding.position.map { "\($0): " } ?? ""
@@ -113,7 +113,8 @@ package struct LogVerdict {
         let report = recovered.report
         var value: [String: JSONValue] = [
             "cluster": .string(identity.cluster), "node": .string(identity.node),
-            "generation": .number(Double(identity.generation)), "isWhole": .bool(isWhole),
+            "generation": .number(Double(identity.generation)), "format": .number(Double(identity.forms)),
+            "isWhole": .bool(isWhole),
             "records": .number(Double(report.records)), "segments": .number(Double(report.segments)),
             "groups": .number(Double(recovered.groups.count)), "mayHideGroups": .bool(recovered.mayHideGroups),
             "omittedFindings": .number(Double(report.omittedFindings)),

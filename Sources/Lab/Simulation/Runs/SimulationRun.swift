@@ -120,6 +120,7 @@ public struct SimulationRun {
         centre.asksForWrapUp = hasSupervisor
         centre.knowsCustomers = !settings.isFaultFree
         cluster.isOperated = seed % 8 == 2 && !settings.isFaultFree
+        if !settings.isFaultFree { cluster.origin = SimulatedCluster.Origin(seed: seed) }
         self.cluster = SimulatedCluster(world: world, settings: cluster)
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)
         registers = RegisterClients(calls: self.centre.calls, world: world)
@@ -148,6 +149,7 @@ public struct SimulationRun {
         if seed % 2 == 1, !settings.isFaultFree { correspondent.open(until: begin + settings.faults) }
         if hasSupervisor { supervisor.open(until: begin + settings.faults) }
         if cluster.settings.isOperated { operating.open(until: begin + settings.faults) }
+        if cluster.settings.origin == .oldRelease { cluster.upgrade(within: settings.faults) }
         check(state)
         world.run(until: begin + settings.faults) { state.violation != nil || (settings.isFaultFree && centre.isOver) }
         if state.violation == nil { finish(state) }
@@ -198,7 +200,7 @@ public struct SimulationRun {
         guard state.violation == nil else { return }
         state.report(
             foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
-                ?? toldWrongly)
+                ?? cluster.outdatedFormat() ?? toldWrongly)
         if state.violation == nil { checkWhatIsLeft(state) }
     }
 

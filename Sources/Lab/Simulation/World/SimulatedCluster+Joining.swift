@@ -20,6 +20,10 @@ extension SimulatedCluster {
         var incarnation: UInt64
         /// Of its disk, for those that join; founders have none.
         var number: UInt64 = 0
+        /// The newest format of the installed release.
+        var release = FormatVersion.newest
+        /// The format that its identity file is known to name.
+        var format = FormatVersion.oldest
         var running: (node: ClusterNode, follower: CentreFollower)?
         var log: ReplicatedLog?
         var shelf: SimulatedShelf?
@@ -41,10 +45,9 @@ extension SimulatedCluster {
 
     /// What a machine's node says of itself to the registry.
     func profile(of machine: Machine) -> NodeProfile {
-        var profile = NodeProfile(disk: machine.number)
+        var profile = NodeProfile(disk: machine.number, formats: FormatRange(through: machine.release))
         if settings.isOperated {
             profile.zone = "zone \(StableHash.of(machine.id.name) % 3)"
-            profile.formats = FormatRange(oldest: 1, newest: 2)
         }
         return profile
     }

@@ -29,8 +29,9 @@ final class SimulatedCluster: @unchecked Sendable {
         /// Largest difference of a clock from virtual time, and its rate in parts per million.
         var clockOffset: Int64 = 0
         var clockDrift: Int64 = 0
-        /// Nodes tell in which zone they stand, and can read forms to come.
+        /// Nodes tell in which zone they stand.
         var isOperated = false
+        var origin = Origin.newest
         var planted: PlantedBug?
     }
 
@@ -68,7 +69,8 @@ final class SimulatedCluster: @unchecked Sendable {
         network = SimulatedNetwork(world: world)
         let ids = (1...settings.nodes).map { NodeID("n\($0)") }
         founding = ShardMap(
-            shardCount: settings.shardCount, nodes: ids, replicationFactor: settings.replicationFactor)
+            shardCount: settings.shardCount, nodes: ids, replicationFactor: settings.replicationFactor,
+            format: settings.origin == .newest ? .newest : .oldest)
         ledger = CommitLedger(world: world, groups: founding.groupCount)
         parts = Array(repeating: nil, count: founding.groupCount)
         for id in ids {
@@ -77,6 +79,7 @@ final class SimulatedCluster: @unchecked Sendable {
             let drift = world.random { $0.pick(-settings.clockDrift...settings.clockDrift) }
             machines[id] = Machine(
                 id: id, clock: SimulatedClock(world: world, offset: offset, drift: drift), life: life, incarnation: 1)
+            if settings.origin == .oldRelease { machines[id]?.release = .oldest }
         }
     }
 
@@ -128,6 +131,7 @@ final class SimulatedCluster: @unchecked Sendable {
         nodeSettings.disk = machine.number
         let profile = profile(of: machine)
         (nodeSettings.metadata.zone, nodeSettings.formats) = (profile.zone, profile.formats)
+        configureFormat(&nodeSettings, of: machine)
         nodeSettings.life = UInt64(world.now.microseconds)
         nodeSettings.checkEvery = settings.checkEvery
         nodeSettings.archivePartBytes = settings.archivePartBytes
@@ -156,8 +160,7 @@ final class SimulatedCluster: @unchecked Sendable {
         do {
             let kept = try SnapshotFiles.keptMap(on: machine.disk)
             let opened = try WriteAheadLog.open(
-                machine.disk,
-                identity: NodeIdentity(cluster: "simulated", node: machine.id.name, generation: 1, forms: 1),
+                machine.disk, identity: try identity(of: machine),
                 settings: LogSettings(
                     segmentBytes: Self.segmentBytes, voteReserveBytes: Self.segmentBytes / 16,
                     fault: settings.planted == .skipFsync ? .skipFsync : .none))
@@ -232,6 +235,7 @@ final class SimulatedCluster: @unchecked Sendable {
             // The time of its next start, by a clock that may show anything.
             machine.incarnation = world.random { UInt64($0.pick(2...1 << 52)) }
             machine.disk.wipe()
+            machine.format = .oldest
             ledger.forget { map.replicas(of: $0) == [id] }
         } else if world.chance(500) {
             world.random { machine.disk.losePower(&$0) }
@@ -266,7 +270,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// A write or a sync has failed: the node ends, and comes back.
     private func diskFailed(_ id: NodeID, _ error: LogError) { end(id, "\(error)") }
 
-    private func end(_ id: NodeID, _ reason: String) {
+    func end(_ id: NodeID, _ reason: String) {
         world.note("\(id) ends: \(reason)")
         crash(id)
         world.after(world.span(10_000...3_000_000)) { [weak self] in self?.start(id) }

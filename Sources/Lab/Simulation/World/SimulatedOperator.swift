@@ -48,7 +48,7 @@ final class SimulatedOperator: @unchecked Sendable {
         case 2: return .tokens
         case 3: return .admit(token())
         case 4: return .revoke(token: "spare \(dice.pick(1...Int64(max(1, tokens))))")
-        case 5: return .raise(floor: 2)
+        case 5: return .raise(floor: FormatVersion.newest.floor)
         case 6...7:
             return some(map.groups).flatMap { group in some(map.replicas(of: group)).map { .prefer(group, $0) } }
         default:

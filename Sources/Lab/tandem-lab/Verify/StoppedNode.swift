@@ -1,7 +1,6 @@
 import Cluster
 import NodeIO
 import NodeLog
-import Primitives
 
 /// The log of a node that does not run, as its recovery would read it.
 struct StoppedNode {
@@ -18,9 +17,7 @@ struct StoppedNode {
     init(_ directory: String) throws {
         disk = try POSIXDisk(root: directory)
         let inspector = try LogInspector(disk)
-        guard inspector.identity.forms == FormatVersion.v23.rawValue else {
-            throw LogError.otherForms(found: inspector.identity.forms, expected: FormatVersion.v23.rawValue)
-        }
+        _ = try inspector.identity.readableFormat()
         try disk.lock(Self.lockFile)
         snapshots = SnapshotFiles(disk)
         log = try inspector.verify()

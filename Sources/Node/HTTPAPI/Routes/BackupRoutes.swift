@@ -56,7 +56,10 @@ enum BackupRoutes {
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }
         let (records, next) = try await BackupReader(services.system).page(after: place ?? .start)
-        return try await page(records.map(view), next.map { PlaceCursor.text($0.encoded) }, services)
+        // Read after the records, since the version floor may have risen meanwhile.
+        let format = services.node.format
+        let items = records.map { view($0, format) }
+        return try await page(items, format, next.map { PlaceCursor.text($0.encoded) }, services)
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -71,7 +74,8 @@ enum BackupRoutes {
                 "keys": .text(Base64URL.encode(keys.encoded)),
             ])
         }
-        return try await page(items, next, lastErasure: last, services)
+        // Keys are still encoded as in format 23, so the newest file of keys also opens old backups in an old release.
+        return try await page(items, .v23, next, lastErasure: last, services)
     }
 
     private static func wroteKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -83,24 +87,27 @@ enum BackupRoutes {
     }
 
     private static func page(
-        _ items: [JSONValue], _ next: String?, lastErasure: UInt64? = nil, _ services: APIServices
+        _ items: [JSONValue], _ format: FormatVersion, _ next: String?, lastErasure: UInt64? = nil,
+        _ services: APIServices
     ) async throws -> APIAnswer {
         let (origin, store) = (try await services.centre().origin, try await KeyStore(services.system).origin())
         return APIAnswer(
             200,
             .fields([
                 "cluster": .text(origin == 0 ? "" : "\(origin)-\(store)"), "items": .list(items),
+                "format": .integer(Int64(format.rawValue)),
                 "nextCursor": next.map { .text($0) }, "asOf": .time(services.now),
                 "lastErasure": lastErasure.map { .integer(Int64(clamping: $0)) },
             ]))
     }
 
-    private static func view(_ record: BackupRecord) -> JSONValue {
+    private static func view(_ record: BackupRecord, _ format: FormatVersion) -> JSONValue {
         .fields([
             "kind": .text(record.kind.rawValue), "id": .text(record.id),
             "customer": record.holder?.customer.map { .text($0.key) },
             "conversation": record.holder?.conversation.map { .text($0.key) },
             "content": .text(Base64URL.encode(record.content)),
+            "format": format > .v23 ? .integer(Int64(format.rawValue)) : nil,
         ])
     }
 
@@ -109,6 +116,7 @@ enum BackupRoutes {
         // Whoever restores has a file of keys, which may still have those who were forgotten here.
         let forgotten = Set(try await services.system.erasures.perform(.readKeys).erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
+            try requireFormat(of: line.body, services)
             let (record, keys) = try record(line.body)
             let gone = Problem.gone("Its customer was forgotten")
             if record.holder?.customer.map(forgotten.contains) ?? false { throw gone }
@@ -123,6 +131,14 @@ enum BackupRoutes {
             }
         }
         return await batch.answer(try batch.lines(of: request), request)
+    }
+
+    private static func requireFormat(of record: JSONValue, _ services: APIServices) throws(Problem) {
+        guard let number = record["format"]?.integer else { return }
+        guard let format = FormatVersion(rawValue: UInt32(clamping: number)) else {
+            throw Problem.invalid("/format", "is \(number), and this release reads \(FormatRange.ours)")
+        }
+        try services.require(format, for: "a backup of format \(format)")
     }
 
     private static func record(_ body: JSONValue) throws(Problem) -> (BackupRecord, CustomerKeys?) {

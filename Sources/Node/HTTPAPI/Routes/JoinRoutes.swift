@@ -34,17 +34,18 @@ enum JoinRoutes {
             method: "DELETE", template: "\(tokens)/{id}", summary: "Revoke a join token", roles: [.admin],
             answers: [.init(status: 204, note: "Nobody can join with it any more.", schema: nil)], handler: revoke),
         Route(
-            method: "GET", template: floor, summary: "Show which forms may be written, and who reads which",
-            roles: [.admin], answers: [.init(status: 200, note: "As the map says.", schema: .versionFloor)],
+            method: "GET", template: floor, summary: "Show the version floor and the floors that each node supports",
+            roles: [.admin],
+            answers: [.init(status: 200, note: "Floor 1 is storage format 23.", schema: .versionFloor)],
             handler: showFloor),
         Route(
-            method: "POST", template: floor, summary: "Let newer forms be written; there is no way back",
+            method: "POST", template: floor, summary: "Raise the version floor; this cannot be undone",
             roles: [.admin],
             body: .json(
                 .object(
                     "VersionFloorInput",
-                    [.required("floor", .integer(1...Int64(UInt32.max)), "What every member reads.")])),
-            answers: [.init(status: 204, note: "It holds from now on.", schema: nil)], handler: raiseFloor),
+                    [.required("floor", .integer(1...Int64(UInt32.max)), "Every node must support it.")])),
+            answers: [.init(status: 204, note: "The floor is raised.", schema: nil)], handler: raiseFloor),
     ]
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -84,11 +85,12 @@ enum JoinRoutes {
 
     private static func showFloor(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let map = services.node.map
-        let highest = map.members.map(\.profile.formats.newest).min() ?? map.floor
+        let floor = services.node.format.floor
+        let highest = map.members.map(\.profile.formats.newest).min() ?? floor
         return APIAnswer(
             200,
             [
-                "floor": .integer(Int64(map.floor)), "highestPossible": .integer(Int64(highest)),
+                "floor": .integer(Int64(floor)), "highestPossible": .integer(Int64(max(floor, highest))),
                 "nodes": .list(
                     map.members.map { member in
                         [
@@ -102,6 +104,7 @@ enum JoinRoutes {
     private static func raiseFloor(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let floor = UInt32(clamping: request.body["floor"]?.integer ?? 0)
         _ = try await PlacementRoutes.ask(.raise(floor: floor), request, services)
+        services.node.adopt(floor: floor)
         return .noContent
     }
 }

@@ -3,12 +3,14 @@ package import JSONDocuments
 /// What backups are made of.
 extension Schema {
     private static let content = Schema.text(0...1_048_576, "^[A-Za-z0-9_-]*$")
+    private static let storageFormat = Schema.integer(23...Int64(UInt32.max))
     private static let recordFields: [Field] = [
         .required("kind", .choice(["document", "customer", "journey", "conversation", "transcript"])),
         .required("id", .text(1...512)),
         .optional("customer", .text(1...64), "With whose key the content is sealed, or whose journey it is."),
         .optional("conversation", .text(1...64), "In place of customer: it was nobody's, and has a key of its own."),
         .required("content", content, "Base64 for URLs; what is in it is the cluster's own form."),
+        .optional("format", storageFormat, "The storage format of the content; 23 if absent."),
     ]
 
     /// A page of one cluster: keys of another one are of no use.
@@ -20,6 +22,7 @@ extension Schema {
                     "cluster", .text(0...64),
                     "Another one for each founding and each loss of the key store; empty before its first configuration."
                 ),
+                .required("format", storageFormat, "The storage format that a cluster needs to restore the items."),
                 .required("items", .list(item)), .optional("nextCursor", .text(1...1_000)), .required("asOf", .time),
             ] + more)
     }

@@ -22,6 +22,7 @@ public struct NodeReadiness: Sendable {
         }
         let leaderless = (0..<map.shardCount).count { node.leader(of: ShardID($0)) == nil }
         guard leaderless == 0 else { return "\(leaderless) of \(map.shardCount) shards have no leader" }
+        guard !node.awaitsFounding else { return "The cluster is being founded" }
         return follower.hasHeard ? nil : "This node has not heard of the centre's configuration yet"
     }
 }

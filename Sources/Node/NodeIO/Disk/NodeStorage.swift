@@ -13,29 +13,38 @@ public struct NodeStorage: Sendable {
     public let map: ShardMap?
     /// The number that this directory was given when it was made: another one in its place has another.
     public let disk: UInt64
+    /// The format that the directory named when it was opened.
+    public let format: FormatVersion
+    /// The newest format of the release that created the directory. An upgraded node founds no cluster above it.
+    public let foundingFormat: FormatVersion
+    private let identity: NodeIdentity
     private let directory: String
     public let writer: LogThreadWriter
     public let thread: LogThread
     public let shelf: SnapshotThread
 
     /// Opens the directory, which is made when it does not exist, and starts the thread.
-    /// - Parameters:
-    ///   - forms: the version of what entries and snapshots hold; a directory with another one is refused.
-    ///   - die: ends the process after a failed sync or write: nothing may be assumed about the disk then, and
+    /// - Parameter die: ends the process after a failed sync or write: nothing may be assumed about the disk then, and
     ///     the peers go on.
-    /// - Throws: ``DiskError`` or ``LogError`` when the directory is another node's, damaged beyond use, or in use; it is
-    ///   then as it was.
+    /// - Throws: ``DiskError`` or ``LogError`` when the directory is another node's, of an unknown format, damaged beyond
+    ///   use, or in use; it is then as it was.
     public init(
-        directory: String, cluster: String, node: String, forms: UInt32, settings: LogSettings = LogSettings(),
+        directory: String, cluster: String, node: String, settings: LogSettings = LogSettings(),
         now: Instant, die: @escaping @Sendable (LogError) -> Void
     ) throws {
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         self.directory = directory
-        disk = try NodeIdentity.kept(on: try POSIXDisk(root: directory))?.generation ?? UInt64.random(in: 1..<1 << 53)
+        let found = try NodeIdentity.kept(on: try POSIXDisk(root: directory))
+        disk = found?.generation ?? UInt64.random(in: 1..<1 << 53)
+        // A new directory starts at the oldest format, since its node may be joining a cluster that still uses it.
+        format = try found?.readableFormat() ?? .oldest
+        identity = NodeIdentity(cluster: cluster, node: node, generation: disk, forms: format.rawValue)
         let (log, recovered) = try WriteAheadLog.open(
-            try POSIXDisk(root: directory),
-            identity: NodeIdentity(cluster: cluster, node: node, generation: disk, forms: forms),
-            settings: settings)
+            try POSIXDisk(root: directory), identity: identity, settings: settings)
+        let notes = SnapshotStore(try POSIXDisk(root: directory))
+        if found == nil { try notes.keep(FormatVersion.newest.encoded, as: Self.creatorNote) }
+        // The oldest format is always safe, so an unreadable note does not stop the node.
+        foundingFormat = (try? FormatVersion(decoding: notes.kept(Self.creatorNote) ?? [])) ?? .oldest
         self.recovered = recovered
         life = try LifeFile.next(try POSIXDisk(root: directory), now: now)
         map = try SnapshotFiles.keptMap(on: try POSIXDisk(root: directory))
@@ -43,6 +52,13 @@ public struct NodeStorage: Sendable {
         thread = LogThread(log: log, die: die)
         thread.start()
         writer = LogThreadWriter(thread)
+    }
+
+    private static let creatorNote = "created-by"
+
+    /// Durably names a newer format in the identity file, so that older releases refuse the directory.
+    public func store(_ format: FormatVersion) throws {
+        try identity.with(format: format.rawValue).store(on: try POSIXDisk(root: directory))
     }
 
     /// Writes down the map of a cluster that this node has joined, before it follows it.

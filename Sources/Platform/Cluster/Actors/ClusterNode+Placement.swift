@@ -37,9 +37,6 @@ extension ClusterNode {
     /// Where shards are, as far as this node has heard.
     public var map: ShardMap { currentMap.withLock { $0 } }
 
-    /// The format of the cluster's version floor, as far as this node knows.
-    public var format: FormatVersion { FormatVersion(floor: currentMap.withLock { $0.floor }) ?? .newest }
-
     /// Asks the registry of the cluster, which answers wherever it is.
     public func ask(
         _ command: ClusterCommand, patience: Span = .seconds(2),
@@ -93,7 +90,7 @@ extension ClusterNode {
         }
     }
 
-    private func askForMap() {
+    func askForMap() {
         guard registry.begin() else { return }
         ask(.map(since: map.epoch)) { [weak self] result in self?.heard(result) }
     }
@@ -105,8 +102,7 @@ extension ClusterNode {
         case .success(.map(let newer)):
             if let newer, newer.founding == settings.map.founding { world.log.follow(newer) }
             announce()
-        // Whoever comes first founds the cluster; all founders know the same map.
-        case .success(.refused(.notFounded)) where map.epoch == 1: ask(.found(map)) { _ in }
+        case .success(.refused(.notFounded)) where map.epoch == 1: found()
         case .failure: askAround()
         default: break
         }
@@ -147,7 +143,7 @@ extension ClusterNode {
     /// Takes a node in that is no member yet, if the registry does.
     public func join(_ request: JoinRequest, digest: [UInt8], answer: @escaping @Sendable (JoinAnswer) -> Void) {
         guard request.methodTable == settings.table.hash else {
-            return answer(.refused("its build differs from this cluster's: the method tables are not the same"))
+            return answer(.refused("it runs another application than this cluster: the method tables are not the same"))
         }
         // What is known here holds, whether the registry can be asked or not; only who is unknown may be known elsewhere.
         if let known = map.member(request.node), known.profile.disk != 0 {
@@ -177,6 +173,7 @@ extension ClusterNode {
 
     /// The log follows another map.
     func placed(_ change: Placing) {
+        adopt(floor: change.map.floor)
         currentMap.withLock { $0 = change.map }
         for group in change.closed {
             shard(group)?.enter { $0.close() }

@@ -5,6 +5,7 @@ extension ClusterNode: TransportDelegate {
     public func linkUp(_ peer: Hello) {
         noteLink(peer.node, peer.linkClass, isUp: true)
         let node = peer.node
+        founding.withLock { $0.connected(node, supporting: peer.formats) }
         switch peer.linkClass {
         case .control:
             world.log.linkChanged(node, isUp: true)
@@ -31,6 +32,7 @@ extension ClusterNode: TransportDelegate {
 
     public func received(_ frames: [Frame], from peer: NodeID, on linkClass: LinkClass) {
         for frame in frames {
+            guard port.format.raise(to: frame.format) else { return }
             if frame.type == .nodeCall, linkClass == .calls {
                 question(frame, from: peer)
             } else {

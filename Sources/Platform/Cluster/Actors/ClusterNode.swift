@@ -19,8 +19,14 @@ public final class ClusterNode: Sendable {
         public var metadata = MemberMetadata()
         /// The number of its data directory (``NodeProfile/disk``).
         public var disk: UInt64 = 0
-        /// The forms that the node reads and writes; simulated ones may be of builds to come.
+        /// The version floors that the node supports. The simulator narrows them to act as an older release.
         public var formats = FormatRange.ours
+        /// The format that the data directory names.
+        public var storedFormat = FormatVersion.oldest
+        /// Durably records a newer format in the data directory. If it fails, it returns false and must end the node.
+        public var storeFormat: @Sendable (FormatVersion) -> Bool = { _ in true }
+        /// The format at which this node founds a cluster, if it is newer than that of `map` and the founders support it.
+        public var foundingFormat = FormatVersion.oldest
         public var swim = SwimSettings()
         /// Told when another node joins, is suspected, dies or leaves, as far as this one has heard.
         public var memberChanged: @Sendable (MemberChange) -> Void = { _ in }
@@ -72,7 +78,8 @@ public final class ClusterNode: Sendable {
     let currentMap: Mutex<ShardMap>
     let registry = RegistryAsking()
     let missing: Mutex<MissingNodes> = Mutex(MissingNodes())
-    let port = TransportPort()
+    let port: TransportPort
+    let founding: Mutex<FoundingFormat>
     /// What becomes of calls that are not simply carried out.
     let counts = CallCounts()
     /// How much may be said of traced requests.
@@ -92,6 +99,9 @@ public final class ClusterNode: Sendable {
         calls = PendingCalls(from: StableHash.combine(world.seed, StableHash.of("calls")))
         shards = Mutex(KeptShards(groupCount: settings.map.groupCount))
         currentMap = Mutex(settings.map)
+        port = TransportPort(format: ActiveFormat(settings.storedFormat, store: settings.storeFormat))
+        let others = settings.map.nodes.filter { $0 != settings.node }
+        founding = Mutex(FoundingFormat(preferred: settings.foundingFormat, otherFounders: others))
         events = EventHub(node: settings.node, map: settings.map)
         membership = Self.gossip(settings, world) { [port] frame, peer in _ = port.send(frame, to: peer, on: .control) }
     }
@@ -112,11 +122,12 @@ public final class ClusterNode: Sendable {
         Hello(
             cluster: settings.cluster, node: id, linkClass: linkClass, incarnation: settings.incarnation,
             methodTable: StableHash.combine(settings.table.hash, settings.map.founding),
-            shardCount: settings.map.shardCount, disk: settings.disk)
+            shardCount: settings.map.shardCount, disk: settings.disk, formats: formats)
     }
 
     /// Opens the shards that this node keeps. Call once, before the transport delivers.
     public func start(transport: any Transport) {
+        adopt(floor: settings.map.floor)
         port.open(transport)
         open(settings.map.groups(on: id))
         world.log.start(
@@ -125,7 +136,10 @@ public final class ClusterNode: Sendable {
                 return self?.send(frame, to: peer, on: isBulk ? .bulk : .control) ?? false
             },
             telling: ShardLogListener(
-                leadersChanged: { [weak self] shards in self?.resumeStreams { shards.contains($0) } },
+                leadersChanged: { [weak self] shards in
+                    self?.resumeStreams { shards.contains($0) }
+                    self?.checkFounding()
+                },
                 placed: { [weak self] in self?.placed($0) }, reached: { [weak self] in self?.reached($0, $1, $2) }))
         port.follow(map.members)
         membership.start()
@@ -170,6 +184,7 @@ public final class ClusterNode: Sendable {
             calls.expire(at: world.clock.now)
             for shard in shardsInOrder { shard.enter { $0.input { $0.tick(at: $1) } } }
             mendArchives()
+            checkFounding()
             scheduleTick()
         }
     }

@@ -108,12 +108,12 @@ public enum ClusterRefusal: UInt8, Sendable, Equatable, CustomStringConvertible 
             "the token is not known, was used or was revoked; make another with `tandemctl join-token create`"
         case .expiredToken: "the token has expired; make another with `tandemctl join-token create`"
         case .tokenOfAnother: "the token is for another node; make one with `tandemctl join-token create`"
-        case .outsideFloor: "the node's build cannot read or write what the cluster's version floor asks for"
+        case .outsideFloor: "the node's release does not support the cluster's version floor; upgrade the node"
         case .tooManyNodes: "the cluster has had as many nodes as it can have"
         case .tooManyTokens:
             "too many join tokens hold; revoke some (`tandemctl join-token revoke`) or wait for them to expire"
         case .cannotRaise:
-            "the floor only rises, and to no more than what every member can read; `tandemctl version-floor show` lists that"
+            "the version floor cannot be lowered, and every node must support the new one; see `tandemctl version-floor show`"
         case .onlyLearns:
             "the node only learns the shard, of which two nodes keep one vote; move the vote there (`tandemctl shards move`)"
         case .onlyVote:

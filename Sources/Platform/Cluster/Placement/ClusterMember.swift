@@ -73,34 +73,3 @@ public struct NodeProfile: Sendable, Equatable, WireValue {
         formats = try reader.read()
     }
 }
-
-/// The forms of commands, events and records that a build reads and writes (architecture, section 7: schema evolution).
-///
-/// Newer forms are written only when the version floor of the cluster has reached them: nobody who cannot read them can be
-/// a member then.
-public struct FormatRange: Sendable, Equatable, WireValue, CustomStringConvertible {
-    /// Of this build.
-    public static let ours = FormatRange(oldest: FormatVersion.oldest.floor, newest: FormatVersion.newest.floor)
-
-    public let oldest: UInt32
-    public let newest: UInt32
-
-    public init(oldest: UInt32, newest: UInt32) {
-        self.oldest = oldest
-        self.newest = newest
-    }
-
-    public func contains(_ format: UInt32) -> Bool { oldest <= format && format <= newest }
-
-    public var description: String { oldest == newest ? "\(newest)" : "\(oldest) to \(newest)" }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(oldest)
-        writer.write(newest)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        oldest = try reader.read(UInt32.self)
-        newest = try reader.read(UInt32.self)
-    }
-}

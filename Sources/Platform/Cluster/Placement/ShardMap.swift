@@ -18,7 +18,7 @@ public struct ShardMap: Sendable, Equatable {
     public package(set) var replicationFactor: Int
     /// Names the cluster as it was founded: two nodes with different foundings never talk.
     public let founding: UInt64
-    /// The newest forms that may be written: every member reads them (``FormatRange``). Only rises.
+    /// The version floor, which selects the format that nodes write. It is in every member's range, and only rises.
     public package(set) var floor: UInt32
     /// All nodes that are part of the cluster, in order of their names.
     public package(set) var members: [ClusterMember]
@@ -42,8 +42,8 @@ public struct ShardMap: Sendable, Equatable {
         self.replicationFactor = replicationFactor
         let seed = UInt64(shardCount) << 8 | UInt64(replicationFactor)
         founding = sorted.reduce(seed) { StableHash.combine($0, StableHash.of($1.name)) }
-        // Until a founder announces its range, it is only known to read the format of the founding.
-        let profile = NodeProfile(formats: FormatRange(oldest: format.floor, newest: format.floor))
+        // Until a founder announces its range, it is assumed to read nothing newer than the founding format.
+        let profile = NodeProfile(formats: FormatRange(through: format))
         members = sorted.enumerated().map { ClusterMember(node: $1, number: UInt32($0) + 1, profile: profile) }
         nextNumber = UInt32(sorted.count) + 1
         places = (0..<shardCount + 2).map { group in
@@ -57,6 +57,14 @@ public struct ShardMap: Sendable, Equatable {
 
     /// Three copies from three nodes on, one below (architecture, section 3).
     public static func defaultReplicationFactor(nodes: Int) -> Int { nodes >= 3 ? 3 : 1 }
+
+    /// Returns this initial map at a newer format, with the next epoch so that the other founders adopt it.
+    func founded(at format: FormatVersion) -> ShardMap {
+        guard format.floor > floor else { return self }
+        var map = ShardMap(shardCount: shardCount, nodes: nodes, replicationFactor: replicationFactor, format: format)
+        map.epoch = epoch + 1
+        return map
+    }
 
     // MARK: groups
 

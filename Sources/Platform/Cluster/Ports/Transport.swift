@@ -25,15 +25,17 @@ public struct Hello: WireValue, Equatable {
     public var linkClass: LinkClass
     /// New at each start without a log; peers close what an older incarnation held (forced recovery).
     public var incarnation: UInt64
-    /// Hash of the numeric method table: two builds that differ never talk past each other.
+    /// Hash of the method table and of the founding. It is the same in every release.
     public var methodTable: UInt64
     public var shardCount: UInt32
     /// The number of the node's data directory (``NodeProfile/disk``); 0 without one.
     public var disk: UInt64
+    /// From the sender's version floor to the newest that it supports. Carried in the frame header, not in the payload.
+    public var formats: FormatRange
 
     public init(
         cluster: String, node: NodeID, linkClass: LinkClass, incarnation: UInt64, methodTable: UInt64,
-        shardCount: UInt32, disk: UInt64 = 0
+        shardCount: UInt32, disk: UInt64 = 0, formats: FormatRange = FormatRange(through: .v23)
     ) {
         self.cluster = cluster
         self.node = node
@@ -42,6 +44,7 @@ public struct Hello: WireValue, Equatable {
         self.methodTable = methodTable
         self.shardCount = shardCount
         self.disk = disk
+        self.formats = formats
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -64,6 +67,21 @@ public struct Hello: WireValue, Equatable {
         methodTable = try reader.read(UInt64.self)
         shardCount = try reader.read(UInt32.self)
         disk = try reader.read(UInt64.self)
+        formats = FormatRange(through: .v23)
+    }
+
+    /// Returns a `hello` or `welcome` frame.
+    ///
+    /// Nodes of format 23 refuse a longer payload but ignore the header's request number, so the range goes there.
+    public func frame(_ type: FrameType) -> Frame {
+        Frame(type, request: UInt64(formats.oldest) << 32 | UInt64(formats.newest), payload: encoded)
+    }
+
+    /// Reads a `hello` or `welcome` frame. A sender that names no range supports only format 23.
+    public init(_ frame: Frame) throws(WireError) {
+        try self.init(decoding: frame.payload)
+        guard frame.request != 0 else { return }
+        formats = FormatRange(oldest: UInt32(frame.request >> 32), newest: UInt32(truncatingIfNeeded: frame.request))
     }
 }
 
@@ -87,6 +105,8 @@ extension Transport {
 
 /// What the transport tells the node. Called on the link's own loop; each call returns quickly.
 public protocol TransportDelegate: AnyObject, Sendable {
+    /// The range that the node offers in a handshake (``Hello/formats``).
+    var formats: FormatRange { get }
     /// The link is up: the peer's certificate, name and hello agree.
     func linkUp(_ peer: Hello)
     /// The link is gone; everything in flight on it may or may not have arrived.
@@ -101,6 +121,8 @@ public protocol TransportDelegate: AnyObject, Sendable {
 }
 
 extension TransportDelegate {
+    public var formats: FormatRange { .ours }
+
     /// For a node that takes nobody in.
     public func join(_ request: JoinRequest, digest: [UInt8], answer: @escaping @Sendable (JoinAnswer) -> Void) {
         answer(.refused("this node takes nobody in"))

@@ -21,10 +21,12 @@ public struct MethodTable: Sendable {
         entries[kind] = functions
     }
 
-    /// Changes with every kind, method number and version of a form.
+    /// Identifies the application in the handshake, by the entity kinds that existed in format 23.
+    ///
+    /// Later kinds are left out, so that every release has the same hash. The version floor guards their use.
     public var hash: UInt64 {
         var hash = UInt64(Frame.version) << 32 | UInt64(FormatVersion.v23.rawValue)
-        for kind in EntityKind.allCases {
+        for kind in EntityKind.allCases where kind.rawValue <= EntityKind.keys.rawValue {
             hash = StableHash.combine(hash, UInt64(entries[kind]?.method ?? 0) << 8 | UInt64(kind.rawValue))
         }
         return hash

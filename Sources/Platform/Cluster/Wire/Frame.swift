@@ -45,6 +45,7 @@ public enum FrameType: UInt8, Sendable {
 /// ```
 public struct Frame: Sendable, Equatable {
     public static let headerSize = 48
+    /// The version byte of a frame in format 23. Each later format adds one.
     public static let version: UInt8 = 10
     /// Payloads beyond this are refused on both sides.
     public static let maximumPayload = 4 << 20
@@ -56,6 +57,8 @@ public struct Frame: Sendable, Equatable {
     public var remainingMilliseconds: UInt32
     public var trace: TraceContext
     public var payload: [UInt8]
+    /// The sender's format. Handshakes and pings stay at format 23, so that every release can read them.
+    public var format = FormatVersion.v23
 
     public init(
         _ type: FrameType, method: UInt16 = 0, request: UInt64 = 0, shard: ShardID = ShardID(0),
@@ -74,7 +77,7 @@ public struct Frame: Sendable, Equatable {
     public func encode(into writer: inout ByteWriter) {
         writer.write(UInt32(payload.count))
         writer.write(type.rawValue)
-        writer.write(Self.version)
+        writer.write(Self.version + UInt8(format.rawValue - FormatVersion.v23.rawValue))
         writer.write(method)
         writer.write(request)
         writer.write(shard.number)
@@ -122,7 +125,7 @@ public enum FrameError: Error, Sendable, Equatable, CustomStringConvertible {
         switch self {
         case .oversized(let size): "a payload of \(size) bytes exceeds the limit of \(Frame.maximumPayload)"
         case .unknownType(let type): "\(type) is no frame type"
-        case .unknownVersion(let version): "frame version \(version), this node speaks \(Frame.version)"
+        case .unknownVersion(let version): "frame version \(version) is unknown; this node reads \(FormatRange.ours)"
         }
     }
 }
@@ -152,7 +155,8 @@ public struct FrameDecoder: Sendable {
                 length: UInt32(littleEndian: raw.loadUnaligned(fromByteOffset: start, as: UInt32.self)),
                 type: raw[start + 4], version: raw[start + 5])
         }
-        guard header.version == Frame.version else { throw .unknownVersion(header.version) }
+        let formatNumber = FormatVersion.v23.rawValue + UInt32(header.version) - UInt32(Frame.version)
+        guard let format = FormatVersion(rawValue: formatNumber) else { throw .unknownVersion(header.version) }
         guard let type = FrameType(rawValue: header.type) else { throw .unknownType(header.type) }
         guard header.length <= Frame.maximumPayload else { throw .oversized(Int(header.length)) }
         let size = Frame.headerSize + Int(header.length)
@@ -163,12 +167,14 @@ public struct FrameDecoder: Sendable {
             func number<Number: FixedWidthInteger>(_ offset: Int, _ type: Number.Type) -> Number {
                 Number(littleEndian: raw.loadUnaligned(fromByteOffset: from + offset, as: type))
             }
-            return Frame(
+            var frame = Frame(
                 type, method: number(6, UInt16.self), request: number(8, UInt64.self),
                 shard: ShardID(number(16, UInt32.self)), remainingMilliseconds: number(20, UInt32.self),
                 trace: TraceContext(
                     high: number(24, UInt64.self), low: number(32, UInt64.self), span: number(40, UInt64.self)),
                 payload: Array(raw[(from + Frame.headerSize)..<(from + size)]))
+            frame.format = format
+            return frame
         }
     }
 

@@ -51,8 +51,18 @@ struct HelloCheck {
                     "node '\(theirs.node)' comes with another data directory than it had; bring that one back, or replace "
                     + "the node (tandemctl node replace \(theirs.node)), remove it and let it join anew")
         }
+        if !theirs.formats.overlaps(ours.formats) {
+            let (older, newer) = theirs.formats.newest < ours.formats.newest ? (theirs, ours) : (ours, theirs)
+            return Refusal(
+                reason: .noCommonFormat,
+                detail:
+                    "node '\(older.node)' supports \(older.formats), but '\(newer.node)' requires \(newer.formats); "
+                    + "upgrade '\(older.node)'")
+        }
         if theirs.methodTable != ours.methodTable {
-            return Refusal(reason: .wrongMethodTable, detail: "another build: its method table differs")
+            return Refusal(
+                reason: .wrongMethodTable,
+                detail: "another application, or a cluster founded with other peers or shards")
         }
         if theirs.shardCount != ours.shardCount {
             return Refusal(

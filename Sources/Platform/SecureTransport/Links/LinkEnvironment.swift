@@ -66,6 +66,7 @@ final class LinkEnvironment: Sendable {
         let template = configuration.hello
         return Hello(
             cluster: template.cluster, node: template.node, linkClass: linkClass, incarnation: template.incarnation,
-            methodTable: template.methodTable, shardCount: template.shardCount, disk: template.disk)
+            methodTable: template.methodTable, shardCount: template.shardCount, disk: template.disk,
+            formats: delegate.formats)
     }
 }

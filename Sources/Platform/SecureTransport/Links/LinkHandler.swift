@@ -50,7 +50,7 @@ final class LinkHandler: ChannelInboundHandler {
     func channelActive(context: ChannelHandlerContext) {
         switch role {
         case .dialling(let slot):
-            write(Frame(.hello, payload: environment.hello(slot.linkClass).encoded), context)
+            write(environment.hello(slot.linkClass).frame(.hello), context)
             awaitHello(context)
         case .accepting: awaitHello(context)
         case .continuing(let slot, let hello): welcome(hello, slot, context)
@@ -137,7 +137,7 @@ final class LinkHandler: ChannelInboundHandler {
         guard frame.type == (dialled == nil ? .hello : .welcome) else {
             return refuse(.unexpectedFrame, "a \(frame.type) before the link was up", context)
         }
-        guard frame.payload.count <= HelloCheck.sizeLimit, let theirs = try? Hello(decoding: frame.payload),
+        guard frame.payload.count <= HelloCheck.sizeLimit, let theirs = try? Hello(frame),
             let certificate = tls.peer
         else { return refuse(.malformedHello, "the \(frame.type) cannot be read", context) }
         let peers: PeerTable?
@@ -199,7 +199,7 @@ final class LinkHandler: ChannelInboundHandler {
     }
 
     private func welcome(_ hello: Hello, _ slot: LinkSlot, _ context: ChannelHandlerContext) {
-        write(Frame(.welcome, payload: environment.hello(slot.linkClass).encoded), context)
+        write(environment.hello(slot.linkClass).frame(.welcome), context)
         goUp(slot, hello, context)
     }
 

@@ -20,6 +20,8 @@ public enum RefusalReason: String, Sendable, Hashable, CaseIterable {
     case joinRefused = "join_refused"
     case wrongCluster = "wrong_cluster"
     case wrongMethodTable = "wrong_method_table"
+    /// One node's version floor is above the newest format that the other supports.
+    case noCommonFormat = "no_common_format"
     case wrongShardCount = "wrong_shard_count"
     /// A node with the higher id dialled, or a link answered for another class.
     case wrongDirection = "wrong_direction"
