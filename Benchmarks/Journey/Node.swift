@@ -74,7 +74,7 @@ struct JourneyLoad: Sendable {
 
     private func tell(_ contact: Journeys.Contact) async throws -> [JourneyEvent] {
         let step = contact.events[0].conversation.map { ContactStep.ended($0, isAbandoned: false, agent: nil) }
-        _ = try await system.customer(Journeys.customer(contact.customer)).perform(.tell(contact.events, step))
+        try await system.customer(Journeys.customer(contact.customer)).recordContact(contact.events, step: step)
         return contact.events
     }
 
@@ -84,7 +84,7 @@ struct JourneyLoad: Sendable {
         guard let sealed = try await KeyStore(system).seal(event, for: customer), sealed.isSealed else {
             throw BenchError("\(customer) has got no key")
         }
-        _ = try await system.customer(customer).perform(.add(sealed))
+        _ = try await system.customer(customer).add(sealed)
         return [event]
     }
 

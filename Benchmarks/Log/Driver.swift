@@ -70,7 +70,7 @@ struct Driver: Sendable {
         var sum: UInt64 = 0
         for number in 0..<Self.writerLimit {
             for oneShard in [false, true] {
-                sum += try await register(number, oneShard: oneShard).version
+                sum += try await register(number, oneShard: oneShard).version()
             }
         }
         return sum
@@ -98,7 +98,7 @@ struct Driver: Sendable {
         var last = DispatchTime.now().uptimeNanoseconds
         while last < end {
             do {
-                _ = try await register.perform(.write(payloads[number]))
+                try await register.write(payloads[number])
                 written.times.append(DispatchTime.now().uptimeNanoseconds - last)
             } catch {
                 written.failures += 1

@@ -2,23 +2,19 @@ import Cluster
 import Distributed
 import Primitives
 
-/// The typed face of a register.
-distributed actor Register {
+/// A replicated register.
+distributed actor Register: EntityActor {
     typealias ActorSystem = TandemSystem
+    typealias Command = RegisterCommand
 
-    distributed func perform(_ command: RegisterCommand) async throws -> RegisterReply {
-        throw CallError.notExecuted(.notHere)
-    }
-}
+    init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-extension Register {
-    /// How often it was written, as its leader says.
-    nonisolated var version: UInt64 {
-        get async throws {
-            guard case .value(_, let version) = try await perform(.read) else {
-                throw BenchError("a register answers a question with something else")
-            }
-            return version
-        }
+    /// Replaces the value.
+    distributed func write(_ value: [UInt8]) async throws { _ = try await send(.write(value)) }
+
+    /// Returns the number of committed writes.
+    distributed func version() async throws -> UInt64 {
+        guard case .value(_, let version) = try await send(.read) else { throw CallError.unexpectedReply }
+        return version
     }
 }

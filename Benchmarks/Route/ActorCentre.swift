@@ -33,14 +33,14 @@ final class ActorCentre: BenchedCentre {
     func attend(_ agent: Int, ring: @escaping @Sendable (Ring) -> Void) async throws {
         let name = BenchNames.agent(agent)
         agents.withLock { $0[name] = (agent, ring) }
-        let actor = try system.agent(AgentID(name))
-        guard case .done = try await actor.perform(.setPresence(.available, onQueue: true)) else {
+        let actor = system.agent(AgentID(name))
+        guard case .done = try await actor.setPresence(.available, onQueue: true) else {
             throw BenchError("agent \(name) did not go on queue")
         }
         Task {
             while true {
                 try await Task.sleep(for: Self.stillHere)
-                _ = try? await actor.perform(.heartbeat)
+                try? await actor.heartbeat()
             }
         }
     }
@@ -49,7 +49,7 @@ final class ActorCentre: BenchedCentre {
         var random = SystemRandomNumberGenerator()
         let id = ConversationID("c-\(random.next())-\(random.next())")
         let work = NewConversation(queue: QueueID(BenchNames.queue(queue)), media: .voice)
-        guard case .created = try await system.conversation(id).perform(.create(work)) else {
+        guard try await system.conversation(id).create(work).isNew else {
             throw BenchError("\(id) was not created")
         }
         return id.key
@@ -58,17 +58,13 @@ final class ActorCentre: BenchedCentre {
     func accept(_ ring: Ring) async throws -> Bool {
         guard let offer = OfferID(text: ring.offer) else { throw BenchError("\(ring.offer) is no offer") }
         let agent = AgentID(BenchNames.agent(ring.agent))
-        guard case .accepted = try await system.queue(offer.queue).perform(.acceptOffer(offer, agent)) else {
-            return false
-        }
-        return true
+        return try await system.queue(offer.queue).accept(offer, by: agent) != nil
     }
 
     func end(_ ring: Ring) async throws {
         let agent = AgentID(BenchNames.agent(ring.agent))
         // The queue's word that it is connected may still be under way.
-        while case .notOwner = try await system.conversation(ConversationID(ring.conversation)).perform(.end(by: agent))
-        {
+        while case .notOwner = try await system.conversation(ConversationID(ring.conversation)).end(by: agent) {
             try await Task.sleep(for: .milliseconds(1))
         }
     }

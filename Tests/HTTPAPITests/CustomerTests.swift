@@ -1,3 +1,4 @@
+import Cluster
 import ContactCentre
 import Foundation
 import HTTPAPI
@@ -101,7 +102,7 @@ import Testing
             let seen = report["accesses"]?.list?.map { $0["what"]?.text }
             #expect(seen == ["report", "conversations", "found", "journey", "read"].map { "customer.\($0)" })
             #expect(try await officer.send("DELETE", "/api/v1/customers/\(id)").status == 202)
-            _ = try await server.system.customer(CustomerID(id)).perform(.erase)
+            try await server.system.customer(CustomerID(id)).erase()
             let first = try await officer.send("GET", "/api/v1/audit?customer=\(id)&limit=5").body
             #expect(first["items"]?.list?.first?["what"] == "customer.erased")
             let cursor = try #require(first["nextCursor"]?.text)
@@ -157,7 +158,7 @@ import Testing
             let customer = try #require(names.first { !server.leads(CustomerID($0).entity) })
             let known = try #require(
                 names.compactMap { CustomerIdentifier(.externalID, $0) }.first { server.leads($0.entity) })
-            _ = try await server.system.identifier(known).perform(.hold(CustomerID(customer)))
+            _ = try await server.system.identifier(known).send(.hold(CustomerID(customer)))
             let (admin, desktop) = (try server.client("admin"), try server.agent(agent))
             let documents: [(String, JSONValue)] = [
                 ("queues/\(queue)", ["name": "Near"]), ("agents/\(agent)", ["name": "Near"]),

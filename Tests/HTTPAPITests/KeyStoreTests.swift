@@ -41,12 +41,12 @@ import Testing
             _ = try await desk.send(
                 "PUT", "/api/v1/agents/\(agent)/presence", json: ["presence": "available", "onQueue": true])
             let event = JourneyEvent("visit", at: server.node.world.clock.now, [Attribute("page", "prices")])
-            _ = try await server.system.customer(customer).perform(.create(CustomerProfile(name: "Zoe"), []))
-            _ = try await server.system.customer(customer).perform(
+            _ = try await server.system.customer(customer).create(CustomerProfile(name: "Zoe"), identifiers: [])
+            _ = try await server.system.customer(customer).send(
                 .add(event.sealed(with: CustomerKeys(lasting: [1]), by: NoSealer())))
             var work = NewConversation(queue: QueueID(queue), media: .email)
             (work.identification, work.routing.customer) = (.known(customer), customer)
-            _ = try await server.system.conversation(ConversationID(try near(.conversation))).perform(.create(work))
+            _ = try await server.system.conversation(ConversationID(try near(.conversation))).create(work)
 
             let offers = try await SampleCentre.wait("it rings", desk, "/api/v1/agents/\(agent)/offers") {
                 $0["items"]?.list?.isEmpty == false

@@ -139,7 +139,7 @@ struct InspectingLister: ConversationLister {
         for _ in 0..<count { ids += await iterator.next() ?? [] }
         var views: [ConversationView] = []
         for id in ids.sorted().filter({ id in after.map { id > $0 } ?? true }).prefix(limit) {
-            if case .view(let view) = try await system.conversation(id).perform(.view) { views.append(view) }
+            if let view = try await system.conversation(id).view() { views.append(view) }
         }
         return views
     }

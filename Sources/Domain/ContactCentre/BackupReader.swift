@@ -169,7 +169,7 @@ public struct BackupReader: Sendable {
     private func customer(_ id: CustomerID) async throws -> Part {
         // It may have been forgotten since it was listed. The keys come first: those that are made after an erasure seal nothing.
         guard let keys = try await store.sealingKeys(of: id),
-            case .copy(let state) = try await system.customer(id).perform(.copy)
+            let state = try await system.customer(id).exportState()
         else { return ([], nil) }
         let owner: Owner = (.customer(id), keys)
         let journey = try await archive(.journey, of: id.entity, before: .init(time: .max, number: .max), owner)

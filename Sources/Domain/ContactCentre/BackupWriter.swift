@@ -42,7 +42,7 @@ public struct BackupWriter: Sendable {
             guard try await KeyStore(system).restore(keys, of: CustomerID(record.id)) else {
                 return .refused("The cluster has other keys for this customer, or these are none")
             }
-            switch try await system.customer(CustomerID(record.id)).perform(.restore(state)) {
+            switch try await system.customer(CustomerID(record.id)).restore(state) {
             case .done: return .restored
             case .view: return .known
             default: return Self.unreadable
@@ -52,21 +52,21 @@ public struct BackupWriter: Sendable {
             let id = CustomerID(record.id)
             guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
             if items.isEmpty { return .known }
-            let reply = try await system.customer(id).perform(.putAside(items))
-            return reply == .done ? .restored : .refused("There is no such customer, or these are not its events")
+            let isRestored = try await system.customer(id).restoreJourney(items)
+            return isRestored ? .restored : .refused("There is no such customer, or these are not its events")
         case .transcript:
             guard let content = content(of: record, keys) else { return Self.sealed }
             let id = ConversationID(record.id)
             guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
             if items.isEmpty { return .known }
-            switch try await system.conversation(id).perform(.putAside(items)) {
+            switch try await system.conversation(id).restoreMessages(items) {
             case .done: return .restored
             case .view: return .known
             default: return .refused("There is no such conversation, or these are not its messages")
             }
         case .conversation:
             guard let state = content(of: record, keys) else { return Self.sealed }
-            switch try await system.conversation(ConversationID(record.id)).perform(.restore(state)) {
+            switch try await system.conversation(ConversationID(record.id)).restore(state) {
             case .done: return .restored
             case .created: return .known
             default: return Self.unreadable

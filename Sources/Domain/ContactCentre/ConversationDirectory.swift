@@ -14,11 +14,7 @@ public struct ConversationDirectory: Sendable {
         var views: [String: ConversationView] = [:]
         try await withThrowingTaskGroup(of: ConversationView?.self) { group in
             for key in keys {
-                group.addTask {
-                    let reply = try await system.conversation(ConversationID(key)).perform(.view)
-                    guard case .view(let view) = reply else { return nil }
-                    return view
-                }
+                group.addTask { try await system.conversation(ConversationID(key)).view() }
             }
             for try await case .some(let view) in group { views[view.id.key] = view }
         }

@@ -82,7 +82,7 @@ public struct ErasureDriver: Sendable {
 
     private func isKnown(_ customers: [CustomerID]) async throws -> Bool {
         for customer in customers {
-            if case .view = try await system.customer(customer).perform(.view) { return true }
+            if try await system.customer(customer).view() != nil { return true }
             if try await !KeyStore(system).keys(of: customer).lasting.isEmpty { return true }
         }
         return false
@@ -92,8 +92,8 @@ public struct ErasureDriver: Sendable {
     /// - Parameter others: all who are to be forgotten.
     /// - Returns: conversations that go on; nothing is taken from the customer before they have ended.
     private func erase(_ id: CustomerID, with others: [CustomerID]) async throws -> Set<ConversationID> {
-        let customer = try system.customer(id)
-        guard case .view(let view) = try await customer.perform(.view) else { return [] }
+        let customer = system.customer(id)
+        guard let view = try await customer.view() else { return [] }
         var open: Set<ConversationID> = []
         let (named, begun) = try await conversations(of: view)
         // One that has begun in the journey is nobody's where a backup of before its linking has brought it back.
@@ -102,7 +102,7 @@ public struct ErasureDriver: Sendable {
             let isDone = try await erase(conversation, of: anonymous.contains(conversation) ? [id, nil] : [id])
             if !isDone { open.insert(conversation) }
         }
-        if open.isEmpty { _ = try await customer.perform(.erase) }
+        if open.isEmpty { try await customer.erase() }
         return open
     }
 
@@ -117,7 +117,7 @@ public struct ErasureDriver: Sendable {
             guard state.canForget else { return false }
             // Before: once it has forgotten, no address leads to it, and a node that goes on here would not find its key.
             try await store.erase(.conversation(id))
-            _ = try await system.conversation(id).perform(.erase(owner))
+            try await system.conversation(id).erase(ownedBy: owner)
             // It may have been reopened or linked meanwhile: the next round sees what it is.
             guard try await system.copy(of: id)?.state.isForgotten ?? true else { return false }
         }

@@ -14,13 +14,15 @@ public struct KeyStore: Sendable {
 
     /// Another one after the store was lost and has begun anew: drawn from a key that is no customer's, and seals nothing.
     public func origin() async throws -> UInt64 {
-        StableHash.of(try await ask(.make(from: .zero, until: nil), .customer(CustomerID("origin"))).lasting)
+        StableHash.of(try await makeKeys(of: .customer(CustomerID("origin"))).lasting)
     }
 
     /// Empty ones where nothing of the customer was ever sealed, or it was forgotten.
     public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await keys(of: .customer(customer)) }
 
-    func keys(of holder: KeyHolder) async throws -> CustomerKeys { try await ask(.view, holder) }
+    func keys(of holder: KeyHolder) async throws -> CustomerKeys {
+        try await unkeyed { try await system.dataKeys(of: holder).view() }
+    }
 
     /// Nil where there is no such customer. Two reads and a commit for a key that is new, else one read.
     public func seal(_ event: JourneyEvent, for customer: CustomerID) async throws -> JourneyEvent? {
@@ -52,26 +54,28 @@ public struct KeyStore: Sendable {
     func sealingKeys(of conversation: ConversationID) async throws -> CustomerKeys {
         let known = try await keys(of: .conversation(conversation))
         return known.lasting.isEmpty
-            ? try await ask(.make(from: .zero, until: nil), .conversation(conversation)) : known
+            ? try await makeKeys(of: .conversation(conversation)) : known
     }
 
     /// - Returns: whether these are the customer's keys now; false where it has others.
     func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
-        try await ask(.restore(keys), .customer(customer)).lasting == keys.lasting
+        try await unkeyed { try await system.dataKeys(of: .customer(customer)).restore(keys) }.lasting == keys.lasting
     }
 
-    func erase(_ holder: KeyHolder) async throws { _ = try await ask(.erase, holder) }
+    func erase(_ holder: KeyHolder) async throws { try await unkeyed { try await system.dataKeys(of: holder).erase() } }
 
     private func keys(for customer: CustomerID, from time: Instant, until: Instant?) async throws -> CustomerKeys? {
         let known = try await keys(of: customer)
         if !known.lasting.isEmpty, known.lackingEnd(from: time, until: until) == nil { return known }
         // Or anybody could fill the store with the keys of nobody.
-        guard case .view = try await unkeyed({ try await system.customer(customer).perform(.view) }) else { return nil }
-        return try await ask(.make(from: time, until: until), .customer(customer))
+        guard try await unkeyed({ try await system.customer(customer).view() }) != nil else { return nil }
+        return try await makeKeys(of: .customer(customer), from: time, until: until)
     }
 
-    private func ask(_ command: DataKeysCommand, _ holder: KeyHolder) async throws -> CustomerKeys {
-        try await unkeyed { try await system.dataKeys(of: holder).perform(command) }
+    private func makeKeys(
+        of holder: KeyHolder, from time: Instant = .zero, until: Instant? = nil
+    ) async throws -> CustomerKeys {
+        try await unkeyed { try await system.dataKeys(of: holder).make(from: time, until: until) }
     }
 
     /// The answer to a keyed request would be kept, and the keys in it.

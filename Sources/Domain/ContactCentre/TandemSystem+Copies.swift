@@ -5,7 +5,7 @@ internal import Routing
 extension TandemSystem {
     /// All that a conversation knows, as written and as read; nil where there is none.
     func copy(of id: ConversationID) async throws -> (bytes: [UInt8], state: ConversationState)? {
-        guard case .copy(let bytes) = try await conversation(id).perform(.copy) else { return nil }
+        guard let bytes = try await conversation(id).exportState() else { return nil }
         var reader = ByteReader(bytes)
         return (bytes, try ConversationState(key: id.key, decodingState: &reader))
     }

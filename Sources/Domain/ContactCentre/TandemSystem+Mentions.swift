@@ -11,7 +11,7 @@ extension TandemSystem {
     ) async throws -> Set<ConversationID> {
         var found: Set<ConversationID> = []
         for one in identifiers {
-            let known = try await identifier(one).perform(.mentions)
+            let known = try await identifier(one).mentions()
             if known.holders.allSatisfy(customers.contains) { found.formUnion(known.mentions) }
         }
         return found

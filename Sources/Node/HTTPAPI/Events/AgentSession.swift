@@ -22,13 +22,13 @@ struct AgentSession: Sendable {
 
     /// Said when it opens and with each heartbeat: what is lost of it, the next one says again.
     func say() {
-        Task { try? await services.system.agent(agent).perform(.here(session: number)) }
+        Task { try? await services.system.agent(agent).renewSession(number) }
     }
 
     /// The desktop has closed it. A node that stops closes streams too, but its desktops go on at another one.
     func close() {
         guard !services.feeds.isStopped else { return }
-        Task { try? await services.system.agent(agent).perform(.left(session: number)) }
+        Task { try? await services.system.agent(agent).closeSession(number) }
     }
 
     /// Who the customers are whose offers ring with this batch.

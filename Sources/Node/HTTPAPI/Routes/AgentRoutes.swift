@@ -51,21 +51,23 @@ enum AgentRoutes {
         try request.principal.limit(to: id)
         let settings = try await services.agent(id.key, for: request.principal)
         let presence = request.body["presence"]?.text.flatMap { Presence(name: $0) } ?? .offline
-        let command = AgentCommand.setPresence(presence, onQueue: request.body["onQueue"]?.flag ?? false)
-        return try await change(id, settings, command, services)
+        let onQueue = request.body["onQueue"]?.flag ?? false
+        return try await change(id, settings, services) { try await $0.setPresence(presence, onQueue: onQueue) }
     }
 
     private static func setDirectCall(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = AgentID(request.parameter("id"))
         try request.principal.limit(to: id)
         let settings = try await services.agent(id.key, for: request.principal)
-        return try await change(id, settings, .directCall(request.body["active"]?.flag ?? false), services)
+        let isActive = request.body["active"]?.flag ?? false
+        return try await change(id, settings, services) { try await $0.setDirectCall(isActive) }
     }
 
     private static func change(
-        _ id: AgentID, _ settings: AgentSettings, _ command: AgentCommand, _ services: APIServices
+        _ id: AgentID, _ settings: AgentSettings, _ services: APIServices,
+        _ operation: (Agent) async throws -> AgentReply
     ) async throws -> APIAnswer {
-        switch try await perform(command, on: id, services) {
+        switch try await perform(operation, on: services.system.agent(id)) {
         case .done: break
         case .presenceNotAvailable: throw Problem.invalid("/onQueue", "can be true only with presence available")
         case .unknown: throw Problem.notExecuted("The agent's configuration is still on its way to its shard")
@@ -81,20 +83,20 @@ enum AgentRoutes {
         let id = AgentID(request.parameter("id"))
         try request.principal.limit(to: id)
         _ = try await services.agent(id.key, for: request.principal)
-        _ = try await services.system.agent(id).perform(.heartbeat)
+        try await services.system.agent(id).heartbeat()
         return .noContent
     }
 
     /// An agent that was configured a moment ago may not have heard of it.
     private static func perform(
-        _ command: AgentCommand, on id: AgentID, _ services: APIServices
+        _ operation: (Agent) async throws -> AgentReply, on agent: Agent
     ) async throws -> AgentReply {
         for pause in APIServices.pauses {
-            let reply = try await services.system.agent(id).perform(command)
+            let reply = try await operation(agent)
             guard reply == .unknown else { return reply }
             try await Task.sleep(for: pause)
         }
-        return try await services.system.agent(id).perform(command)
+        return try await operation(agent)
     }
 
     private static func offers(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -103,7 +105,7 @@ enum AgentRoutes {
         guard request.principal.agent == id else { throw Problem.forbidden("Offers are shown to their agent only") }
         _ = try await services.agent(id.key, for: request.principal)
         // Whoever looks is there.
-        _ = try await services.system.agent(id).perform(.heartbeat)
+        try await services.system.agent(id).heartbeat()
         let live = try await services.live(id)
         var items: [JSONValue] = []
         if let live { items = await AgentBody.offers(live, services).map(\.body) }
@@ -122,20 +124,13 @@ enum AgentRoutes {
 
     private static let over = Problem.gone("The offer is over, or was never this agent's")
 
-    private static func send(
-        _ command: QueueCommand, to queue: QueueID, _ request: APIRequest, _ services: APIServices
-    ) async throws -> QueueReply {
-        try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.queue(queue).perform(command)
-        }
-    }
-
     private static func accept(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let offer = try await offer(request, services)
         let agent = AgentID(request.principal.subject)
-        guard
-            case .accepted(let ticket) = try await send(.acceptOffer(offer, agent), to: offer.queue, request, services)
-        else { throw over }
+        let ticket = try await CallContext.$current.withValue(request.context(keyed: true)) {
+            try await services.system.queue(offer.queue).accept(offer, by: agent)
+        }
+        guard let ticket else { throw over }
         let segment = SegmentID(ticket, attempt: offer.attempt)
         return APIAnswer(
             200,
@@ -148,9 +143,10 @@ enum AgentRoutes {
     private static func decline(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let offer = try await offer(request, services)
         let agent = AgentID(request.principal.subject)
-        guard case .done = try await send(.declineOffer(offer, agent), to: offer.queue, request, services) else {
-            throw over
+        let isDeclined = try await CallContext.$current.withValue(request.context(keyed: true)) {
+            try await services.system.queue(offer.queue).decline(offer, by: agent)
         }
+        guard isDeclined else { throw over }
         return .noContent
     }
 }

@@ -95,14 +95,16 @@ enum CallbackRoutes {
         guard try await !body(request, services).view.isTalkedWith else {
             throw Problem.conflict("An agent talks with the customer: end the conversation instead")
         }
-        return try await ConversationRoutes.finish(request, services, by: nil, .end(by: nil))
+        return try await ConversationRoutes.finish(request, services, by: nil) { try await $0.end(by: nil) }
     }
 
     private static func dialled(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let queue = try await body(request, services).view.work.queue
         let rules = services.follower.current.queues[queue]?.document.callback ?? CallbackRules()
         let outcome = request.body["outcome"]?.text.flatMap(DialOutcome.init) ?? .failed
-        return try await ConversationRoutes.ask(request, services) { .dialled(outcome, rules, by: $0) }
+        return try await ConversationRoutes.ask(request, services) {
+            try await $0.reportDial(outcome, rules: rules, by: $1)
+        }
     }
 
     private static func convert(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -118,8 +120,9 @@ enum CallbackRoutes {
         guard let callback else { throw Problem.failure() }
         // Else it has a number already, which stays.
         if view.work.callback == nil { try await claim(callback.number, in: view.work.queue, for: view.id, services) }
-        let command = ConversationCommand.callBack(callback, boost: queue.callback.priorityBoost)
-        try await ConversationRoutes.perform(command, on: view.id, request, services)
+        try await ConversationRoutes.perform(on: view.id, request, services) {
+            try await $0.convert(to: callback, boost: queue.callback.priorityBoost)
+        }
         return try await ConversationRoutes.shown(text, request, services)
     }
 
@@ -127,8 +130,7 @@ enum CallbackRoutes {
     static func claim(
         _ number: String, in queue: QueueID, for id: ConversationID, _ services: APIServices
     ) async throws {
-        let reply = try await services.system.queue(queue).perform(.claim(number: number, id))
-        guard case .taken(let other) = reply else { return }
+        guard let other = try await services.system.queue(queue).claim(number: number, for: id) else { return }
         throw Problem.conflict("The queue \"\(queue)\" calls \(number) back already, as \(other)")
     }
 }

@@ -1,3 +1,4 @@
+import Cluster
 import ContactCentre
 internal import JSONDocuments
 import Primitives
@@ -95,7 +96,7 @@ enum ConfigurationRoutes {
     /// A queue stays while interactions wait in it or agents have its work in hand.
     private static func checkQueueRemoval(_ key: String, _ centre: CentreState, _ services: APIServices) async throws {
         let id = QueueID(key)
-        if case .openTickets(let count) = try await services.system.queue(id).perform(.openTickets), count > 0 {
+        if case .openTickets(let count) = try await services.system.queue(id).send(.openTickets), count > 0 {
             throw Problem.conflict("\(count) interactions wait in the queue, are to be called back, or are with agents")
         }
         let members = (centre.effective(id)?.members ?? []).map(\.agent)

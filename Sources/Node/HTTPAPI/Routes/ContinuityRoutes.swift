@@ -100,9 +100,8 @@ enum ContinuityRoutes {
     private static func read(
         _ queue: QueueID, after: ConversationID?, limit: Int, _ request: APIRequest, _ services: APIServices
     ) async throws -> (sessions: [Seen], looked: Int, next: ConversationID?) {
-        let question = QueueCommand.interactions(after: after, limit: UInt32(clamping: limit))
-        guard case .interactions(let tickets, let next) = try await services.system.queue(queue).perform(question)
-        else { throw Problem.failure() }
+        let (tickets, next) = try await services.system.queue(queue).tickets(
+            after: after, limit: UInt32(clamping: limit))
         let centre = try await services.rules()
         let found = try await StatisticsReport.each(tickets) { ticket -> Seen? in
             // One that has moved on since is seen in its new queue.

@@ -20,7 +20,7 @@ extension ConversationRoutes {
         guard live.map({ $0.onQueue && !$0.notResponding }) ?? false || view.work.routing.targets.direct == agent else {
             throw Problem.conflict("The agent \(agent) is off queue, or does not respond")
         }
-        try await perform(.change(ConversationChange(agent: agent)), on: view.id, request, services)
+        try await perform(on: view.id, request, services) { try await $0.change(ConversationChange(agent: agent)) }
         return try await shown(text, request, services)
     }
 
@@ -31,9 +31,9 @@ extension ConversationRoutes {
     ) async throws -> APIAnswer {
         // A repetition means the ticket that the first request meant, wherever the conversation is by now.
         let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.conversation(view.id).perform(.locate)
+            try await services.system.conversation(view.id).locate()
         }
-        guard case .located(let ticket, let queue) = reply else { throw missing(view.id.key) }
+        guard let (ticket, queue) = reply else { throw missing(view.id.key) }
         // A ticket whose contact failed is in its line again.
         let isOver = ticket.number != view.ticket
         let had =
@@ -42,7 +42,7 @@ extension ConversationRoutes {
         try await check(view, ticket, for: agent, approach, request, services)
         let watch = EntityWatch(view.id.entity, services)
         defer { watch.end() }
-        guard case .done = try await services.system.queue(queue).perform(.assign(ticket, to: agent, approach)) else {
+        guard try await services.system.queue(queue).assign(ticket, to: agent, approach) else {
             throw Problem.conflict(
                 "Somebody else has it, it does not wait any more, or its customer may not be called at this hour")
         }

@@ -1,3 +1,4 @@
+import ContactCentre
 import Cluster
 internal import JSONDocuments
 import Routing
@@ -22,7 +23,7 @@ extension ConversationRoutes {
             summary: "Say that an agent has accepted but the customer could not be joined",
             roles: [.admin, .integration, .agent], body: .empty,
             answers: [.init(status: 200, note: "It waits again, at its place.", schema: .conversation)]
-        ) { try await ask($0, $1) { .connectFailed(by: $0) } },
+        ) { try await ask($0, $1) { try await $0.reportConnectFailure(by: $1) } },
     ]
 
     private static func change(_ change: ConsultChange, _ summary: String) -> Route {
@@ -30,13 +31,13 @@ extension ConversationRoutes {
             method: "POST", template: "\(one)/consult/\(change.rawValue)", summary: summary,
             roles: [.admin, .supervisor, .agent],
             body: .empty, answers: [.init(status: 200, note: "As it is now.", schema: .conversation)]
-        ) { try await ask($0, $1) { .changeConsult(change, by: $0) } }
+        ) { try await ask($0, $1) { try await $0.changeConsult(change, by: $1) } }
     }
 
-    /// - Parameter command: what is asked, given the agent who asks; nil for those who may do it for every agent.
+    /// - Parameter operation: gets the conversation and the acting agent, or nil if the caller may act for any agent.
     static func ask(
         _ request: APIRequest, _ services: APIServices, seen: ConversationView? = nil,
-        _ command: (AgentID?) -> ConversationCommand
+        _ operation: (Conversation, AgentID?) async throws -> ConversationReply
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
@@ -44,7 +45,7 @@ extension ConversationRoutes {
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
         try await awaitConnection(of: agent, id, request, services, watch, seen: seen)
-        try await perform(command(agent), on: id, request, services)
+        try await perform(on: id, request, services) { try await operation($0, agent) }
         return try await shown(text, request, services)
     }
 
@@ -57,8 +58,9 @@ extension ConversationRoutes {
         }
         let (priority, skills) = (asked.priority, asked.skills())
         try asked.check()
-        return try await ask(request, services) { agent in
-            .consult(Transfer(to: target, by: agent, priority: priority, skills: skills))
+        return try await ask(request, services) { conversation, agent in
+            try await conversation.consult(Transfer(to: target, by: agent, priority: priority, skills: skills))
+                .requiringAnotherAgent()
         }
     }
 }

@@ -45,7 +45,7 @@ extension ConversationRoutes {
                 try await write(work, in: thread, as: id, context, services)
             } else {
                 try await CallContext.$current.withValue(context) {
-                    try await services.system.conversation(id).perform(.create(work))
+                    try await services.system.conversation(id).send(.create(work))
                 }
             }
         guard case .created(let view, let isNew) = reply else { throw Problem.failure() }
@@ -82,7 +82,7 @@ extension ConversationRoutes {
     ) async throws {
         let id = ConversationName.derived(principal: request.principal.subject, externalID: nil, key: name)
         let reply = try await CallContext.$current.withValue(CallContext(key: key, trace: request.trace)) {
-            try await services.system.conversation(id).perform(.claimKey)
+            try await services.system.conversation(id).send(.claimKey)
         }
         guard case .done = reply else { throw Problem.failure() }
     }

@@ -44,8 +44,7 @@ extension ConversationRoutes {
             .init("queue", .text(found.view.work.queue.key)), .init("asOf", .time(now)),
         ]
         guard let live = found.live else { return APIAnswer(200, .object(members)) }
-        let queue = try await services.system.queue(found.view.work.queue).perform(.whyWaiting(live.ticket))
-        if case .reason(let why?) = queue {
+        if let why = try await services.system.queue(found.view.work.queue).whyWaiting(live.ticket) {
             members.append(.init("waitingSince", .time(live.waitingSince)))
             members += WhyWaitingBody(why: why).members
         }

@@ -1,3 +1,4 @@
+import ContactCentre
 import Cluster
 internal import JSONDocuments
 import Primitives
@@ -38,9 +39,8 @@ extension ConversationRoutes {
         while let agent = content.sender.agent, seen.isAbout(toAdmit: agent), try await watch.next(since: looked) {
             seen = try await view(id, services) ?? seen
         }
-        guard case .posted(let number, let time) = try await perform(.post(content), on: id, request, services) else {
-            throw Problem.failure()
-        }
+        let reply = try await perform(on: id, request, services) { try await $0.post(content) }
+        guard case .posted(let number, let time) = reply else { throw Problem.failure() }
         return APIAnswer(201, MessageBody.view(PostedMessage(number, at: time, content)))
     }
 

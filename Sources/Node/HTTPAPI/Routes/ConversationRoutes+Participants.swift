@@ -1,3 +1,4 @@
+import ContactCentre
 import Cluster
 internal import JSONDocuments
 import Routing
@@ -33,7 +34,9 @@ extension ConversationRoutes {
         let isOwn = agent.key == principal.subject && !principal.isOnlyAgent
         if role.isSilent {
             guard isOwn else { throw Problem.invalid("/agent", "listens only by its own request") }
-            return try await ask(request, services) { .join(Participation(agent, as: role, isOwn: true), by: $0) }
+            return try await ask(request, services) {
+                try await $0.join(Participation(agent, as: role, isOwn: true), by: $1).requiringAnotherAgent()
+            }
         }
         var asked = RoutingRequestBody(request.body, try await configuration(for: request.body, services))
         _ = asked.agent(.text(agent.key), "/agent")
@@ -41,7 +44,8 @@ extension ConversationRoutes {
         if !principal.isOnlyAgent { _ = try await services.agent(agent.key, for: principal) }
         let isFree = try await services.live(agent)?.hasRoom(for: work.media, work.label) ?? false
         return try await ask(request, services) {
-            .join(Participation(agent, as: role, isOwn: isOwn, isFree: isOwn || isFree), by: $0)
+            try await $0.join(Participation(agent, as: role, isOwn: isOwn, isFree: isOwn || isFree), by: $1)
+                .requiringAnotherAgent()
         }
     }
 
@@ -51,7 +55,7 @@ extension ConversationRoutes {
         else { throw Problem.notFound("such participant") }
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
-        _ = try await ask(request, services) { .leave(segment, by: $0) }
+        _ = try await ask(request, services) { try await $0.leave(segment, by: $1) }
         return try await leave(id, watch, request, services) { _ in }
     }
 }

@@ -41,7 +41,7 @@ extension ConversationRoutes {
                 answers: [.init(status: 200, note: "As it is now.", schema: .conversation)]
             ) { request, services in
                 try await onInteraction(request, services) {
-                    try await ask($0, services, seen: $1) { .handle(change, by: $0) }
+                    try await ask($0, services, seen: $1) { try await $0.handle(change, by: $1) }
                 }
             }
         }
@@ -74,7 +74,7 @@ extension ConversationRoutes {
         }
         let watch = EntityWatch(before.id.entity, services)
         defer { watch.end() }
-        try await perform(.change(change), on: before.id, request, services)
+        try await perform(on: before.id, request, services) { try await $0.change(change) }
         guard change.queue != nil || change.due != nil else { return try await shown(text, request, services) }
         return try await leave(before.id, watch, request, services) { view in
             // An agent's accept came first: the queue keeps what it has given away.
@@ -95,17 +95,18 @@ extension ConversationRoutes {
         try await awaitConnection(of: agent, id, request, services, watch)
         let before = try await body(text, request, services).view
         var asked = RoutingRequestBody(request.body, try await configuration(for: request.body, services))
-        let command: ConversationCommand
         if let text = request.body["external"]?.text {
-            command = .transferOut(try outside(text, &asked, before, request, services), by: agent)
+            let number = try outside(text, &asked, before, request, services)
+            try asked.check()
+            try await perform(on: id, request, services) { try await $0.transferOut(to: number, by: agent) }
         } else {
             let target = try await target(&asked, before, request) { try await services.live($0)?.onQueue ?? false }
             let keepsAge = request.body["keepAge"]?.flag ?? false
-            command = .transfer(
-                Transfer(to: target, by: agent, keepsAge: keepsAge, priority: asked.priority, skills: asked.skills()))
+            let transfer = Transfer(
+                to: target, by: agent, keepsAge: keepsAge, priority: asked.priority, skills: asked.skills())
+            try asked.check()
+            try await perform(on: id, request, services) { try await $0.transfer(transfer).requiringAnotherAgent() }
         }
-        try asked.check()
-        try await perform(command, on: id, request, services)
         return try await leave(id, watch, request, services) { _ in }
     }
 
@@ -157,24 +158,17 @@ extension ConversationRoutes {
     /// - Returns: the reply, where it is no refusal.
     @discardableResult
     static func perform(
-        _ command: ConversationCommand, on id: ConversationID, _ request: APIRequest, _ services: APIServices
+        on id: ConversationID, _ request: APIRequest, _ services: APIServices,
+        _ operation: (Conversation) async throws -> ConversationReply
     ) async throws -> ConversationReply {
         let reply = try await CallContext.$current.withValue(request.context(keyed: request.method == "POST")) {
-            try await services.system.conversation(id).perform(command)
+            try await operation(services.system.conversation(id))
         }
         switch reply {
         case .done, .posted: return reply
         case .unknown: throw missing(id.key)
         case .alreadyEnded: throw Problem.conflict("The conversation has ended already")
-        case .alreadyConnected:
-            let isTransfer =
-                switch command {
-                case .transfer, .consult, .join: true
-                default: false
-                }
-            throw Problem.conflict(
-                isTransfer
-                    ? "It is with this agent already" : "An agent is connected: transfer the conversation instead")
+        case .alreadyConnected: throw Problem.conflict("An agent is connected: transfer the conversation instead")
         case .notConnected: throw Problem.conflict("No agent is connected")
         case .notOwner: throw Problem.forbidden("Only the agent who is connected may do this")
         case .handledOtherwise(let handling): throw Problem.conflict("It is \(handling)")
@@ -186,12 +180,7 @@ extension ConversationRoutes {
         case .notConsulting: throw Problem.conflict("Nobody else is there who could have the customer")
         case .mediumOpen: throw Problem.conflict("That medium is open already, or a second one is: end that first")
         case .referred(let other): throw Referral(interaction: other)
-        case .crowded:
-            if case .add = command {
-                throw Problem.conflict(
-                    "\(AddedInteraction.limit) interactions were added: begin an outbound conversation")
-            }
-            throw Problem.conflict("As many take part as may")
+        case .crowded: throw Problem.conflict("As many take part as may")
         case .isCallback: throw Problem.conflict("The customer is called back already")
         case .dialing: throw Problem.conflict("The customer is being called: say first how that went")
         case .notDialing: throw Problem.conflict("Nobody is being called")
@@ -226,6 +215,14 @@ extension ConversationRoutes {
             }
             throw missing(id.key)
         }
+    }
+}
+
+extension ConversationReply {
+    /// Refuses a transfer, consult or join whose target is already in the conversation.
+    func requiringAnotherAgent() throws(Problem) -> ConversationReply {
+        guard self != .alreadyConnected else { throw .conflict("It is with this agent already") }
+        return self
     }
 }
 

@@ -42,7 +42,11 @@ extension ConversationRoutes {
         let over = try await openAdded(to: before, services) == nil ? before.added.last?.id : nil
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
-        _ = try await ask(request, services, seen: before) { .add(id, media, queue, after: over, by: $0) }
+        _ = try await ask(request, services, seen: before) { conversation, agent in
+            let reply = try await conversation.addInteraction(id, in: media, queue: queue, after: over, by: agent)
+            guard reply == .crowded else { return reply }
+            throw Problem.conflict("\(AddedInteraction.limit) interactions were added: begin an outbound conversation")
+        }
         let commanded = ContinuousClock.now
         let answer = try await Problem.afterChange {
             repeat {
@@ -82,7 +86,7 @@ extension ConversationRoutes {
             // Both go to the conversation under one key, so that a repetition means what the first request meant.
             if let second = try await openAdded(to: first, services) {
                 let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
-                    try await services.system.conversation(id).perform(.refer(first.ended == nil ? nil : second))
+                    try await services.system.conversation(id).refer(to: first.ended == nil ? nil : second)
                 }
                 if case .referred(let other) = reply { throw Referral(interaction: other) }
             }

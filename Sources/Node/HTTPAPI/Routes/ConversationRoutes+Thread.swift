@@ -10,7 +10,7 @@ extension ConversationRoutes {
 
     /// The one that takes what is written there now, if any.
     static func conversation(of thread: ThreadID, _ services: APIServices) async throws -> ConversationView? {
-        guard let id = try await services.system.thread(thread).perform(.current).conversation else { return nil }
+        guard let id = try await services.system.thread(thread).send(.current).conversation else { return nil }
         return try await view(id, services)
     }
 
@@ -26,11 +26,11 @@ extension ConversationRoutes {
             let next = over == first ? ConversationID(NameForm.conversation.name(of: nil)) : first
             // A repetition is led to the same conversation, though the thread may have another one since.
             let found = try await CallContext.$current.withValue(context.named("thread \(number)")) {
-                try await services.system.thread(thread).perform(.begin(next, instead: over)).conversation
+                try await services.system.thread(thread).send(.begin(next, instead: over)).conversation
             }
             guard let found else { break }
             let reply = try await CallContext.$current.withValue(context.named(found.key)) {
-                try await services.system.conversation(found).perform(.follow(work, within: window))
+                try await services.system.conversation(found).send(.follow(work, within: window))
             }
             switch reply {
             case .alreadyEnded: over = found

@@ -10,7 +10,7 @@ extension ConversationRoutes {
         let code = request.body["code"]?.text ?? ""
         if let segment { try await check(code, segment, services) }
         return try await perform(request, id, services) {
-            .wrapUp(id, code: code, notes: request.body["notes"]?.text ?? "", by: $0)
+            try await $0.wrapUp(id, code: code, notes: request.body["notes"]?.text ?? "", by: $1)
         }
     }
 
@@ -27,7 +27,7 @@ extension ConversationRoutes {
                 throw Problem.conflict("The queue \"\(queue.name)\" does not leave after-contact work to its agents")
             }
         }
-        return try await perform(request, id, services) { .requestWrapUp(id, by: $0) }
+        return try await perform(request, id, services) { try await $0.requestWrapUp(id, by: $1) }
     }
 
     /// The segment of the path; without its content while its conversation has yet to hear of it.
@@ -46,12 +46,12 @@ extension ConversationRoutes {
 
     private static func perform(
         _ request: APIRequest, _ id: SegmentID, _ services: APIServices,
-        _ command: (AgentID?) -> ConversationCommand
+        _ operation: (Conversation, AgentID?) async throws -> ConversationReply
     ) async throws -> APIAnswer {
         let conversation = id.ticket.conversation
-        let command = command(request.principal.isOnlyAgent ? request.principal.agent : nil)
+        let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
         let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.conversation(conversation).perform(command)
+            try await operation(services.system.conversation(conversation), agent)
         }
         switch reply {
         case .done: break

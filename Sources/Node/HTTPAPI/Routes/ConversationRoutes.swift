@@ -66,15 +66,14 @@ enum ConversationRoutes {
     }
 
     static func view(_ id: ConversationID, _ services: APIServices) async throws -> ConversationView? {
-        guard case .view(let view) = try await services.system.conversation(id).perform(.view) else { return nil }
-        return view
+        try await services.system.conversation(id).view()
     }
 
     /// Reads the live ticket. Where it is gone, its conversation may have moved on meanwhile: read that once more.
     static func body(of view: ConversationView, _ services: APIServices) async throws -> ConversationBody {
         guard view.ended == nil else { return ConversationBody(view, services) }
         let ticket = Ticket(view.id, view.ticket)
-        if case .ticket(let live?) = try await services.system.queue(view.work.queue).perform(.ticket(ticket)) {
+        if let live = try await services.system.queue(view.work.queue).ticket(ticket) {
             return ConversationBody(view, live: live, services)
         }
         return ConversationBody(try await Self.view(view.id, services) ?? view, services)
@@ -93,20 +92,22 @@ enum ConversationRoutes {
     // MARK: ending
 
     private static func abandon(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        try await onInteraction(request, services) { try await finish($0, services, by: nil, .abandon, seen: $1) }
+        try await onInteraction(request, services) {
+            try await finish($0, services, by: nil, seen: $1) { try await $0.abandon() }
+        }
     }
 
     private static func end(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
         return try await onInteraction(request, services) {
-            try await finish($0, services, by: agent, .end(by: agent), seen: $1)
+            try await finish($0, services, by: agent, seen: $1) { try await $0.end(by: agent) }
         }
     }
 
     /// As long as nothing is in its way: a look at the conversation, its command, and a look when word of the end came.
     static func finish(
-        _ request: APIRequest, _ services: APIServices, by agent: AgentID?, _ command: ConversationCommand,
-        seen: ConversationView? = nil
+        _ request: APIRequest, _ services: APIServices, by agent: AgentID?, seen: ConversationView? = nil,
+        _ operation: (Conversation) async throws -> ConversationReply
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
@@ -115,7 +116,7 @@ enum ConversationRoutes {
         defer { watch.end() }
         try await awaitConnection(of: agent, id, request, services, watch, seen: seen)
         let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.conversation(id).perform(command)
+            try await operation(services.system.conversation(id))
         }
         switch reply {
         case .done: break

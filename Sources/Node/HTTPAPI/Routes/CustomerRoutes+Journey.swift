@@ -99,14 +99,12 @@ extension CustomerRoutes {
         _ event: JourneyEvent, of text: String, _ context: CallContext, _ services: APIServices
     ) async throws {
         guard NameForm.customer.fits(text) else { throw missing(text) }
-        let reply = try await CallContext.$current.withValue(context) {
+        let isAdded = try await CallContext.$current.withValue(context) {
             let id = CustomerID(text)
-            guard let sealed = try await KeyStore(services.system).seal(event, for: id) else {
-                return CustomerReply.unknown
-            }
-            return try await services.system.customer(id).perform(.add(sealed))
+            guard let sealed = try await KeyStore(services.system).seal(event, for: id) else { return false }
+            return try await services.system.customer(id).add(sealed)
         }
-        guard reply == .done else { throw missing(text) }
+        guard isAdded else { throw missing(text) }
     }
 
     private static func tellAll(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -125,8 +123,7 @@ extension CustomerRoutes {
         let text = request.parameter("id")
         let before = try await ConversationAccess(request, services).conversation
         let customer = try await find(request.body["customer"]?.text ?? "", services).id
-        guard
-            case .view(let view) = try await services.system.conversation(before.view.id).perform(.identify(customer))
+        guard let view = try await services.system.conversation(before.view.id).identify(as: customer)
         else { throw ConversationRoutes.missing(text) }
         guard view.work.identification.customer == customer else {
             throw Problem.conflict("The conversation belongs to another customer")

@@ -57,12 +57,12 @@ enum CustomerRoutes {
             roles: roles,
             body: .json(.object("MergeInput", [.required("customer", .identifier, "Who turned out to be this one.")])),
             answers: [.init(status: 200, note: "Both are told as one.", schema: .customerView)]
-        ) { try await merge($0, $1, CustomerCommand.merge) },
+        ) { try await merge($0, $1, isMerge: true) },
         Route(
             method: "POST", template: "\(one)/unmerge", summary: "Say that a merged customer is somebody else",
             roles: roles, body: .json(.object("UnmergeInput", [.required("customer", .identifier)])),
             answers: [.init(status: 200, note: "Each has again all that is its own.", schema: .customerView)]
-        ) { try await merge($0, $1, CustomerCommand.unmerge) },
+        ) { try await merge($0, $1, isMerge: false) },
     ]
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -71,10 +71,9 @@ enum CustomerRoutes {
             "\(request.principal.subject.utf8.count) \(request.principal.subject) \($0)"
         }
         let id = CustomerID(NameForm.customer.name(of: source))
-        let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.customer(id).perform(.create(profile, identifiers))
+        let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
+            try await services.system.customer(id).create(profile, identifiers: identifiers)
         }
-        guard case .view(let view) = reply else { throw Problem.failure() }
         // A late repetition is told what others have added since.
         if view.revision > 1 || !view.history.events.isEmpty {
             try await services.accesses.note(.read, of: [id], by: request, services)
@@ -85,7 +84,7 @@ enum CustomerRoutes {
 
     static func find(_ text: String, _ services: APIServices) async throws -> CustomerView {
         guard NameForm.customer.fits(text),
-            case .view(let view) = try await services.system.customer(CustomerID(text)).perform(.view)
+            let view = try await services.system.customer(CustomerID(text)).view()
         else { throw missing(text) }
         return view
     }
@@ -121,10 +120,10 @@ enum CustomerRoutes {
             throw Problem.malformedQuery(kind.rawValue, "must be \(CustomerBody.form(of: kind))")
         }
         var found: [CustomerView] = []
-        let holders = try await services.system.identifier(identifier).perform(.holders).holders
+        let holders = try await services.system.identifier(identifier).holders()
         for holder in holders {
             // One that has just let it go is still named.
-            guard case .view(let view) = try await services.system.customer(holder).perform(.view),
+            guard let view = try await services.system.customer(holder).view(),
                 view.identifiers.contains(identifier)
             else { continue }
             found.append(view)
@@ -163,8 +162,8 @@ enum CustomerRoutes {
             _ = try request.expectedVersion(current: before.revision)
             let (profile, identifiers) = try CustomerBody.read(request.body, over: before, at: services.now)
             if attempt == 0 { try await services.accesses.note(.changed, of: [before.id], by: request, services) }
-            let reply = try await services.system.customer(before.id).perform(
-                .change(revision: before.revision, profile, identifiers))
+            let reply = try await services.system.customer(before.id).update(
+                profile, identifiers: identifiers, ifRevision: before.revision)
             switch reply {
             case .view(let view): return APIAnswer(200, CustomerBody.view(view, at: services.now)).tagged(view.revision)
             case .changedMeanwhile: continue
@@ -175,12 +174,11 @@ enum CustomerRoutes {
     }
 
     private static func merge(
-        _ request: APIRequest, _ services: APIServices, _ command: (CustomerID) -> CustomerCommand
+        _ request: APIRequest, _ services: APIServices, isMerge: Bool
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         let view = try await find(text, services)
         let other = try await find(request.body["customer"]?.text ?? "", services)
-        let isMerge = command(other.id) == .merge(other.id)
         if isMerge, let primary = other.primary, primary != view.id {
             throw Problem.conflict("\(other.id) is merged into \(primary)")
         }
@@ -189,7 +187,8 @@ enum CustomerRoutes {
                 "Others are merged into \(other.id): merge \(view.id) into it, or unmerge them first")
         }
         try await services.accesses.note(isMerge ? .merged : .unmerged, of: [view.id, other.id], by: request, services)
-        switch try await services.system.customer(view.id).perform(command(other.id)) {
+        let customer = services.system.customer(view.id)
+        switch try await isMerge ? customer.merge(other.id) : customer.unmerge(other.id) {
         case .view: break
         case .isMerged(let primary) where primary == view.id:
             throw Problem.invalid("/customer", "must be another customer")

@@ -85,10 +85,7 @@ enum DirectoryRoutes {
     }
 
     private static func waiting(in queue: QueueID, _ services: APIServices) async throws -> JSONValue {
-        guard case .waiting(let total, _) = try await services.system.queue(queue).perform(.waiting(limit: 1)) else {
-            throw Problem.failure()
-        }
-        return .integer(Int64(total))
+        .integer(Int64(try await services.system.queue(queue).waiting(limit: 1).total))
     }
 
     private static func byName<ID, Document>(

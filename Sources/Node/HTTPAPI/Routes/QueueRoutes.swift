@@ -34,8 +34,7 @@ enum QueueRoutes {
         guard let rules = try await services.queue(id, for: request.principal)?.rank else {
             throw Problem.notFound("queue '\(id.key.prefix(64))'")
         }
-        let reply = try await services.system.queue(id).perform(.waiting(limit: consideredLimit))
-        guard case .waiting(let total, let tickets) = reply else { throw Problem.failure() }
+        let (total, tickets) = try await services.system.queue(id).waiting(limit: consideredLimit)
         let priorities = tickets.map { Int64($0.priority) + Int64(rules.basePriority[$0.media] ?? 0) }
         func asked(_ name: String) -> Int64? { request.query[name].flatMap { Int64($0) } }
         let lowest = asked("lowestPriority") ?? priorities.min() ?? 0
@@ -58,9 +57,7 @@ enum QueueRoutes {
             throw Problem.notFound("queue '\(id.key.prefix(64))'")
         }
         let limit = UInt32(Paging(request).limit)
-        guard
-            case .waiting(let total, let tickets) = try await services.system.queue(id).perform(.waiting(limit: limit))
-        else { throw Problem.failure() }
+        let (total, tickets) = try await services.system.queue(id).waiting(limit: limit)
         let now = services.now
         let items = tickets.map { ticket in
             JSONValue.fields([

@@ -50,10 +50,7 @@ struct StatisticsReport {
     /// Adds what queues have counted.
     mutating func ask(_ queues: [QueueID: QueueSettings], _ services: APIServices) async throws {
         let figures = try await Self.each(queues.keys.sorted()) { id in
-            guard case .figures(let figures, let waiting) = try await services.system.queue(id).perform(.figures) else {
-                throw Problem.failure()
-            }
-            return (figures, waiting)
+            try await services.system.queue(id).statistics()
         }
         for (id, (figures, waiting)) in figures {
             guard let settings = queues[id] else { continue }
@@ -71,10 +68,7 @@ struct StatisticsReport {
     /// Adds what agents have counted of these queues.
     mutating func ask(_ agents: [AgentID], of queues: [QueueID: QueueSettings], _ services: APIServices) async throws {
         let figures = try await Self.each(agents) { id in
-            guard case .figures(let figures) = try await services.system.agent(id).perform(.figures) else {
-                throw Problem.failure()
-            }
-            return figures
+            try await services.system.agent(id).statistics()
         }
         for (id, figures) in figures {
             for part in parts(figures.halfHours) {

@@ -94,9 +94,7 @@ enum StatisticsRoutes {
             throw Problem.notFound("skill '\(unknown.skill.prefix(64))'")
         }
         guard skills.count <= 50 else { throw Problem.malformedQuery("skills", "names more than 50") }
-        guard
-            case .wait(let wait, let told) = try await services.system.queue(id).perform(.expectedWait(media, skills))
-        else { throw Problem.failure() }
+        let (wait, told) = try await services.system.queue(id).expectedWait(for: media, skills: skills)
         return APIAnswer(
             200,
             .fields([

@@ -88,8 +88,8 @@ struct TestClockRoutes {
             state.onQueue || !state.slots.isEmpty
         else { return }
         let session = UInt64.random(in: .min ... .max)
-        _ = try await services.system.agent(id).perform(.here(session: session))
-        _ = try await services.system.agent(id).perform(.left(session: session))
+        try await services.system.agent(id).renewSession(session)
+        try await services.system.agent(id).closeSession(session)
     }
 
     /// Waits until the messages that the timers sent have been processed, through an election if need be.

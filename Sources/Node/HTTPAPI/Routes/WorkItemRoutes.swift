@@ -64,7 +64,9 @@ enum WorkItemRoutes {
                 roles: [.admin, .supervisor, .integration], body: .empty, answers: moving
             ) { request, services in
                 try await act(request, services) {
-                    try await ConversationRoutes.finish($0, $1, by: nil, .finish(.cancelled, by: nil))
+                    try await ConversationRoutes.finish($0, $1, by: nil) {
+                        try await $0.finish(as: .cancelled, by: nil)
+                    }
                 }
             },
         ]
@@ -79,7 +81,7 @@ enum WorkItemRoutes {
                 if change == .unpark, item.routingState == "parked" { try await checkRoom(for: item, services) }
                 return try await act(request, services) { request, services in
                     try await ConversationRoutes.ask(request, services) {
-                        .handle(change == .unpark && isHeld ? .resume : change, by: $0)
+                        try await $0.handle(change == .unpark && isHeld ? .resume : change, by: $1)
                     }
                 }
             }
@@ -182,7 +184,7 @@ enum WorkItemRoutes {
         defer { watch.end() }
         return try await act(request, services) { request, services in
             _ = try await ConversationRoutes.ask(request, services) {
-                .transfer(Transfer(to: .queue(view.work.queue), by: $0, keepsAge: true))
+                try await $0.transfer(Transfer(to: .queue(view.work.queue), by: $1, keepsAge: true))
             }
             return try await ConversationRoutes.leave(view.id, watch, request, services) { _ in }
         }
@@ -191,7 +193,7 @@ enum WorkItemRoutes {
     private static func complete(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
         return try await act(request, services) {
-            try await ConversationRoutes.finish($0, $1, by: agent, .finish(.completed, by: agent))
+            try await ConversationRoutes.finish($0, $1, by: agent) { try await $0.finish(as: .completed, by: agent) }
         }
     }
 }

@@ -63,10 +63,7 @@ struct APIServices: Sendable {
     }
 
     /// What the agent's own shard says; nil while it has not heard of its configuration.
-    func live(_ agent: AgentID) async throws -> AgentView? {
-        guard case .view(let view) = try await system.agent(agent).perform(.view) else { return nil }
-        return view
-    }
+    func live(_ agent: AgentID) async throws -> AgentView? { try await system.agent(agent).view() }
 }
 
 extension APIServices {

@@ -20,7 +20,7 @@ final class ConfigurationMirror: Sendable {
     init(system: TandemSystem) { self.system = system }
 
     func ask(_ command: CentreCommand) async throws -> CentreReply {
-        let centre = try system.centre
+        let centre = system.centre
         return try await centre.perform(command)
     }
 

@@ -58,7 +58,7 @@ struct ConversationAccess {
         let id = SegmentID(work.ticket, attempt: work.attempt)
         if known.contains(where: { $0.id == id }) { return nil }
         for pause in APIServices.pauses {
-            guard case .ticket(let live?) = try await services.system.queue(slot.queue).perform(.ticket(slot.ticket)),
+            guard let live = try await services.system.queue(slot.queue).ticket(slot.ticket),
                 live.agent == agent
             else { return nil }
             if live.state != .held { return SegmentBody(live, in: slot.queue, as: work.role) }

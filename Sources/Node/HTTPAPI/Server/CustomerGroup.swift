@@ -21,7 +21,7 @@ struct CustomerGroup {
             if mayBeOld, let known = await services.node.replica(of: id.entity, as: CustomerState.self)?.view {
                 return known
             }
-            let reply = try await services.call(until: end) { try await services.system.customer(id).perform(.view) }
+            let reply = try await services.call(until: end) { try await services.system.customer(id).send(.view) }
             return if case .view(let view) = reply { view } else { nil }
         }
         guard let asked = try await read(id) else { return nil }

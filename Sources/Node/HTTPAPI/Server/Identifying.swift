@@ -104,14 +104,14 @@ struct Identifying {
             }
             // Its own word is on the way; whoever asks for the customer now is to find it.
             _ = try await services.call(until: end) {
-                try await services.system.customer(candidate).perform(.met(identifier))
+                try await services.system.customer(candidate).send(.met(identifier))
             }
         }
         return .known(candidate)
     }
 
     private func ask(_ identifier: CustomerIdentifier, _ command: IdentifierCommand) async throws -> [CustomerID] {
-        try await services.call(until: end) { try await services.system.identifier(identifier).perform(command) }
+        try await services.call(until: end) { try await services.system.identifier(identifier).send(command) }
             .holders
     }
 }

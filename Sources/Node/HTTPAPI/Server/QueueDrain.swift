@@ -73,7 +73,7 @@ struct QueueDrain: Sendable {
         let deadline = ContinuousClock.now + Self.patience
         var staying: [ConversationID: String] = [:]
         while ContinuousClock.now < deadline {
-            let reply = try await services.system.queue(source).perform(.waiting(limit: UInt32(Self.batch)))
+            let reply = try await services.system.queue(source).send(.waiting(limit: UInt32(Self.batch)))
             guard case .waiting(_, let tickets) = reply else { throw Problem.failure() }
             let next = tickets.map(\.ticket.conversation).filter { staying[$0] == nil }
             if next.isEmpty { break }
@@ -83,7 +83,7 @@ struct QueueDrain: Sendable {
         var last: ConversationID?
         repeat {
             let question = QueueCommand.interactions(after: last, limit: UInt32(Self.batch))
-            guard case .interactions(let tickets, let next) = try await services.system.queue(source).perform(question)
+            guard case .interactions(let tickets, let next) = try await services.system.queue(source).send(question)
             else { throw Problem.failure() }
             try await move(tickets.map(\.ticket.conversation).filter { staying[$0] == nil }, until: deadline, &staying)
             last = next
@@ -97,7 +97,7 @@ struct QueueDrain: Sendable {
     }
 
     private func openTickets() async throws -> Int {
-        guard case .openTickets(let count) = try await services.system.queue(source).perform(.openTickets) else {
+        guard case .openTickets(let count) = try await services.system.queue(source).send(.openTickets) else {
             throw Problem.failure()
         }
         return Int(count)
@@ -123,7 +123,7 @@ struct QueueDrain: Sendable {
             if !view.isLeaving {
                 if let reason = try await admit(view) { return reason }
                 // Whatever came first, an accept or an end, shows at the next look.
-                _ = try await services.system.conversation(id).perform(.change(ConversationChange(queue: heir)))
+                _ = try await services.system.conversation(id).send(.change(ConversationChange(queue: heir)))
             }
             try await Task.sleep(for: pause)
         }
@@ -138,7 +138,7 @@ struct QueueDrain: Sendable {
         if let outlet { return "could be ended by the overflow of \"\(outlet)\", which has to be taken off first" }
         guard view.isToBeCalled, let number = view.work.callback?.number else { return nil }
         guard settings.callback.allows(number) else { return "has a number that \"\(heir)\" may not call" }
-        let reply = try await services.system.queue(heir).perform(.claim(number: number, view.id))
+        let reply = try await services.system.queue(heir).send(.claim(number: number, view.id))
         guard case .taken(let other) = reply else { return nil }
         return "has a number that \"\(heir)\" calls back already, as \(other.key)"
     }

@@ -112,7 +112,7 @@ enum Supervision {
             AuditEntry(name(deed, request), by: request.principal.subject, on: services.node.id, at: services.now),
             with: subject, division: division, reason: reason, before: before, asked: asked)
         do {
-            _ = try await services.system.supervision.perform(.intervene(wish))
+            _ = try await services.system.supervision.send(.intervene(wish))
         } catch is CallError {
             throw Problem.notExecuted("The audit cannot take note of it now")
         }
@@ -125,7 +125,7 @@ enum Supervision {
         let known = try await ConversationRoutes.view(id, services)?.reasons.first { $0.value == reason }
         if let known { return known.name }
         let name = NameForm(prefix: "r-").name(of: nil)
-        guard try await services.system.conversation(id).perform(.giveReason(Attribute(name, reason))) == .done else {
+        guard try await services.system.conversation(id).send(.giveReason(Attribute(name, reason))) == .done else {
             throw Problem.invalid("/reason", "must be left out: a conversation keeps \(ConversationState.reasonLimit)")
         }
         return name
@@ -145,7 +145,7 @@ enum Supervision {
         deed.entry = AuditEntry(
             wish.entry.what, by: wish.entry.who, on: services.node.id, at: max(services.now, wish.entry.time))
         do {
-            _ = try await services.system.supervision.perform(.intervene(deed))
+            _ = try await services.system.supervision.send(.intervene(deed))
         } catch {
             services.logger.warning(
                 "outcome may be missing in the audit",

@@ -4,7 +4,7 @@ internal import Primitives
 /// Runs tasks on a loop of the node, so that their calls to shards of that loop are taken up at once, and so that tasks of
 /// a connection of that loop stay where its bytes come from.
 ///
-/// The faces of entities are `nonisolated async`, and so is all that stands between them and ``ClusterNode/submit``. A task
+/// The entry points of distributed methods are `nonisolated async`, and so is all that stands between them and ``ClusterNode/submit``. A task
 /// that prefers this executor runs such code without a hop; on a shard's own executor each piece of it would be a job of
 /// its own (decision 0003).
 public final class CallerExecutor: TaskExecutor, JobRunning {

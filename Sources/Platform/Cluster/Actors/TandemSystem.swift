@@ -1,14 +1,15 @@
 public import Distributed
 public import Primitives
 
-/// The distributed actor system: typed faces in front, numbered commands behind.
+/// The distributed actor system: routes each call by the shard map, and retries it where that is safe.
 ///
-/// A sharded entity is always resolved as a remote reference and routed by the shard map at each call, with a short
-/// cut inside the process when this node leads it. Targets and types never come from the wire: the encoder reads the
-/// number of the command's own type and ignores `RemoteCallTarget`.
+/// An ``EntityActor`` is activated on the calling node and sends commands from its methods. Any other actor, such as
+/// ``Registry``, is a remote reference whose method takes the command as its argument. Either way only a command's
+/// number and bytes travel: `RemoteCallTarget` is ignored, and no name from a peer reaches the Swift runtime.
 public final class TandemSystem: DistributedActorSystem, Sendable {
     public typealias ActorID = EntityID
-    public typealias SerializationRequirement = EntityMessage
+    /// Only commands and replies are serialized, and ``EntityCommand`` constrains those.
+    public typealias SerializationRequirement = Any
     public typealias InvocationEncoder = CommandEncoder
     public typealias InvocationDecoder = CommandDecoder
     public typealias ResultHandler = ReplyHandler
@@ -16,15 +17,28 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     /// How long a call that was not executed is held and tried again.
     public static let holdTime = Span.seconds(1)
 
+    /// Passes the id to ``assignID(_:)``, which Swift calls with the actor's type only.
+    @TaskLocal private static var activating: EntityID?
+
     public let node: ClusterNode
 
     public init(node: ClusterNode) { self.node = node }
 
+    /// Returns an actor for the entity, without contacting its shard.
+    public func activate<Act: EntityActor>(_ id: EntityID, as type: Act.Type = Act.self) -> Act {
+        Self.$activating.withValue(id) { Act(actorSystem: self) }
+    }
+
     public func resolve<Act>(id: EntityID, as type: Act.Type) throws -> Act?
-    where Act: DistributedActor, Act.ID == EntityID { nil }
+    where Act: DistributedActor, Act.ID == EntityID {
+        guard let type = type as? any EntityActor.Type else { return nil }
+        let actor: any EntityActor = activate(id, as: type)
+        return actor as? Act
+    }
 
     public func assignID<Act>(_ type: Act.Type) -> EntityID where Act: DistributedActor, Act.ID == EntityID {
-        preconditionFailure("\(type) is resolved by its id, never created: its entity lives in its shard")
+        guard let id = Self.activating else { preconditionFailure("\(type) must be resolved by its id, not created") }
+        return id
     }
 
     public func actorReady<Act>(_ actor: Act) where Act: DistributedActor, Act.ID == EntityID {}
@@ -35,11 +49,18 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         on actor: Act, target: RemoteCallTarget, invocation: inout CommandEncoder, throwing: Err.Type,
         returning: Res.Type
     ) async throws -> Res
-    where Act: DistributedActor, Act.ID == EntityID, Err: Error, Res: EntityMessage {
+    where Act: DistributedActor, Act.ID == EntityID, Err: Error {
         guard let command = invocation.command else {
             throw CallError.malformed("a distributed method takes a command")
         }
-        return try await perform(command, on: actor.id, returning: returning)
+        guard let reply = try await reply(to: command, from: actor.id) as? Res else { throw CallError.unexpectedReply }
+        return reply
+    }
+
+    private func reply<Command: EntityCommand>(
+        to command: Command, from entity: EntityID
+    ) async throws -> any EntityMessage {
+        try await perform(command, on: entity, returning: Command.Reply.self)
     }
 
     public func remoteCallVoid<Act, Err>(
@@ -83,7 +104,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     private func decode<Res: EntityMessage>(_ answer: CallAnswer) throws -> Res {
         switch answer {
         case .typed(let message):
-            guard let reply = message as? Res else { throw CallError.malformed("the reply is of another type") }
+            guard let reply = message as? Res else { throw CallError.unexpectedReply }
             return reply
         case .bytes(let bytes):
             do { return try Res(decoding: bytes) } catch { throw CallError.malformed("\(error)") }
@@ -99,27 +120,27 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
 
 /// Takes the one argument of a distributed method as it is; bytes are made only when it leaves the node.
 public struct CommandEncoder: DistributedTargetInvocationEncoder {
-    public typealias SerializationRequirement = EntityMessage
+    public typealias SerializationRequirement = Any
     var command: (any EntityCommand)?
 
     public mutating func recordGenericSubstitution<T>(_ type: T.Type) throws {
         throw CallError.malformed("distributed methods are not generic")
     }
 
-    public mutating func recordArgument<Value: EntityMessage>(_ argument: RemoteCallArgument<Value>) throws {
-        command = argument.value.asCommand
+    public mutating func recordArgument<Value>(_ argument: RemoteCallArgument<Value>) throws {
+        command = argument.value as? any EntityCommand
     }
 
-    public mutating func recordReturnType<R: EntityMessage>(_ type: R.Type) throws {}
+    public mutating func recordReturnType<R>(_ type: R.Type) throws {}
     public mutating func recordErrorType<E: Error>(_ type: E.Type) throws {}
     public mutating func doneRecording() throws {}
 }
 
 /// Required by the protocol and never used: commands dispatch through the numeric method table.
 public struct CommandDecoder: DistributedTargetInvocationDecoder {
-    public typealias SerializationRequirement = EntityMessage
+    public typealias SerializationRequirement = Any
     public mutating func decodeGenericSubstitutions() throws -> [any Any.Type] { [] }
-    public mutating func decodeNextArgument<Argument: EntityMessage>() throws -> Argument {
+    public mutating func decodeNextArgument<Argument>() throws -> Argument {
         throw CallError.malformed("commands do not arrive by distributed targets")
     }
     public mutating func decodeErrorType() throws -> (any Any.Type)? { nil }
@@ -128,17 +149,8 @@ public struct CommandDecoder: DistributedTargetInvocationDecoder {
 
 /// Required by the protocol and never used; see ``CommandDecoder``.
 public struct ReplyHandler: DistributedTargetInvocationResultHandler {
-    public typealias SerializationRequirement = EntityMessage
-    public func onReturn<Success: EntityMessage>(value: Success) async throws {}
+    public typealias SerializationRequirement = Any
+    public func onReturn<Success>(value: Success) async throws {}
     public func onReturnVoid() async throws {}
     public func onThrow<Err: Error>(error: Err) async throws {}
-}
-
-/// Measures the path of a call.
-public distributed actor Echo {
-    public typealias ActorSystem = TandemSystem
-
-    public distributed func answer(_ command: EchoCommand) async throws -> EchoReply {
-        try await actorSystem.perform(command, on: id, returning: EchoReply.self)
-    }
 }

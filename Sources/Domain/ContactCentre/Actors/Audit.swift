@@ -1,0 +1,30 @@
+public import Cluster
+public import Distributed
+internal import Primitives
+public import Routing
+
+/// An append-only audit trail.
+public distributed actor Audit: EntityActor {
+    public typealias ActorSystem = TandemSystem
+    public typealias Command = AuditCommand
+
+    public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
+
+    /// Sends a command and returns its reply.
+    public distributed func perform(_ command: AuditCommand) async throws -> AuditReply {
+        try await send(command)
+    }
+
+    /// Appends the request or the outcome of a supervisor's intervention.
+    public distributed func recordIntervention(_ intervention: Intervention) async throws {
+        _ = try await send(.intervene(intervention))
+    }
+}
+
+extension TandemSystem {
+    /// Returns the trail of accesses to a customer's data.
+    public func audit(of customer: CustomerID) -> Audit { activate(AuditState.id(of: customer)) }
+
+    /// The trail of supervisors' interventions.
+    public var supervision: Audit { activate(AuditState.supervision) }
+}
