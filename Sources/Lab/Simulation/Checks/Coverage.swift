@@ -62,11 +62,15 @@ public struct Coverage: Sendable {
     private static let shared = Mutex<[Tag: (name: String, count: UInt64)]>([:])
 
     /// Decisions have no way out of an entity but their result, so the counted entities write here; one run at a time.
-    static func count<E: Entity>(_ command: E.Command, _ events: [E.Event], of type: E.Type) {
+    /// Also reports a command or event that needs a newer format than its shard has.
+    static func count<E: Entity>(_ command: E.Command, _ events: [E.Event], of type: E.Type, at format: FormatVersion) {
         shared.withLock { counts in
             func count(_ value: some WireValue, isEvent: Bool) {
                 var writer = ByteWriter()
                 writer.write(value)
+                if writer.requiredFormat > format {
+                    OrderLedger.record { $0.report("format: \(E.kind) \(name(of: value)) is used at format \(format)") }
+                }
                 let tag = Tag(kind: E.kind, isEvent: isEvent, tag: writer.bytes.first ?? 0)
                 counts[tag, default: (name(of: value), 0)].count += 1
             }
@@ -123,7 +127,7 @@ struct Counted<E: Entity>: Entity {
 
     func decide(_ command: Command, soft: inout Soft, in context: inout DecisionContext) -> Decision<Counted<E>> {
         let decision = state.decide(command, soft: &soft, in: &context)
-        Coverage.count(command, decision.events, of: E.self)
+        Coverage.count(command, decision.events, of: E.self, at: context.format)
         OrderLedger.record { $0.decided(key, command, decision.events, decision.outgoing) }
         return Decision(
             decision.reply, events: decision.events, after: decision.after.map { Self(key, $0) },

@@ -31,7 +31,7 @@ struct OrderCheckedAgent: Entity {
         _ command: AgentCommand, soft: inout AgentSoft, in context: inout DecisionContext
     ) -> Decision<OrderCheckedAgent> {
         let decision = state.decide(command, soft: &soft, in: &context)
-        Coverage.count(command, decision.events, of: AgentState.self)
+        Coverage.count(command, decision.events, of: AgentState.self, at: context.format)
         OrderLedger.record { $0.decided(state.id.key, command, decision.events, decision.outgoing) }
         if !decision.events.isEmpty { check(decision.events, of: command, at: context.now) }
         return Decision(

@@ -44,7 +44,7 @@ struct OrderCheckedQueue: Entity {
             media = awarded
         }
         let decision = state.decide(command, soft: &soft, in: &context)
-        Coverage.count(command, decision.events, of: QueueState.self)
+        Coverage.count(command, decision.events, of: QueueState.self, at: context.format)
         OrderLedger.record { $0.decided(state.id.key, command, decision.events, decision.outgoing) }
         check(decision.events, view: view, media: media, at: context.now)
         return Decision(
