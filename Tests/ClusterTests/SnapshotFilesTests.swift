@@ -188,6 +188,22 @@ import Testing
         }
     }
 
+    @Test func `the feed's files travel with a snapshot, and expire separately from the others`() throws {
+        try onDisk { source in
+            try onDisk { target in
+                let first = ArchiveName.firstFeedPart
+                let snapshot = GroupSnapshot(
+                    group: 7, mark: mark, state: [1], parts: 0..<2, feedParts: first..<first + 3)
+                write(snapshot.parts, to: &source)
+                write(snapshot.feedParts, to: &source)
+                try source.save(snapshot)
+                source.retain(from: first + 1, group: 7)
+                #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)
+                #expect(try target.archive.names(group: 7).map(\.first) == [0, 1, first + 1, first + 2])
+            }
+        }
+    }
+
     @Test func `payloads of a transfer survive the wire, and garbage is refused`() throws {
         let mark = StoredMark(index: 1 << 40, term: 77)
         for outcome in [

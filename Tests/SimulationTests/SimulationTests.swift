@@ -12,7 +12,9 @@ import Testing
         private static let boundaries = BoundarySweep.pairs(below: 1).filter { $0[0].action == $0[1].action }
     #else
         private static let seeds: ClosedRange<UInt64> = 1...3
-        private static let planted: [PlantedBug] = [.agentClock, .unseen, .late, .forgetOutbox, .forgetfulFollower]
+        private static let planted: [PlantedBug] = [
+            .agentClock, .unseen, .late, .forgetOutbox, .forgetfulFollower, .feedSkipsFiles,
+        ]
         private static let boundaries = BoundarySweep.pairs(below: 1)
     #endif
 

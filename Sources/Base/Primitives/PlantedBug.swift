@@ -49,6 +49,8 @@ public enum PlantedBug: String, Sendable, CaseIterable {
 
     /// Nobody writes what entities have put aside before the log is cut.
     case forgetParts
+    /// A feed read ignores the completed parts and continues with the events in memory.
+    case feedSkipsFiles
 
     // Where shards are.
 

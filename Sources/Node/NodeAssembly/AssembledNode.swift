@@ -172,6 +172,7 @@ public struct AssembledNode: Sendable {
             cluster: configuration.cluster, node: configuration.node, map: map, table: .contactCentre,
             incarnation: incarnation)
         node.life = storage.life
+        node.feedRetention = configuration.data.feedAge
         node.retention = ArchiveRetention(
             age: configuration.data.journeyAge, parts: configuration.data.journeyBytes / node.archivePartBytes)
         connect(storage, to: &node)

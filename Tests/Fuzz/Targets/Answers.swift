@@ -17,6 +17,7 @@ enum Answers {
             reader(AuditEntry.self), reader(Intervention.self), reader(.events), reader(.archivedEntry),
             reader(.archivePiece), reader(.streamProgress),
             ("journey event", { try JourneyEvent(archived: $0).archived().content }),
+            reader(.feedReply),
         ]
 
     static func read(_ bytes: [UInt8]) throws(FuzzTarget.Finding) {

@@ -13,6 +13,7 @@ enum Texts {
     static func read(_ bytes: [UInt8]) throws(FuzzTarget.Finding) {
         let text = String(decoding: bytes, as: UTF8.self)
         try expectStable("position", bytes) { try rewritten($0) { EventPosition(text: $0)?.text } }
+        try expectStable("feed position", bytes) { try rewritten($0) { FeedPosition(text: $0)?.text } }
         try expectStable("offer", bytes) { try rewritten($0) { OfferID(text: $0)?.text } }
         try expectStable("segment", bytes) { try rewritten($0) { SegmentID(text: $0)?.text } }
         _ = try? TokenVerifier(keySet: text)

@@ -21,11 +21,12 @@ package struct ArchiveListing {
     }
 
     package var lines: [String] {
-        var table = TextTable("GROUP", "PARTS", "ENTRIES", "BLOCKS", "BYTES")
+        var table = TextTable("GROUP", "PARTS", "ENTRIES", "BLOCKS", "BYTES", "CONTENT")
         for (group, file) in files {
+            let parts = file.name.displayedParts
             table.add([
-                "\(group)", "\(file.name.parts.lowerBound) to \(file.name.parts.upperBound - 1)", "\(file.entries)",
-                "\(file.blocks)", "\(file.bytes)",
+                "\(group)", "\(parts.lowerBound) to \(parts.upperBound - 1)", "\(file.entries)",
+                "\(file.blocks)", "\(file.bytes)", file.name.isFeed ? "feed" : "entities",
             ])
         }
         let sum = files.reduce(0) { $0 + $1.summary.entries }
@@ -36,11 +37,13 @@ package struct ArchiveListing {
         .array(
             files.map { group, file in
                 let numbers: [(String, Double)] = [
-                    ("group", Double(group)), ("firstPart", Double(file.name.parts.lowerBound)),
+                    ("group", Double(group)), ("firstPart", Double(file.name.displayedParts.lowerBound)),
                     ("parts", Double(file.name.parts.count)), ("entries", Double(file.entries)),
                     ("blocks", Double(file.blocks)), ("bytes", Double(file.bytes)),
                 ]
-                return .object(Dictionary(numbers.map { ($0, .number($1)) }) { $1 })
+                var fields = Dictionary(numbers.map { ($0, JSONValue.number($1)) }) { $1 }
+                fields["isFeed"] = .bool(file.name.isFeed)
+                return .object(fields)
             })
     }
 }

@@ -72,6 +72,9 @@ final class CommitLedger: @unchecked Sendable {
         if isFollowed { world.show("shard \(shard) commits on \(node) after \(waited.milliseconds) ms") }
     }
 
+    /// Returns the committed records of a shard in log order.
+    func records(of shard: ShardID) -> [[UInt8]] { self[shard].records.sorted { $0.key < $1.key }.map(\.value) }
+
     /// The leader of a shard has a record that is to be committed.
     func appended(_ record: [UInt8], to shard: ShardID, in term: UInt64) {
         guard term == newestTerm(of: shard) else { return }

@@ -63,6 +63,7 @@ public struct SimulationRun {
     private let operating: SimulatedOperator
     private let source: CustomerSource
     private let correspondent: Correspondent
+    private let feedConsumer: FeedConsumer?
 
     public init(seed: UInt64, settings: Settings = Settings()) {
         self.seed = seed
@@ -127,6 +128,7 @@ public struct SimulationRun {
         supervisor = SimulatedSupervisor(centre: self.centre, seed: seed)
         source = CustomerSource(centre: self.centre, seed: seed)
         correspondent = Correspondent(centre: self.centre, seed: seed)
+        feedConsumer = seed % 2 == 0 ? FeedConsumer(cluster: self.cluster, seed: seed) : nil
         operating = SimulatedOperator(cluster: self.cluster, seed: seed)
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
     }
@@ -147,6 +149,7 @@ public struct SimulationRun {
         if !settings.isFaultFree { nemesis.begin(until: begin + settings.faults) }
         if centre.settings.knowsCustomers { source.open(until: begin + settings.faults) }
         if seed % 2 == 1, !settings.isFaultFree { correspondent.open(until: begin + settings.faults) }
+        feedConsumer?.open(until: begin + settings.faults)
         if hasSupervisor { supervisor.open(until: begin + settings.faults) }
         if cluster.settings.isOperated { operating.open(until: begin + settings.faults) }
         if cluster.settings.origin == .oldRelease { cluster.upgrade(within: settings.faults) }
@@ -202,6 +205,9 @@ public struct SimulationRun {
             foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
                 ?? cluster.outdatedFormat() ?? toldWrongly)
         if state.violation == nil { checkWhatIsLeft(state) }
+        if state.violation == nil {
+            state.report(feedConsumer?.firstViolation(within: settings.patience) ?? foundWhileDeciding)
+        }
     }
 
     /// Nothing is under way or held any more, and all that was put aside is there.

@@ -134,7 +134,7 @@ final class SimulatedCluster: @unchecked Sendable {
         configureFormat(&nodeSettings, of: machine)
         nodeSettings.life = UInt64(world.now.microseconds)
         nodeSettings.checkEvery = settings.checkEvery
-        nodeSettings.archivePartBytes = settings.archivePartBytes
+        (nodeSettings.archivePartBytes, nodeSettings.feedPartBytes) = (settings.archivePartBytes, 2_000)
         nodeSettings.diverged = { [ledger] in ledger.report("replicas: \($0)") }
         let node = ClusterNode(
             nodeSettings,

@@ -64,11 +64,15 @@ package final class EventFeed: Sendable {
     /// Everything missed has been given: new batches may have come between it, on other threads.
     /// - Parameter present: where the shards are now; batches of a lost log come before those of the present one. Asked
     ///   while nothing can be added, so that no batch is of a later log than it names.
-    package func begin(at present: @autoclosure () -> EventPosition = EventPosition()) {
+    /// - Returns: whether the first item is a reset.
+    @discardableResult package func begin(at present: @autoclosure () -> EventPosition = EventPosition()) -> Bool {
         state.withLock { state in
             let present = present()
-            for item in (state.early ?? []).sorted(by: { Self.comesBefore($0, $1, present) }) { _ = put(item, &state) }
+            let early = (state.early ?? []).sorted { Self.comesBefore($0, $1, present) }
+            for item in early { _ = put(item, &state) }
             state.early = nil
+            guard case .reset = early.first else { return false }
+            return true
         }
     }
 
@@ -120,7 +124,10 @@ package final class EventFeed: Sendable {
 
     package func look() { _ = put(.look) }
 
-    package func tookHeartbeat() { state.withLock { $0.isHeartbeatWaiting = false } }
+    /// Records that the reader is alive. Returns whether a heartbeat was waiting.
+    @discardableResult package func tookHeartbeat() -> Bool {
+        state.withLock { exchange(&$0.isHeartbeatWaiting, with: false) }
+    }
 
     /// Ends the stream after what waits.
     package func finish() { source.finish() }

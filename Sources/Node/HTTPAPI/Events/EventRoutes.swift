@@ -9,7 +9,7 @@ import Routing
 enum EventRoutes {
     /// The id of an event.
     static let idSchema = Schema.text(1...65_536, idPattern)
-    private static let idPattern = "^[A-Za-z0-9_-]+$"
+    static let idPattern = "^[A-Za-z0-9_-]+$"
 
     static let routes = [
         Route(
@@ -53,7 +53,7 @@ enum EventRoutes {
         // Subscribed before the answer begins: whoever has its head misses nothing that happens from then on.
         // Not on the loop of the connection: what a reader has missed, or what comes at once, may be thousands of batches.
         let stream = await withTaskExecutorPreference(globalConcurrentExecutor) { [after] in
-            EventStream(sight: sight, after: after, feed: feed, services: services)
+            await EventStream(sight: sight, after: after, feed: feed, services: services)
         }
         let hub = services.node.events
         let leave: @Sendable () -> Void = {

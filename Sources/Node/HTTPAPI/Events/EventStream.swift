@@ -11,21 +11,29 @@ struct EventStream: Sendable {
     let reader: UInt64
     private let sight: EventSight
     private let start: EventPosition
+    /// The feed heads of the shards for which the hub has no position.
+    private let heads: EventPosition
+    /// Whether the hub no longer has the events after ``start``.
+    private let startsWithGap: Bool
     private let feed: EventFeed
     private let services: APIServices
     private let session: AgentSession?
 
     /// Begins to collect in `feed` what happens.
-    init(sight: EventSight, after: EventPosition?, feed: EventFeed, services: APIServices) {
+    init(sight: EventSight, after: EventPosition?, feed: EventFeed, services: APIServices) async {
         self.sight = sight
         self.feed = feed
         self.services = services
         session = AgentSession(sight, services)
         let shards = Self.shards(of: sight.topics, services)
         let hub = services.node.events
-        start = after ?? hub.position(of: shards)
+        var start = after ?? hub.position(of: shards)
+        heads = await Self.missingHeads(of: shards, services)
+        // With a place in every shard, the feed can resume from any id of this stream.
+        if after == nil { start.advance(to: heads) }
+        self.start = start
         reader = hub.read(shards, after: start) { feed.take($0) }
-        feed.begin(at: hub.position(of: shards))
+        startsWithGap = feed.begin(at: hub.position(of: shards))
     }
 
     /// Writes until the reader leaves, is cut off, its token expires or the node stops.
@@ -41,12 +49,17 @@ struct EventStream: Sendable {
     }
 
     private func run(_ out: inout any ResponseBodyWriter) async throws {
-        var events = EventWriter(cluster: services.node.settings.cluster, sight: sight, position: start)
+        var events = EventWriter(
+            cluster: services.node.settings.cluster, sight: sight, format: services.node.format, position: start)
         session?.say()
         try await out.write(events.opening)
         for (work, offer) in try await openOffers() {
             try await out.write(events.ringing(work, offer, at: services.now))
         }
+        let replay = EventReplay(services: services, feed: feed)
+        try await replayToHeads(replay, &events, &out)
+        // A later gap may hide offers, which the feed does not store, so an agent's session gets a reset for it.
+        var mayReplay = session == nil || startsWithGap
         let live = sight.countedQueues.isEmpty ? nil : LiveFigures(sight, feed, services)
         let following = live.map { live in Task { await live.follow() } }
         defer { following?.cancel() }
@@ -61,6 +74,8 @@ struct EventStream: Sendable {
                 if sight.isOfOneAgent { await Task.yield() }
             case .reset(let position):
                 await live?.touchAll()
+                defer { mayReplay = session == nil }
+                if mayReplay, try await replay.write(upTo: position, &events, to: &out) { continue }
                 try await out.write(events.reset(to: position))
             case .look:
                 for (queue, figures) in await live?.takeNews() ?? [] {
@@ -75,6 +90,27 @@ struct EventStream: Sendable {
                 if services.now >= sight.principal.expires { return }
             }
         }
+    }
+
+    /// Replays the gaps that the hub cannot report, because it has not heard from their shards since this node started.
+    private func replayToHeads(
+        _ replay: EventReplay, _ events: inout EventWriter, _ out: inout any ResponseBodyWriter
+    ) async throws {
+        var end = heads
+        end.places = heads.places.filter { start.places[$0.key] != nil }
+        guard !end.places.isEmpty, try await !replay.write(upTo: end, &events, to: &out) else { return }
+        events.pass(end)
+        try await out.write(events.reset(to: events.position))
+    }
+
+    private static func missingHeads(of shards: Set<ShardID>?, _ services: APIServices) async -> EventPosition {
+        let node = services.node
+        let known = node.events.position(of: shards)
+        let missing = (shards ?? Set(node.settings.map.groups)).filter { known.places[$0] == nil }
+        guard node.format >= .v24, !missing.isEmpty else { return EventPosition() }
+        var heads = await node.feedHeads()
+        heads.places = heads.places.filter { missing.contains($0.key) }
+        return heads
     }
 
     /// Nil: all of them.

@@ -203,6 +203,7 @@ extension Route {
         if isConditional, method != "GET" { statuses.insert(412) }
         if ["POST", "PATCH", "DELETE"].contains(method) { statuses.insert(409) }
         if method == "PUT", template.hasSuffix("/customer") { statuses.insert(409) }
+        if template == "\(Self.base)/feed" { statuses.formUnion([410, 422]) }
         if template.contains("/offers/") { statuses.insert(410) }
         if template.hasSuffix("/conversations") || !query.filter({ $0.name == "drainTo" }).isEmpty {
             statuses.insert(422)

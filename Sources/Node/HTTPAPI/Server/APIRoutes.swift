@@ -16,7 +16,7 @@ package enum APIRoutes {
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
             ConversationRoutes.names, CustomerRoutes.ofConversation, [AuditRoutes.route],
             WorkItemRoutes.routes + [WorkItemRoutes.batch],
-            EventRoutes.routes,
+            EventRoutes.routes, [FeedRoute.route],
             ClusterRoutes.routes,
             ShardRoutes.routes, PlacementRoutes.routes, JoinRoutes.routes, BackupRoutes.routes,
         ]

@@ -40,7 +40,7 @@ extension NodeConfiguration {
         let tls = tls(root)
         let tokens = tokens(root)
         let data = root.section(
-            "data", known: ["directory", "snapshotKiB", "journeyDays", "journeyMiB"],
+            "data", known: ["directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays"],
             "where this node keeps its log"
         )
         .flatMap(data)
@@ -78,10 +78,13 @@ extension NodeConfiguration {
         let size =
             section.field("journeyMiB") == nil
             ? Int.max >> 20 : section.number("journeyMiB", in: 1...1_048_576, "MiB of journeys that a shard keeps")
-        guard let directory, let snapshot, let days, let size else { return nil }
+        let feedDays =
+            section.field("feedDays") == nil
+            ? 7 : section.number("feedDays", in: 1...90, "days for which the event feed retains events")
+        guard let directory, let snapshot, let days, let size, let feedDays else { return nil }
         return DataSettings(
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
-            journeyBytes: size << 20)
+            journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400))
     }
 
     private static func document(_ text: String, _ list: ProblemList) -> Node? {

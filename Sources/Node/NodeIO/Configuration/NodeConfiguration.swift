@@ -58,6 +58,8 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var journeyAge = Span.seconds(1_826 * 86_400)
         /// So much of it a shard keeps, before compression; equal on all nodes. `journeyMiB`, default: no limit.
         public var journeyBytes = Int.max
+        /// How long the event feed retains events. `feedDays` in the file, default 7.
+        public var feedAge = Span.seconds(7 * 86_400)
     }
 
     /// The least severe messages that are written.

@@ -240,11 +240,11 @@ extension ClusterNode {
             mending.proving.withLock { _ = $0.remove(id) }
             if isWhole { whole() }
         }
-        @Sendable func prove(_ parts: Range<UInt64>) {
-            guard let first = parts.first else { return end(isWhole: true) }
+        @Sendable func prove(_ ranges: [Range<UInt64>]) {
+            guard let first = ranges.joined().first else { return end(isWhole: true) }
             shelf.run { files in
                 guard let next = files.prove(first, group: id.number) else { return end(isWhole: false) }
-                prove(parts.clamped(to: next..<UInt64.max))
+                prove(ranges.map { $0.clamped(to: next..<UInt64.max) })
             }
         }
         shard.enter { prove($0.archiveParts) }
@@ -253,16 +253,19 @@ extension ClusterNode {
     private func mend(_ shard: Shard, from first: UInt64 = 0) {
         guard let shelf = world.shelf else { return mending.end() }
         shard.enter { [weak self] entered in
-            let (id, parts) = (entered.id, entered.archiveParts)
+            let (id, ranges) = (entered.id, entered.archiveParts)
             shelf.run { [weak self] files in
                 guard let self else { return }
                 mending.hurry(exchange(&files.lacking, with: []))
                 files.tidy()
-                guard parts.upperBound > 0 else { return mending.end() }
-                if files.settle(group: id.number) { shard.enter { $0.isWritten(parts.upperBound - 1) } }
-                files.retain(from: parts.lowerBound, group: id.number)
-                let rest = parts.clamped(to: first..<UInt64.max)
-                guard let part = files.missingPart(group: id.number, of: rest) else { return mending.end() }
+                for parts in ranges {
+                    if files.settle(group: id.number) { shard.enter { $0.isWritten(parts.upperBound - 1) } }
+                    files.retain(from: parts.lowerBound, group: id.number)
+                }
+                let missing = ranges.compactMap {
+                    files.missingPart(group: id.number, of: $0.clamped(to: first..<UInt64.max))
+                }
+                guard let part = missing.first else { return mending.end() }
                 let map = map
                 fetch(part, of: shard, at: 0, from: map.nodes.filter { $0 != self.id && map.hosts($0, id) }[...])
             }
@@ -276,7 +279,9 @@ extension ClusterNode {
             // What nobody gives does not keep later gaps open.
             return shelf.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
-                if let later { self?.mend(shard, from: later.first) } else { self?.mending.end() }
+                let feed = part < ArchiveName.firstFeedPart ? ArchiveName.firstFeedPart : nil
+                let next = [later?.first, feed].compactMap(\.self).min()
+                if let next { self?.mend(shard, from: next) } else { self?.mending.end() }
             }
         }
         ask(.archiveFile(shard.id, part: part, offset: offset), of: peer) { [weak self] answer in

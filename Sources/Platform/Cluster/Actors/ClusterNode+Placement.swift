@@ -205,7 +205,8 @@ extension ClusterNode {
             let core = ShardCore.Settings(
                 id: group, map: settings.map, table: settings.table, newEpoch: settings.incarnation,
                 planted: settings.planted, archivePartBytes: settings.archivePartBytes,
-                retention: settings.retention,
+                retention: settings.retention, feedPartBytes: settings.feedPartBytes,
+                feedRetention: settings.feedRetention,
                 checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts)
             let log = world.log
             let seed = StableHash.combine(world.seed, UInt64(group.number))

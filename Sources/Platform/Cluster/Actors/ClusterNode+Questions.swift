@@ -83,6 +83,8 @@ extension ClusterNode {
         case .settled(let number): settling.look(at: shardsInOrder, number) { give(Self.flag($0)) }
         case .archived(let page): read(page, give)
         case .archivedByLeader(let page): readAsLeader(page, give)
+        case .feedHeads: localFeedHeads { give($0.encoded) }
+        case .feed(let query): serve(query) { give($0.encoded) }
         case .progress(let shard):
             confirm(shard) { progress in
                 var writer = ByteWriter()

@@ -41,6 +41,10 @@ public final class ClusterNode: Sendable {
         /// Bytes after which a part of a shard's archive ends; the same on all nodes.
         public var archivePartBytes = 256 << 10
         public var retention = ArchiveRetention()
+        /// The size at which a part of a shard's event feed is complete. It must be the same on all nodes.
+        public var feedPartBytes = 256 << 10
+        /// How long the shards that this node leads retain their feed events.
+        public var feedRetention = Span.seconds(7 * 86_400)
         /// Told when a replica of this node holds something else than its leader does: one of the two is wrong. It does
         /// not lead then while another can.
         public var diverged: @Sendable (StateDivergence) -> Void = { _ in }
@@ -89,6 +93,7 @@ public final class ClusterNode: Sendable {
     /// What archives lack is looked for and fetched, one shard after the other.
     let mending = ArchiveMending()
     let settling = Settling()
+    let cachedFeedHeads = Mutex<(heads: EventPosition, time: Instant)?>(nil)
     private let links: Mutex<[NodeID: Set<LinkClass>]> = Mutex([:])
     let isStopped = Atomic<Bool>(false)
     private let isDraining = Atomic<Bool>(false)
@@ -278,9 +283,9 @@ extension ClusterNode {
         case .stream(let target, let payload): deliver(payload, to: target)
         case .mark(let target, let payload): deliver(payload, to: target)
         case .soft(let message): deliver(message)
-        case .notices(let index, let notices):
+        case .notices(let index, let notices, let retained):
             let batch = EventBatch(shard: source, epoch: epoch, index: index, notices: notices)
-            events.publish(batch) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
+            events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
         case .archive(let part): keep(part, of: source)
         case .goOn: comeBack(to: source) { $0.goOn() }
         case .seal: comeBack(to: source) { $0.seal() }

@@ -133,13 +133,35 @@ actor Shard {
     }
 
     /// A part has ended, and is being written.
-    func leaves(_ part: ArchivePart) { core?.unwritten.append(part) }
+    func leaves(_ part: ArchivePart) {
+        if part.number >= ArchiveName.firstFeedPart {
+            core?.unwrittenFeed.append(part)
+        } else {
+            core?.unwritten.append(part)
+        }
+    }
 
     /// Files hold this part, and those before it.
-    func isWritten(_ part: UInt64) { core?.unwritten.removeAll { $0.number <= part } }
+    func isWritten(_ part: UInt64) {
+        if part >= ArchiveName.firstFeedPart {
+            core?.unwrittenFeed.removeAll { $0.number <= part }
+        } else {
+            core?.unwritten.removeAll { $0.number <= part }
+        }
+    }
 
-    /// Parts of the archive that files hold, or should.
-    var archiveParts: Range<UInt64> { core?.state.archive.parts ?? 0..<0 }
+    /// The parts that files should hold: those of the entities, then those of the feed, if either ever had a part.
+    var archiveParts: [Range<UInt64>] {
+        guard let core else { return [] }
+        let (entities, feed) = (core.state.archive.parts, core.state.feed.parts)
+        return (entities.upperBound > 0 ? [entities] : []) + (feed.upperBound > ArchiveName.firstFeedPart ? [feed] : [])
+    }
+
+    var feedHead: EventPosition.Place? { core?.feedHead }
+
+    func lookUp(_ query: FeedQuery) -> ShardCore.FeedLookup {
+        core?.lookUp(query, at: clock.now) ?? .reply(.unavailable)
+    }
 
     /// A hash of what is committed here, whether it leads or not.
     func digest() -> ShardDigest? { core?.digest }

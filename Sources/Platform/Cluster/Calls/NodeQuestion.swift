@@ -24,6 +24,10 @@ enum NodeQuestion: WireValue, Equatable {
     case progress(ShardID)
     /// As `archived`, and nil unless the node is confirmed to lead the shard.
     case archivedByLeader(ArchivePage)
+    /// The end of the feed in each of the node's replicas: an ``EventPosition``. Format 24.
+    case feedHeads
+    /// Records of one shard's feed: a ``FeedReply``. Format 24.
+    case feed(FeedQuery)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -56,6 +60,13 @@ enum NodeQuestion: WireValue, Equatable {
         case .archivedByLeader(let page):
             writer.write(UInt8(16))
             writer.write(page)
+        case .feedHeads:
+            writer.require(.v24)
+            writer.write(UInt8(30))
+        case .feed(let query):
+            writer.require(.v24)
+            writer.write(UInt8(31))
+            writer.write(query)
         }
     }
 
@@ -74,6 +85,8 @@ enum NodeQuestion: WireValue, Equatable {
         case 14: self = .settled(try reader.readVariable())
         case 15: self = .progress(ShardID(try reader.read(UInt32.self)))
         case 16: self = .archivedByLeader(try reader.read())
+        case 30: self = .feedHeads
+        case 31: self = .feed(try reader.read())
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

@@ -21,6 +21,16 @@ public struct EventBatch: Sendable, Equatable, WireValue {
         writer.write(notices)
     }
 
+    /// Encodes the notices that may be retained, as a list. Returns no bytes if there are none.
+    static func encodeRetained(_ notices: [Notice]) -> [UInt8] {
+        let count = notices.count { $0.audience == .topic }
+        guard count > 0 else { return [] }
+        var writer = ByteWriter(reserving: 128 * count)
+        writer.writeCount(count)
+        for notice in notices where notice.audience == .topic { writer.write(notice) }
+        return writer.bytes
+    }
+
     /// What stands before the list of notices.
     static func writeHead(_ shard: ShardID, _ epoch: UInt64, _ index: UInt64, into writer: inout ByteWriter) {
         writer.write(shard.number)
@@ -54,16 +64,21 @@ public struct EventPosition: Sendable, Equatable, WireValue {
 
     public var text: String { Base64URL.encode(encoded) }
 
-    /// Reads the opaque text; nil when it is no position.
-    public init?(text: String) {
-        guard text.utf8.count <= 65_536, let bytes = Base64URL.decode(text) else { return nil }
-        guard let position = try? EventPosition(decoding: bytes) else { return nil }
-        self = position
-    }
-
     /// Whether the reader is at this index of this log, or beyond it. Epochs have no order: of another log it has read nothing.
     public func covers(_ shard: ShardID, epoch: UInt64, index: UInt64) -> Bool {
         places[shard].map { $0.epoch == epoch && $0.index >= index } ?? false
+    }
+
+    /// Whether `other` has a place in this shard that this position does not cover.
+    public func isBehind(_ other: EventPosition, in shard: ShardID) -> Bool {
+        other.places[shard].map { !covers(shard, epoch: $0.epoch, index: $0.index) } ?? false
+    }
+
+    /// Adopts each place of `other` that this position does not cover.
+    public mutating func advance(to other: EventPosition) {
+        for (shard, place) in other.places where !covers(shard, epoch: place.epoch, index: place.index) {
+            places[shard] = place
+        }
     }
 
     public mutating func advance(to batch: EventBatch) {

@@ -30,19 +30,6 @@ public final class EventHub: Sendable {
         let index: UInt64
         let notices: [UInt8]
 
-        init(_ batch: EventBatch) {
-            index = batch.index
-            let count = batch.notices.count { $0.audience == .topic }
-            guard count > 0 else {
-                notices = []
-                return
-            }
-            var writer = ByteWriter(reserving: 128 * count)
-            writer.writeCount(count)
-            for notice in batch.notices where notice.audience == .topic { writer.write(notice) }
-            notices = writer.bytes
-        }
-
         /// As ``EventBatch`` has it, without a look at the notices.
         func encoded(of shard: ShardID, _ epoch: UInt64) -> [UInt8] {
             var writer = ByteWriter(reserving: 32 + notices.count)
@@ -89,11 +76,11 @@ public final class EventHub: Sendable {
         }
 
         /// False for what is known already. In its place, since a copy would copy the history.
-        mutating func keep(_ batch: EventBatch) -> Bool {
+        mutating func keep(_ batch: EventBatch, retained: [UInt8]) -> Bool {
             if epoch != batch.epoch { self = Line(epoch: batch.epoch) }
             guard batch.index > last else { return false }
             last = batch.index
-            let kept = Kept(batch)
+            let kept = Kept(index: batch.index, notices: retained)
             history.append(kept)
             bytes += kept.notices.count
             while history.count > EventHub.historyLimit || bytes > EventHub.historyBytes && history.count > 1 {
@@ -144,11 +131,12 @@ public final class EventHub: Sendable {
     }
 
     /// A batch of one of this node's shards is committed.
-    func publish(_ batch: EventBatch, send: (NodeID, Frame) -> Void) {
+    /// - Parameter retained: from ``EventBatch/encodeRetained(_:)``.
+    func publish(_ batch: EventBatch, retained: [UInt8], send: (NodeID, Frame) -> Void) {
         // One lock for both: a subscription comes before this batch, and gets it, or after, and finds it.
         let (previous, fed, receivers) = state.withLock { state -> (UInt64, [NodeID], [Receiver]) in
             let previous = state.lines[batch.shard].map { $0.epoch == batch.epoch ? $0.last : 0 } ?? 0
-            return (previous, state.fed, Self.take(batch, into: &state))
+            return (previous, state.fed, Self.take(batch, retained: retained, into: &state))
         }
         let peers = place.withLock { map in
             map.preferredLeader(of: batch.shard) == node ? fed.filter { !map.hosts($0, batch.shard) } : []
@@ -256,14 +244,17 @@ public final class EventHub: Sendable {
 
     private typealias Receiver = (id: UInt64, give: @Sendable (Item) -> Bool, item: Item)
 
-    private func take(_ batch: EventBatch) { give(state.withLock { Self.take(batch, into: &$0) }) }
+    private func take(_ batch: EventBatch) {
+        let retained = EventBatch.encodeRetained(batch.notices)
+        give(state.withLock { Self.take(batch, retained: retained, into: &$0) })
+    }
 
     private func give(_ receivers: [Receiver]) {
         for (id, give, item) in receivers where !give(item) { stopReading(id) }
     }
 
-    private static func take(_ batch: EventBatch, into state: inout State) -> [Receiver] {
-        guard state.lines[batch.shard, default: Line()].keep(batch) else { return [] }
+    private static func take(_ batch: EventBatch, retained: [UInt8], into state: inout State) -> [Receiver] {
+        guard state.lines[batch.shard, default: Line()].keep(batch, retained: retained) else { return [] }
         var receivers: [Receiver] = []
         state.readers.visit(batch.shard) { id, reader in
             if reader.position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return }

@@ -65,7 +65,8 @@ extension RaftDriver {
         guard let mark = group.raft.mark(at: index) else { return }
         group.snapshots.phase = .saving
         group.snapshots.isRenewed = false
-        let snapshot = GroupSnapshot(group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts)
+        let snapshot = GroupSnapshot(
+            group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts, feedParts: state.feedParts)
         let give = give
         shelf.run { files in
             let isStored: Bool

@@ -31,7 +31,7 @@ extension SnapshotFiles {
     /// Retention has let go of what came before this part.
     package mutating func retain(from part: UInt64, group: UInt32) {
         try? archive.letGo(before: part, group: group)
-        retained[group] = part
+        if part >= ArchiveName.firstFeedPart { retainedFeed[group] = part } else { retained[group] = part }
     }
 
     /// The first of these that is missing: nil where none is, or the disk does not say.

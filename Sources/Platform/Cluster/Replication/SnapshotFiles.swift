@@ -9,12 +9,16 @@ public struct GroupSnapshot: Sendable, Equatable {
     public let state: [UInt8]
     /// The parts of the archive without which the state is not whole.
     public let parts: Range<UInt64>
+    public let feedParts: Range<UInt64>
 
-    public init(group: UInt32, mark: SnapshotMark, state: [UInt8], parts: Range<UInt64>) {
+    public init(
+        group: UInt32, mark: SnapshotMark, state: [UInt8], parts: Range<UInt64>, feedParts: Range<UInt64> = 0..<0
+    ) {
         self.group = group
         self.mark = mark
         self.state = state
         self.parts = parts
+        self.feedParts = feedParts
     }
 
     var storedMark: StoredMark { StoredMark(index: mark.index, term: mark.term) }
@@ -37,6 +41,7 @@ public struct SnapshotFiles {
     package var archive: ArchiveStore
     /// The first part of a group that retention has not let go, as last heard.
     var retained: [UInt32: UInt64] = [:]
+    var retainedFeed: [UInt32: UInt64] = [:]
     /// Groups of which a part was needed and could not be read.
     var lacking: Set<UInt32> = []
     /// One transfer a group; a newer one replaces it.
@@ -54,6 +59,7 @@ public struct SnapshotFiles {
         header.write(snapshot.mark)
         var parts = ByteWriter()
         snapshot.parts.encode(into: &parts)
+        snapshot.feedParts.encodeTrailing(into: &parts)
         let writer = try store.write(
             group: snapshot.group, mark: snapshot.storedMark, configuration: header.bytes, callerHeader: parts.bytes)
         try writer.append(snapshot.state)
@@ -74,12 +80,15 @@ public struct SnapshotFiles {
         }
         var state: [UInt8] = []
         while let block = try reader.next() { state += block }
-        return GroupSnapshot(group: group, mark: full, state: state, parts: try Self.parts(of: reader))
+        let parts = try Self.parts(of: reader)
+        return GroupSnapshot(group: group, mark: full, state: state, parts: parts.entities, feedParts: parts.feed)
     }
 
-    private static func parts(of reader: SnapshotReader) throws(SnapshotError) -> Range<UInt64> {
+    private static func parts(
+        of reader: SnapshotReader
+    ) throws(SnapshotError) -> (entities: Range<UInt64>, feed: Range<UInt64>) {
         var header = ByteReader(reader.callerHeader)
-        do { return try Range(from: &header) } catch {
+        do { return try (Range(from: &header), Range(trailing: &header)) } catch {
             throw .damaged("group \(reader.group) at index \(reader.mark.index): \(error)")
         }
     }
@@ -88,6 +97,7 @@ public struct SnapshotFiles {
     package mutating func forget(group: UInt32) {
         receivers.removeValue(forKey: group)?.receiver.discard()
         retained[group] = nil
+        retainedFeed[group] = nil
         lacking.remove(group)
         // What stays holds committed state and takes room, no more.
         do { try store.forget(group: group) } catch {}
@@ -119,13 +129,15 @@ public struct SnapshotFiles {
         let reader = try store.read(group: group, mark: mark)
         defer { reader.close() }
         // The state says what belongs to it, not the folder: a new replica must not take over what this one has lost.
-        let parts = try Self.parts(of: reader).clamped(to: (retained[group] ?? 0)..<UInt64.max)
+        let stored = try Self.parts(of: reader)
+        let parts = stored.entities.clamped(to: (retained[group] ?? 0)..<UInt64.max)
+        let feedParts = stored.feed.clamped(to: (retainedFeed[group] ?? 0)..<UInt64.max)
         do throws(ArchiveError) {
             if let part = place.part {
                 let piece = try archive.piece(holding: part, group: group, at: offset)
                 return SnapshotPiece(
-                    shard: ShardID(group), mark: mark, file: piece.name, parts: parts, total: piece.total,
-                    offset: offset, bytes: piece.bytes)
+                    shard: ShardID(group), mark: mark, file: piece.name, parts: parts, feedParts: feedParts,
+                    total: piece.total, offset: offset, bytes: piece.bytes)
             }
         } catch {
             lacking.insert(group)
@@ -134,7 +146,7 @@ public struct SnapshotFiles {
         let total = try store.size(group: group, mark: mark)
         guard offset < total else { throw .misplaced(expected: total) }
         return SnapshotPiece(
-            shard: ShardID(group), mark: mark, parts: parts, total: total, offset: offset,
+            shard: ShardID(group), mark: mark, parts: parts, feedParts: feedParts, total: total, offset: offset,
             bytes: try store.piece(group: group, mark: mark, at: offset, count: LogLimits.snapshotBlockBytes))
     }
 
@@ -187,7 +199,12 @@ public struct SnapshotFiles {
         do throws(ArchiveError) {
             // What waits in memory would not be there after a crash.
             try archive.settle(group: piece.shard.number)
-            return try archive.missing(group: piece.shard.number, of: piece.parts).map { SnapshotPlace(part: $0) }
+            for parts in [piece.parts, piece.feedParts] {
+                if let part = try archive.missing(group: piece.shard.number, of: parts) {
+                    return SnapshotPlace(part: part)
+                }
+            }
+            return nil
         } catch { throw .archive(error) }
     }
 }

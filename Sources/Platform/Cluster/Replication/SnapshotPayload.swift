@@ -31,20 +31,21 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
     package let file: ArchiveName?
     /// Parts of the archive that belong to the state, whether the sender has them or not.
     package let parts: Range<UInt64>
+    package let feedParts: Range<UInt64>
     /// Bytes of the whole file.
     package let total: UInt64
     package let offset: UInt64
     package let bytes: [UInt8]
 
     package init(
-        shard: ShardID, mark: StoredMark, file: ArchiveName? = nil, parts: Range<UInt64> = 0..<0, total: UInt64,
-        offset: UInt64,
-        bytes: [UInt8]
+        shard: ShardID, mark: StoredMark, file: ArchiveName? = nil, parts: Range<UInt64> = 0..<0,
+        feedParts: Range<UInt64> = 0..<0, total: UInt64, offset: UInt64, bytes: [UInt8]
     ) {
         self.shard = shard
         self.mark = mark
         self.file = file
         self.parts = parts
+        self.feedParts = feedParts
         self.total = total
         self.offset = offset
         self.bytes = bytes
@@ -59,6 +60,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
         writer.writeVariable(total)
         writer.writeVariable(offset)
         writer.write(bytes: bytes)
+        feedParts.encodeTrailing(into: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -69,6 +71,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
         total = try reader.readVariable()
         offset = try reader.readVariable()
         bytes = try reader.readBytes()
+        feedParts = try Range(trailing: &reader)
     }
 }
 
@@ -127,6 +130,13 @@ extension Range<UInt64> {
         let (lower, upper) = (try reader.readVariable(), try reader.readVariable())
         guard lower <= upper else { throw .unknownTag("range", Int(clamping: upper)) }
         self = lower..<upper
+    }
+
+    /// Encodes the last field of a message. An empty range takes no bytes, which is the encoding of format 23.
+    func encodeTrailing(into writer: inout ByteWriter) { if !isEmpty { encode(into: &writer) } }
+
+    init(trailing reader: inout ByteReader) throws(WireError) {
+        self = reader.remaining == 0 ? 0..<0 : try Range(from: &reader)
     }
 }
 

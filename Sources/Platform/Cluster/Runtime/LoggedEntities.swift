@@ -20,6 +20,14 @@ package enum LoggedEntities {
         try ShardRecord(decoding: bytes).notices
     }
 
+    /// Returns the notices that belong in the event feed, given all the records of a shard in order.
+    package static func feedNotices(inLog records: [[UInt8]]) throws -> [Notice] {
+        let recent = try records.map { try ShardRecord(decoding: $0) }.drop { record in
+            if case .format(let format) = record.cause { format < .v24 } else { true }
+        }
+        return recent.flatMap(\.notices).filter { $0.audience == .topic }
+    }
+
     /// The state of each entity, as its own kind writes it.
     package static func states(inSnapshot bytes: [UInt8]) throws(WireError) -> [(entity: EntityID, state: [UInt8])] {
         var reader = ByteReader(bytes)

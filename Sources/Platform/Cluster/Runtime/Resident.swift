@@ -81,6 +81,7 @@ extension ShardCore {
         resendStalled(at: clock)
         ticks += 1
         giveUpOldOrphans()
+        expireFeed(at: clock)
         // Shards take turns: all at once would hold up their loop, and every offer on it.
         if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { putIdleToRest() }
         guard ticks % Self.ticksBeforeRest == 0 else { return }

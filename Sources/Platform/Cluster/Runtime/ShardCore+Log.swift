@@ -182,7 +182,7 @@ extension ShardCore {
         state.apply(record, index: index, map: settings.map, planted: isLeading ? nil : settings.planted)
         checkState(since: before)
         for kept in record.kept { overlay.requests[kept.key.scope] = nil }
-        if !record.notices.isEmpty { effects.append(.notices(index: index, record.notices)) }
+        if !record.notices.isEmpty { publish(record.notices, index: index) }
         state.archive.letGo(at: state.time, settings.retention)
         if let part = state.archive.endPart(of: settings.archivePartBytes, at: state.time) {
             effects.append(.archive(part))

@@ -6,6 +6,7 @@ struct SnapshotInSlices {
     let index: UInt64
     /// Of the archive, then.
     let parts: Range<UInt64>
+    let feedParts: Range<UInt64>
     var writer: ByteWriter
     /// Entities to come, ascending.
     var left: ArraySlice<EntityID>
@@ -29,7 +30,8 @@ extension ShardCore {
         state.encode(into: &writer)
         let known = cells.compactMap { $0.value.isCommitted ? $0.key : nil }.sorted()
         writer.writeCount(known.count)
-        return SnapshotInSlices(index: index, parts: state.archive.parts, writer: writer, left: known[...])
+        return SnapshotInSlices(
+            index: index, parts: state.archive.parts, feedParts: state.feed.parts, writer: writer, left: known[...])
     }
 
     /// Writes the next slice; behind the last one the log gets it all.
@@ -39,7 +41,8 @@ extension ShardCore {
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
         if slices.left.isEmpty {
-            return log.snapshot(CommittedState(bytes: slices.writer.bytes, parts: slices.parts), slices.index)
+            let state = CommittedState(bytes: slices.writer.bytes, parts: slices.parts, feedParts: slices.feedParts)
+            return log.snapshot(state, slices.index)
         }
         self.slices = slices
         effects.append(.goOn)

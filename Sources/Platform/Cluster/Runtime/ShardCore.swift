@@ -6,7 +6,7 @@ enum ShardEffect {
     case stream(to: ShardID, StreamPayload)
     case mark(to: ShardID, MarkPayload)
     case soft(Outgoing)
-    case notices(index: UInt64, [Notice])
+    case notices(index: UInt64, [Notice], retained: [UInt8])
     /// A part of the archive has ended: it is to be written before the log is cut.
     case archive(ArchivePart)
     /// The notices up to this index will not come any more.
@@ -42,6 +42,8 @@ final class ShardCore {
         /// Bytes after which a part of the archive ends; the same on every replica.
         var archivePartBytes = 256 << 10
         var retention = ArchiveRetention()
+        var feedPartBytes = 256 << 10
+        var feedRetention = Span.seconds(7 * 86_400)
         /// Entries between two comparisons of the replicas' states.
         var checkEvery: UInt64 = 4_096
         var sealer: any Sealer = NoSealer()
@@ -115,6 +117,7 @@ final class ShardCore {
     var state = ShardState()
     /// Parts of the archive that have ended and that no file holds yet, the oldest first.
     var unwritten: [ArchivePart] = []
+    var unwrittenFeed: [ArchivePart] = []
     var cells: [EntityID: Resident] = [:]
     /// Entities that may go to rest: used since the last look, and used before.
     var warm: Set<EntityID> = []
@@ -223,9 +226,9 @@ final class ShardCore {
     private func objection(to decision: CellDecision, of cell: EntityCell, keeping answer: Int) -> CallError? {
         let size = decision.events.count + answer + decision.loggedBytes
         guard size <= settings.requestBytes else { return .tooLarge(bytes: UInt64(size)) }
-        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit else {
-            return .notExecuted(.overloaded)
-        }
+        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit,
+            decision.notices.isEmpty || unwrittenFeed.count < Self.unwrittenFeedLimit
+        else { return .notExecuted(.overloaded) }
         // A leader applies its events as values. Bytes that nobody reads would end every replica, at every start.
         return cell.kind.areReadable(decision.events) ? nil : .malformed("what it would log cannot be read again")
     }

@@ -11,6 +11,8 @@ struct ShardRecord: WireValue, Equatable {
         case peer(ShardID, epoch: UInt64)
         /// The version floor has risen: later records may use this format.
         case format(FormatVersion)
+        /// Feed events older than this time expire.
+        case feedExpiry(before: Instant)
     }
 
     struct Change: WireValue, Equatable {
@@ -111,6 +113,10 @@ struct ShardRecord: WireValue, Equatable {
         case .format(let format):
             writer.write(UInt8(3))
             writer.write(format)
+        case .feedExpiry(let cutoff):
+            writer.require(.v24)
+            writer.write(UInt8(4))
+            writer.write(cutoff)
         }
         writer.write(marks)
         writer.write(trims)
@@ -132,6 +138,7 @@ struct ShardRecord: WireValue, Equatable {
         case 1: cause = .work
         case 2: cause = .peer(ShardID(try reader.read(UInt32.self)), epoch: try reader.read(UInt64.self))
         case 3: cause = .format(try reader.read())
+        case 4: cause = .feedExpiry(before: try reader.readInstant())
         case let tag: throw .unknownTag("record cause", Int(tag))
         }
         marks = try reader.readList()

@@ -12,13 +12,19 @@ struct ShardState {
     var streams = ShardStreams()
     var requests = RequestTable()
     var archive = ShardArchive()
+    /// Empty below format 24.
+    var feed = ShardFeed()
 
     /// Takes in what a record says beside its changes of entities.
     mutating func apply(_ record: ShardRecord, index: UInt64, map: ShardMap, planted: PlantedBug?) {
         self.index = index
         time = max(time, record.time)
         if case .genesis(let epoch) = record.cause { self.epoch = epoch }
-        if case .format(let format) = record.cause { self.format = format }
+        if case .format(let format) = record.cause {
+            if self.format < .v24 { feed.expiredIndex = index }
+            self.format = format
+        }
+        if case .feedExpiry(let cutoff) = record.cause { feed.expire(before: cutoff, at: time) }
         streams.apply(record, map: map, planted: planted)
         for item in record.archived { archive.add(item.content, of: item.entity, at: record.time) }
         requests.forget(record.forgotten)
@@ -36,6 +42,7 @@ extension ShardState {
         writer.write(streams)
         writer.write(requests)
         writer.write(archive)
+        if format >= .v24 { writer.write(feed) }
     }
 
     init(fromSnapshot reader: inout ByteReader, index: UInt64) throws(WireError) {
@@ -50,6 +57,7 @@ extension ShardState {
         streams = try reader.read()
         requests = try reader.read()
         archive = try reader.read()
+        if format >= .v24 { feed = try reader.read() }
     }
 }
 

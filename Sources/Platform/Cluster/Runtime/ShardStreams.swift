@@ -78,7 +78,7 @@ struct ShardStreams {
             epochs[shard] = epoch
             // What left without this epoch was refused.
             rewind(shard)
-        case .genesis, .work, .format: break
+        case .genesis, .work, .format, .feedExpiry: break
         }
         if planted != .markNotInEntry { for mark in record.marks { marks[mark.shard] = mark.sequence } }
         for trim in record.trims { outboxes[trim.shard]?.drop(upTo: trim.sequence) }

@@ -7,7 +7,7 @@ package import Primitives
 package enum PayloadForm: CaseIterable, Sendable {
     case call, reply, stream, mark, raft, beat, snapshotPiece, snapshotAnswer, question, events, record
     /// Answers to questions of nodes.
-    case archivedEntry, archivePiece, streamProgress
+    case archivedEntry, archivePiece, streamProgress, feedReply
 
     /// The form that a frame of this type carries; nil where it has one of its own target.
     package init?(_ type: FrameType) {
@@ -51,6 +51,7 @@ package enum PayloadForm: CaseIterable, Sendable {
             try ArchivedEntry(from: &reader).encode(into: &writer)
             return writer.bytes
         case .archivePiece: return try ArchivePiece(decoding: bytes).encoded
+        case .feedReply: return try FeedReply(decoding: bytes).encoded
         case .streamProgress: return try StreamProgress(decoding: bytes).encoded
         }
     }

@@ -77,7 +77,7 @@ struct ArchiveDirectory: Equatable {
 
 extension Array {
     /// The first place from which on `condition` holds; it holds for all behind the first for which it does.
-    fileprivate func firstPlace(where condition: (Element) -> Bool) -> Int {
+    package func firstPlace(where condition: (Element) -> Bool) -> Int {
         var (low, high) = (0, count)
         while low < high {
             let middle = (low + high) / 2

@@ -5,6 +5,10 @@
 public struct ArchiveName: Sendable, Hashable, Comparable {
     static let partsPerMerge: UInt64 = 8
     static let highestLevel: UInt8 = 4
+    /// A file is deleted only when all its parts have expired, so the feed's files stay smaller.
+    private static let highestFeedLevel: UInt8 = 3
+    /// Parts from this number on hold the group's event feed. Lower ones hold the entries of its entities.
+    public static let firstFeedPart: UInt64 = 1 << 48
     static let folder = "archive"
     private static let suffix = ".arc"
 
@@ -21,12 +25,20 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
 
     private static func parts(of level: UInt8) -> UInt64 { 1 << (3 * UInt64(level)) }
 
+    /// Whether the file belongs to the event feed.
+    public var isFeed: Bool { first >= Self.firstFeedPart }
+
+    /// The parts as tools show them: those of the feed count from 0, too.
+    public var displayedParts: Range<UInt64> {
+        isFeed ? parts.lowerBound - Self.firstFeedPart..<parts.upperBound - Self.firstFeedPart : parts
+    }
+
     /// The parts in it.
     public var parts: Range<UInt64> { first..<first + Self.parts(of: level) }
 
     /// The file that this one and its neighbours become; nil on the highest level.
     var merged: ArchiveName? {
-        guard level < Self.highestLevel else { return nil }
+        guard level < (isFeed ? Self.highestFeedLevel : Self.highestLevel) else { return nil }
         return ArchiveName(level: level + 1, first: first - first % Self.parts(of: level + 1))
     }
 

@@ -5,6 +5,8 @@ public struct ArchiveReader {
 
     private let disk: any Disk
     private var known: [UInt32: [ArchiveName: ArchiveFile]] = [:]
+    /// The feed file of each group that was read last.
+    private var feedFiles: [UInt32: ArchiveFile] = [:]
     /// Blocks read since the beginning.
     public private(set) var blocksRead = 0
 
@@ -17,13 +19,37 @@ public struct ArchiveReader {
     public mutating func newest(
         _ limit: Int, of owner: String, before place: ArchivePlace = .end, group: UInt32, parts: Range<UInt64>
     ) throws(ArchiveError) -> [ArchivedEntry] {
-        // Files are merged beside this: then they are looked up again.
-        for _ in 0..<3 {
-            do throws(ArchiveError) { return try find(limit, owner, place, group, parts) } catch .disk(.notFound) {
-                continue
+        try Self.retrying { () throws(ArchiveError) in try find(limit, owner, place, group, parts) }
+    }
+
+    /// Returns the feed entries after log index `index`, oldest first, up to the end of the first one's block.
+    /// - Parameter part: the part that has the first of them.
+    public mutating func feedBlock(
+        after index: UInt64, part: UInt64, group: UInt32
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        try Self.retrying { () throws(ArchiveError) in
+            let names = try ArchiveStore.names(on: disk, group: group)
+            guard let name = names.first(where: { $0.parts.contains(part) }) else { throw .missing(part: part) }
+            let file = try ArchiveFile(disk, name, in: group, known: feedFiles[group])
+            feedFiles[group] = file
+            let blocks = file.directory.blocks
+            for number in max(0, blocks.firstPlace { $0.place.number > index } - 1)..<blocks.count {
+                blocksRead += 1
+                let entries = try file.block(number, on: disk).filter { $0.place.number > index }
+                if !entries.isEmpty { return entries }
             }
+            return []
         }
-        return try find(limit, owner, place, group, parts)
+    }
+
+    /// Repeats a read whose file a concurrent merge has replaced.
+    private static func retrying(
+        _ read: () throws(ArchiveError) -> [ArchivedEntry]
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        for _ in 0..<3 {
+            do throws(ArchiveError) { return try read() } catch .disk(.notFound) { continue }
+        }
+        return try read()
     }
 
     private mutating func find(

@@ -190,9 +190,11 @@ public struct ArchiveStore {
         }
     }
 
-    /// Removes the files that hold nothing but parts before this one.
+    /// Removes the files that hold nothing but parts before this one. The feed and the entities' parts expire separately.
     public func letGo(before part: UInt64, group: UInt32) throws(ArchiveError) {
-        try remove(Self.all(on: disk, group: group).filter { $0.parts.upperBound <= part }, group: group)
+        let isFeed = part >= ArchiveName.firstFeedPart
+        let expired = try Self.all(on: disk, group: group).filter { $0.isFeed == isFeed && $0.parts.upperBound <= part }
+        try remove(expired, group: group)
     }
 
     /// Somebody has found a file damaged: it is kept under another name, and its parts are missing from now on.
