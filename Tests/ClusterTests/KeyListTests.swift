@@ -14,7 +14,7 @@ import Testing
         let found = Keys()
         let node = cluster.node(NodeID("n1"))
         for number in 0..<cluster.map.shardCount {
-            node.submitList(.queue, after: "", limit: 100, on: ShardID(number)) { result in
+            node.submitList(.queue, after: "", .init(limit: 100), on: ShardID(number)) { result in
                 if case .success(.typed(let list)) = result { found.take((list as? KeyList)?.keys ?? []) }
                 if case .success(.bytes(let bytes)) = result { found.take((try? KeyList(decoding: bytes))?.keys ?? []) }
             }

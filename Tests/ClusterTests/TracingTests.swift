@@ -83,7 +83,7 @@ import Testing
     @Test func `a list is told of by each shard that it asks`() {
         let cluster = TestCluster(nodes: 2)
         for number in 0..<cluster.map.shardCount {
-            cluster.node(n1).submitList(.queue, after: "", limit: 1, on: ShardID(number), trace: trace) { _ in }
+            cluster.node(n1).submitList(.queue, after: "", .init(limit: 1), on: ShardID(number), trace: trace) { _ in }
         }
         cluster.settle()
         #expect(cluster.traced.map(\.call.shard).sorted() == (0..<cluster.map.shardCount).map { ShardID($0) })

@@ -59,7 +59,7 @@ struct TestServer: Sendable {
         own.requestLimit = requestLimit
         let server = APIServer(
             own, system: system,
-            follower: follower, conversations: InspectingLister(system: system),
+            follower: follower,
             tokens: try TokenVerifier(keySet: try key.publicKeySet()), group: group,
             executor: { CallerExecutor(loop: NIOEntityLoop($0)) }, logger: logger,
             listening: { portSource.yield($0?.port ?? 0) }, beforeClosing: beforeClosing)
@@ -119,28 +119,4 @@ struct TestFailure: Error, CustomStringConvertible {
 /// One node needs no links.
 final class SilentTransport: Transport {
     func send(_ frame: Frame, to peer: NodeID, on linkClass: LinkClass) -> Bool { false }
-}
-
-/// Finds the conversations in the node's shards, and reads each as anybody would.
-struct InspectingLister: ConversationLister {
-    let system: TandemSystem
-
-    func list(limit: Int, after: ConversationID?) async throws -> [ConversationView] {
-        let count = system.node.settings.map.groups(on: system.node.id).count
-        let (stream, source) = AsyncStream.makeStream(of: [ConversationID].self)
-        system.node.inspect { inspection in
-            source.yield(
-                inspection.entities.compactMap { id, entity in
-                    (entity as? ConversationState)?.work == nil ? nil : ConversationID(id.key)
-                })
-        }
-        var ids: [ConversationID] = []
-        var iterator = stream.makeAsyncIterator()
-        for _ in 0..<count { ids += await iterator.next() ?? [] }
-        var views: [ConversationView] = []
-        for id in ids.sorted().filter({ id in after.map { id > $0 } ?? true }).prefix(limit) {
-            if let view = try await system.conversation(id).view() { views.append(view) }
-        }
-        return views
-    }
 }

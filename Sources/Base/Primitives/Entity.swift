@@ -164,6 +164,8 @@ public protocol Entity: Sendable {
     static var companyTime: Span { get }
     /// True where the state is that of a new one again: nobody keeps it.
     var isGone: Bool { get }
+    /// The terms under which the shard's index lists this entity.
+    var indexTerms: [IndexTerm] { get }
     init(key: String)
     static func freshSoft() -> Soft
 
@@ -191,6 +193,7 @@ extension Entity {
     public static var isLogged: Bool { true }
     public static var rests: Bool { false }
     public var isGone: Bool { false }
+    public var indexTerms: [IndexTerm] { [] }
     /// Short enough for the eyes of whoever watches.
     public static var companyTime: Span { .milliseconds(20) }
 }

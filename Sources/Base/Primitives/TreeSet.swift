@@ -22,6 +22,9 @@ public struct TreeSet<Element: Comparable & Sendable>: Sendable, Equatable {
 
     @inlinable public func contains(_ element: Element) -> Bool { map[element] != nil }
 
+    /// Returns the smallest element that is not below `element`.
+    @inlinable public func first(from element: Element) -> Element? { map.first(from: element)?.key }
+
     /// The first element, in order, that fulfils a condition.
     @inlinable public func first(where isWanted: (Element) -> Bool) -> Element? {
         map.first { element, _ in isWanted(element) }?.key

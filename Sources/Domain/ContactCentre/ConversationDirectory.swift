@@ -1,5 +1,5 @@
 public import Cluster
-internal import Primitives
+public import Primitives
 public import Routing
 
 /// Lists conversations over all shards: keys first, then each conversation from its own log.
@@ -8,9 +8,11 @@ public struct ConversationDirectory: Sendable {
 
     public init(system: TandemSystem) { self.system = system }
 
-    /// In order of their ids, behind `after`.
-    public func list(limit: Int, after: ConversationID?) async throws -> [ConversationView] {
-        let keys = try await system.node.keys(of: .conversation, after: after?.key ?? "", limit: limit)
+    /// Returns candidates in the order of their ids; the caller checks that each one matches.
+    /// - Returns: fewer than `limit` only at the end of the list.
+    public func list(matching query: IndexQuery, limit: Int, after: ConversationID?) async throws -> [ConversationView]
+    {
+        let keys = try await system.node.keys(of: .conversation, matching: query, after: after?.key ?? "", limit: limit)
         var views: [String: ConversationView] = [:]
         try await withThrowingTaskGroup(of: ConversationView?.self) { group in
             for key in keys {

@@ -76,7 +76,7 @@ public struct AssembledNode: Sendable {
             .init(
                 host: configuration.http.endpoint.host, port: configuration.http.endpoint.port,
                 tls: credentials.https, version: Self.version, zones: { TimeZones.offsets(of: $0) }),
-            system: system, follower: follower, conversations: ConversationDirectory(system: system),
+            system: system, follower: follower,
             tokens: credentials.verifier, group: entityLoops,
             executor: { CallerExecutor(loop: NIOEntityLoop($0)) }, logger: logger,
             beforeClosing: { [drain = Drain(node: node, logger: logger)] in await drain.run() })

@@ -111,6 +111,7 @@ struct Counted<E: Entity>: Entity {
     private let key: String
     private(set) var state: E
     var isGone: Bool { state.isGone }
+    var indexTerms: [IndexTerm] { state.indexTerms }
 
     init(key: String) { self.init(key, E(key: key)) }
 

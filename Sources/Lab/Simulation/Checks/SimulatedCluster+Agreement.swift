@@ -31,6 +31,9 @@ extension SimulatedCluster {
         private(set) var difference: String?
 
         func take(_ digest: ShardDigest, of node: NodeID) {
+            if !digest.hasCorrectIndexes {
+                difference = "indexes: those of shard \(digest.shard) on \(node) do not match its entities"
+            }
             guard let other = known[digest.shard]?[digest.index] else {
                 known[digest.shard, default: [:]][digest.index] = (digest.hash, node)
                 return

@@ -1,3 +1,4 @@
+import ContactCentre
 internal import JSONDocuments
 import Primitives
 import Routing
@@ -35,24 +36,32 @@ enum ConversationListRoute {
         }
         let members = try await CustomerGroup(of: customer, services)?.members.map(\.id) ?? []
         try await services.accesses.note(.conversations, of: members, by: request, services)
-        return try await page(request, services) {
+        var query = IndexQuery()
+        query.require(anyOf: members.map(IndexTerm.customer))
+        return try await page(request, services, matching: query) {
             $0.created >= from && $0.work.identification.customer.map(members.contains) ?? false
         }
     }
 
-    /// A page of those that are meant, as far as the principal may see them.
+    /// Returns a page of the conversations that pass the filters and that the principal may see.
+    /// - Parameter query: must match every conversation that `isMeant` accepts.
     static func page(
-        _ request: APIRequest, _ services: APIServices, shown show: (ConversationBody) -> JSONValue = { $0.body },
+        _ request: APIRequest, _ services: APIServices, matching query: IndexQuery = IndexQuery(),
+        shown show: (ConversationBody) -> JSONValue = { $0.body },
         where isMeant: (ConversationView) -> Bool
     ) async throws -> APIAnswer {
         let paging = Paging(request)
+        let query = narrowed(query, by: request)
+        let directory = ConversationDirectory(system: services.system)
         let began = services.now
         var items: [JSONValue] = []
         var last = paging.after
         var scanned = 0
         var isOver = false
         scan: while scanned < scanLimit, !isOver {
-            let views = try await services.conversations.list(limit: batch, after: last.map { ConversationID($0) })
+            // Most candidates match, so the first batch is just long enough to show whether the list continues.
+            let batch = scanned == 0 ? paging.limit + 1 : Self.batch
+            let views = try await directory.list(matching: query, limit: batch, after: last.map { ConversationID($0) })
             isOver = views.count < batch
             for (index, view) in views.enumerated() {
                 scanned += 1
@@ -66,6 +75,25 @@ enum ConversationListRoute {
         }
         let cursor = isOver ? nil : last.map { JSONValue.text($0) }
         return APIAnswer(200, .fields(["items": .list(items), "nextCursor": cursor, "asOf": .time(began)]))
+    }
+
+    /// Adds the clauses for the filters that ``item(_:_:_:)`` checks.
+    private static func narrowed(_ query: IndexQuery, by request: APIRequest) -> IndexQuery {
+        var query = query
+        switch request.query["state"] {
+        case nil: query.require(anyOf: [.open, .ended])
+        case "ended": query.require(.ended)
+        case "new", "scheduled", "waiting", "alerting": query.require(.unowned)
+        default: query.require(.open)
+        }
+        if let queue = request.query["queue"] { query.require(.queue(QueueID(queue))) }
+        if let name = request.query["externalId"] { query.require(.externalID(name)) }
+        // A conversation learns of its live ticket's offers only when an agent connects.
+        if let agent = request.query["agent"] { query.require(anyOf: [.agent(AgentID(agent)), .unowned]) }
+        if let divisions = request.principal.divisions {
+            query.require(anyOf: divisions.union([""]).map(IndexTerm.division))
+        }
+        return query
     }
 
     private static func item(

@@ -1,6 +1,7 @@
 import Cluster
 import ContactCentre
 internal import JSONDocuments
+import Primitives
 import Routing
 
 /// Work items: queued, offered and finished like conversations (routing-semantics 5).
@@ -155,7 +156,11 @@ enum WorkItemRoutes {
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let (query, queues) = (request.query, queues(request.principal, services))
-        return try await ConversationListRoute.page(request, services, shown: show) { view in
+        var terms = IndexQuery(.workItem)
+        if query["includeTerminated"] != "true" { terms.require(.open) }
+        if let assignee = query["assignee"] { terms.require(.agent(AgentID(assignee))) }
+        if let tag = query["externalTag"] { terms.require(.externalID(tag)) }
+        return try await ConversationListRoute.page(request, services, matching: terms, shown: show) { view in
             guard view.work.media == .workitem, view.ended == nil || query["includeTerminated"] == "true" else {
                 return false
             }

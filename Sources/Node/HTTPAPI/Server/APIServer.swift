@@ -61,7 +61,6 @@ public struct APIServer: Service {
     /// - Parameters:
     ///   - system: the node that calls go through; started before ``run()``.
     ///   - follower: this node's copy of the configuration.
-    ///   - conversations: lists the conversations of all shards.
     ///   - tokens: checks bearer tokens.
     ///   - group: event loops for the connections; stays the caller's.
     ///   - executor: runs the tasks of a loop's connections on that loop, and lets it get to its sockets between them.
@@ -69,7 +68,7 @@ public struct APIServer: Service {
     ///   - beforeClosing: done in a graceful shutdown after the listener has closed; connections are served meanwhile.
     public init(
         _ settings: Settings, system: TandemSystem, follower: CentreFollower,
-        conversations: any ConversationLister, tokens: TokenVerifier, group: any EventLoopGroup,
+        tokens: TokenVerifier, group: any EventLoopGroup,
         executor: @escaping @Sendable (any EventLoop) -> any TaskExecutor, logger: Logger,
         listening: @escaping @Sendable (SocketAddress?) async -> Void = { _ in },
         beforeClosing: @escaping @Sendable () async -> Void = {}
@@ -83,8 +82,8 @@ public struct APIServer: Service {
         let testClock = system.node.world.entityClock as? TestClock
         routes = APIRoutes.all + (testClock.map { TestClockRoutes(clock: $0).routes } ?? [])
         services = APIServices(
-            system: system, follower: follower, configuration: ConfigurationMirror(system: system),
-            conversations: conversations, tokens: tokens, version: settings.version,
+            system: system, follower: follower, configuration: ConfigurationMirror(system: system), tokens: tokens,
+            version: settings.version,
             zones: settings.zones, started: system.node.world.clock.now, feeds: EventFeeds(), logger: logger,
             document: OpenAPIDocument.make(routes, version: settings.version))
     }

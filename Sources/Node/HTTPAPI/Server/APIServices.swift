@@ -11,7 +11,6 @@ struct APIServices: Sendable {
     let system: TandemSystem
     let follower: CentreFollower
     let configuration: ConfigurationMirror
-    let conversations: any ConversationLister
     let tokens: TokenVerifier
     let version: String
     /// What is known of a time zone by its IANA name.

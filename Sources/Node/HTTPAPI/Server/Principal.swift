@@ -8,7 +8,7 @@ struct Principal: Sendable {
     private(set) var roles: Set<Role>
     let expires: Instant
     /// Nil for all divisions.
-    private let divisions: Set<String>?
+    let divisions: Set<String>?
 
     /// A division of this name in a token stands for all.
     static let allDivisions = "*"

@@ -116,9 +116,10 @@ extension ClusterNode: TransportDelegate {
                         return core.refuse(slot, .notExecuted(.expired))
                     }
                     if frame.method == KeyList.question {
-                        var reader = ByteReader(payload.command)
-                        let limit = (try? reader.readCount(each: 0)) ?? 0
-                        return core.list(payload.entity.kind, after: payload.entity.key, limit: limit, slot: slot)
+                        guard let request = try? KeyList.Request(decoding: payload.command) else {
+                            return core.refuse(slot, .malformed("the list request cannot be decoded"))
+                        }
+                        return core.list(payload.entity.kind, after: payload.entity.key, request, slot: slot)
                     }
                     core.request(payload.entity, input, key: payload.key, slot: slot, at: now)
                 }

@@ -7,6 +7,27 @@ public struct KeyList: EntityMessage, Equatable {
     /// Keys in one answer.
     public static let limit = 1_000
 
+    /// A node of format 23 sends only the limit. It ignores a query that it receives, and returns all keys.
+    package struct Request: WireValue, Equatable {
+        let limit: Int
+        let query: IndexQuery
+
+        package init(limit: Int, query: IndexQuery = IndexQuery()) {
+            self.limit = min(max(0, limit), KeyList.limit)
+            self.query = query
+        }
+
+        package func encode(into writer: inout ByteWriter) {
+            writer.writeCount(limit)
+            if !query.clauses.isEmpty { writer.write(query) }
+        }
+
+        package init(from reader: inout ByteReader) throws(WireError) {
+            let limit = try reader.readCount(each: 0)
+            self.init(limit: limit, query: reader.remaining > 0 ? try reader.read() : IndexQuery())
+        }
+    }
+
     public let keys: [String]
 
     public init(keys: [String]) { self.keys = keys }
@@ -16,7 +37,6 @@ public struct KeyList: EntityMessage, Equatable {
     /// The first keys behind `after`.
     static func select(from keys: some Sequence<EntityID>, kind: EntityKind, after: String, limit: Int) -> KeyList {
         var first: [String] = []
-        let limit = min(max(0, limit), Self.limit)
         for id in keys where id.kind == kind && id.key > after {
             if first.count == limit, let last = first.last, id.key > last { continue }
             first.insert(id.key, at: first.insertionIndex(of: id.key))
@@ -28,22 +48,28 @@ public struct KeyList: EntityMessage, Equatable {
 
 extension ClusterNode {
     /// The first keys of a kind behind `after`, over all shards: scatter, then merge in byte order.
+    /// - Parameter query: narrows the result, which can still contain keys that do not match.
     /// - Throws: ``CallError`` when a shard does not answer; nothing changed.
-    public func keys(of kind: EntityKind, after: String, limit: Int) async throws -> [String] {
+    public func keys(
+        of kind: EntityKind, matching query: IndexQuery = IndexQuery(), after: String, limit: Int
+    ) async throws -> [String] {
+        let request = KeyList.Request(limit: limit, query: query)
         var all: [String] = []
         try await withThrowingTaskGroup(of: [String].self) { group in
             for shard in kind == .keys ? [settings.map.keyStore] : settings.map.shards {
-                group.addTask { try await self.keys(of: kind, after: after, limit: limit, on: shard) }
+                group.addTask { try await self.keys(of: kind, after: after, request, on: shard) }
             }
             for try await some in group { all += some }
         }
         return Array(all.sorted().prefix(limit))
     }
 
-    private func keys(of kind: EntityKind, after: String, limit: Int, on shard: ShardID) async throws -> [String] {
+    private func keys(
+        of kind: EntityKind, after: String, _ request: KeyList.Request, on shard: ShardID
+    ) async throws -> [String] {
         let answer: CallAnswer = try await withUnsafeThrowingContinuation { continuation in
             let trace = CallContext.current.trace
-            submitList(kind, after: after, limit: limit, on: shard, trace: trace) { result in
+            submitList(kind, after: after, request, on: shard, trace: trace) { result in
                 continuation.resume(with: result.mapError { $0 as any Error })
             }
         }
@@ -55,7 +81,7 @@ extension ClusterNode {
     }
 
     package func submitList(
-        _ kind: EntityKind, after: String, limit: Int, on shardID: ShardID, trace: TraceContext = .none,
+        _ kind: EntityKind, after: String, _ list: KeyList.Request, on shardID: ShardID, trace: TraceContext = .none,
         complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
     ) {
         guard let leader = leader(of: shardID) else { return complete(.failure(.notExecuted(.notConnected))) }
@@ -63,16 +89,14 @@ extension ClusterNode {
             let question = CommandInput.bytes(method: KeyList.question, [])
             let complete = traced(trace, question, to: EntityID(kind, after), on: shardID, complete)
             return shard.enter { shard in
-                shard.input { core, _ in core.list(kind, after: after, limit: limit, slot: .local(complete)) }
+                shard.input { core, _ in core.list(kind, after: after, list, slot: .local(complete)) }
             }
         }
         let deadline = world.clock.now + .seconds(2)
         guard let request = calls.begin(.init(peer: leader, deadline: deadline, complete: complete)) else {
             return complete(.failure(.notExecuted(.overloaded)))
         }
-        var command = ByteWriter()
-        command.writeCount(limit)
-        let payload = CallPayload.encode(entity: EntityID(kind, after), command: command.bytes)
+        let payload = CallPayload.encode(entity: EntityID(kind, after), command: list.encoded)
         let frame = Frame(
             .call, method: KeyList.question, request: request, shard: shardID, remainingMilliseconds: 2_000,
             trace: trace, payload: payload)

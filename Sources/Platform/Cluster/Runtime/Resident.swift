@@ -91,6 +91,7 @@ extension ShardCore {
     }
 
     private func putIdleToRest() {
+        refreshIndexes()
         for id in cooling where !warm.contains(id) {
             guard let cell = awake(id) else { continue }
             guard cell.isAtRest else {

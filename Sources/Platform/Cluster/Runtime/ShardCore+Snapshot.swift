@@ -62,12 +62,15 @@ extension ShardCore {
     var digest: ShardDigest {
         var slices = sliced(through: state.index)
         write(into: &slices, bytes: .max, entities: .max)
-        return ShardDigest(shard: settings.id, index: state.index, hash: StableHash.of(slices.writer.bytes))
+        return ShardDigest(
+            shard: settings.id, index: state.index, hash: StableHash.of(slices.writer.bytes),
+            hasCorrectIndexes: hasCorrectIndexes())
     }
 
     /// A committed event is about to change an entity.
     func willChange(_ entity: EntityID) {
         if isChecked { stateHash.touch(entity) }
+        markIndexStale(entity)
         guard let first = slices?.left.first, entity >= first, slices?.early[entity] == nil,
             let cell = awake(entity), cell.isCommitted
         else { return }
@@ -83,12 +86,14 @@ extension ShardCore {
         for id in cells.keys.sorted() { forget(id) }
         stateHash = StateHash()
         checks = []
+        indexes = ShardIndexes()
         for _ in 0..<count {
             let id: EntityID = try reader.read()
             guard let cell = cell(id) else { throw .unknownTag("entity kind of a snapshot", Int(id.kind.rawValue)) }
             let bytes = try reader.readBytes()
             try cell.restore(bytes, key: id.key)
             arm(id, cell)
+            indexes.update(id, from: [], to: cell.committed.indexTerms)
             if cell.isAtRest { cells[id] = .resting(cell.kind, bytes) }
             stateHash.add(id, bytes, isAtRest: cell.isAtRest)
         }

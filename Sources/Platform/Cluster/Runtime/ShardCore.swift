@@ -119,6 +119,7 @@ final class ShardCore {
     var unwritten: [ArchivePart] = []
     var unwrittenFeed: [ArchivePart] = []
     var cells: [EntityID: Resident] = [:]
+    var indexes = ShardIndexes()
     /// Entities that may go to rest: used since the last look, and used before.
     var warm: Set<EntityID> = []
     var cooling: Set<EntityID> = []
@@ -245,13 +246,6 @@ final class ShardCore {
         let same = kept.body == key.body
         release(.reply(slot, same ? .success(.bytes(kept.reply)) : .failure(.keyReused)), after: kept.number)
         return true
-    }
-
-    /// The first keys of a kind behind `after`.
-    func list(_ kind: EntityKind, after: String, limit: Int, slot: ReplySlot) {
-        guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
-        let keys = KeyList.select(from: cells.keys, kind: kind, after: after, limit: limit)
-        answer(.reply(slot, .success(.typed(keys))))
     }
 
     /// A call that is not taken up; nothing about the state is said, so it need not wait.

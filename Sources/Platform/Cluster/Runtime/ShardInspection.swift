@@ -31,6 +31,7 @@ public struct ShardDigest: Sendable, Hashable {
     /// The last record taken in.
     public let index: UInt64
     public let hash: UInt64
+    public let hasCorrectIndexes: Bool
 }
 
 /// A replica that holds something else than its leader did after the same record.

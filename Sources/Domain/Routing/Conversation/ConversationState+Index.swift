@@ -1,0 +1,33 @@
+public import Primitives
+
+/// The terms by which conversations and work items are listed.
+extension IndexTerm {
+    public static let open = IndexTerm("open")
+    public static let ended = IndexTerm("ended")
+    /// Open, and no agent is connected.
+    public static let unowned = IndexTerm("unowned")
+    public static let workItem = IndexTerm("work item")
+    /// Open, with a callback.
+    public static let openCallback = IndexTerm("open callback")
+
+    public static func queue(_ id: QueueID) -> IndexTerm { IndexTerm("queue", id.key) }
+    public static func division(_ name: String) -> IndexTerm { IndexTerm("division", name) }
+    public static func customer(_ id: CustomerID) -> IndexTerm { IndexTerm("customer", id.key) }
+    public static func externalID(_ id: String) -> IndexTerm { IndexTerm("external id", id) }
+    /// The agent has a segment or started the conversation. Offers of the live ticket are known only to its queue.
+    public static func agent(_ id: AgentID) -> IndexTerm { IndexTerm("agent", id.key) }
+}
+
+extension ConversationState {
+    public var indexTerms: [IndexTerm] {
+        guard let work else { return [] }
+        var terms: [IndexTerm] = [isOpen ? .open : .ended, .queue(work.queue), .division(work.division)]
+        if isOpen, owner == nil { terms.append(.unowned) }
+        if isOpen, work.callback != nil { terms.append(.openCallback) }
+        if work.media == .workitem { terms.append(.workItem) }
+        if let customer = work.identification.customer { terms.append(.customer(customer)) }
+        if let name = work.externalID { terms.append(.externalID(name)) }
+        let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy].compactMap(\.self)
+        return terms + agents.map(IndexTerm.agent)
+    }
+}
