@@ -10,6 +10,11 @@ extension ConversationTurn {
         guard state.canForget else { return take(.view) }
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
+        if context.format >= .v24 {
+            notice("conversation.erased", [])
+            let report = ErasureCommand.conversationErased(state.id, division: work.division)
+            outgoing.append(.logged(report, to: ErasureState.id.key))
+        }
         return .done
     }
 

@@ -2,7 +2,7 @@ public import Primitives
 
 /// A wish to forget customers, and how far that is.
 public struct Erasure: Sendable, Equatable, WireValue {
-    public enum Stage: UInt8, Sendable, CustomStringConvertible {
+    public enum Stage: UInt8, WireValue, CustomStringConvertible {  // wire: since=23
         /// What entities know of them is being taken away.
         case erasing = 0
         /// No entity knows them; what disks hold from before is being removed. A late word of a conversation may bring one back:
@@ -22,7 +22,7 @@ public struct Erasure: Sendable, Equatable, WireValue {
         }
 
         /// Whether nodes have still something to do.
-        fileprivate var isPending: Bool { self == .erasing || self == .purging }
+        public var isPending: Bool { self == .erasing || self == .purging }
     }
 
     public static let customerLimit = CustomerState.mergedLimit + 1
@@ -33,13 +33,20 @@ public struct Erasure: Sendable, Equatable, WireValue {
     public fileprivate(set) var stage = Stage.erasing
     /// Conversations with them that go on: they are waited for.
     public fileprivate(set) var openConversations: UInt64 = 0
-    /// When the last stage began.
+    /// When the last stage began, or a participant last confirmed.
     public fileprivate(set) var changed: Instant
     /// A stage that began later has a higher one, in the whole list.
     public fileprivate(set) var step: UInt64
 
     fileprivate init(_ number: UInt64, _ customers: [CustomerID], at time: Instant) {
         (self.number, self.customers, asked, changed, step) = (number, customers, time, time, number)
+    }
+
+    /// Returns the id of an erasure in the API and in events.
+    public static func name(of number: UInt64) -> String { "erasure-\(number)" }
+
+    public static func number(named name: String) -> UInt64? {
+        name.hasPrefix("erasure-") ? UInt64(name.dropFirst(8)) : nil
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -75,12 +82,11 @@ public struct ErasureState: Entity, Equatable {
     public static func freshSoft() -> Soft { Soft() }
     /// There is one list.
     public static let id = EntityID(.erasures, "all")
-    /// Erasures under way at once.
+    /// The most erasures that are pending or wait for a participant.
     public static let pendingLimit = 5_000
     /// Of those with which the nodes are through, the last ones.
     private static let limits: [Erasure.Stage: Int] = [.awaitingBackup: 10_000, .done: 1_000]
-    fileprivate static let limit = pendingLimit + limits.values.reduce(0, +)
-    private static let version: UInt8 = 1
+    static let limit = pendingLimit + limits.values.reduce(0, +)
 
     /// The last number that was given, to an erasure or to a stage of one.
     private var last: UInt64 = 0
@@ -88,37 +94,78 @@ public struct ErasureState: Entity, Equatable {
     private var erasures: [Erasure] = []
     /// Whose entities had not forgotten by this number may be in the backups' file of keys; nil: there is no such file.
     private var backedUp: UInt64?
+    private var participants: [ErasureParticipant] = []
 
     public init(key: String) {}
 
     public func nextDue(soft: Soft) -> Instant? { nil }
 
     private var pending: [Erasure] { erasures.filter(\.stage.isPending) }
+    private var unconfirmed: Set<UInt64> { Set(participants.flatMap(\.unconfirmed)) }
 
     public func decide(
         _ command: ErasureCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<ErasureState> {
         switch command {
-        case .pending: return Decision(ErasureReply(pending))
-        case .find(let number): return Decision(ErasureReply(erasures.filter { $0.number == number }))
+        case .pending: return Decision(ErasureReply(pending, participants: participants))
+        case .find(let number):
+            let awaited = participants.filter { $0.unconfirmed.contains(number) }
+            return Decision(ErasureReply(erasures.filter { $0.number == number }, participants: awaited))
         case .ask(let customers):
             if let known = pending.first(where: { $0.customers == customers }) {
                 return Decision(ErasureReply([known]))
             }
-            guard pending.count < Self.pendingLimit else { return Decision(ErasureReply([])) }
+            guard pending.count + unconfirmed.count < Self.pendingLimit else { return Decision(ErasureReply([])) }
             let next = Erasure(last + 1, customers, at: context.now)
             return Decision(ErasureReply([next]), events: [.asked(customers)])
         case .note(let number, let stage, let open):
             guard let known = pending.first(where: { $0.number == number }),
                 known.stage != stage || known.openConversations != open
             else { return Decision(ErasureReply([])) }
-            return Decision(ErasureReply([]), events: [.noted(number, stage, openConversations: open)])
+            let purged = Notice(
+                "erasure.purged", of: Self.id, at: context.now,
+                [
+                    .init("erasure", .text(Erasure.name(of: number))),
+                    .init("customers", .list(known.customers.map(\.key))),
+                ])
+            return Decision(
+                ErasureReply([]), events: [.noted(number, stage, openConversations: open)],
+                notices: stage == .done && context.format >= .v24 ? [purged] : [])
         case .readKeys:
             return Decision(ErasureReply(erasures, last: last), events: backedUp == nil ? [.backedUp(last)] : [])
         case .wroteKeys(let number):
             guard let backedUp, backedUp <= number, number <= last else { return Decision(ErasureReply([])) }
             return Decision(ErasureReply([], last: number), events: number == backedUp ? [] : [.backedUp(number)])
+        case .register(let id, let owner):
+            return context.format >= .v24 ? register(id, owner: owner) : Decision(ErasureReply([]))
+        case .unregister(let id):
+            let known = participants.filter { $0.id == id }
+            return Decision(ErasureReply([], participants: known), events: known.isEmpty ? [] : [.unregistered(id)])
+        case .confirm(let number, let id, let owner): return confirm(number, participant: id, owner: owner)
+        case .conversationErased(let conversation, let division):
+            let notice = Notice(
+                "erasure.conversationErased", of: Self.id, division: division, at: context.now,
+                [.init("conversation", .text(conversation.key))])
+            return Decision(ErasureReply([]), notices: [notice])
         }
+    }
+
+    private func register(_ id: String, owner: String) -> Decision<ErasureState> {
+        let known = participants.filter { $0.id == id }
+        guard known.isEmpty, participants.count < ErasureParticipant.limit else {
+            return Decision(ErasureReply([], participants: known))
+        }
+        return Decision(
+            ErasureReply([], participants: [ErasureParticipant(id: id, owner: owner)]),
+            events: [.registered(id, owner: owner)])
+    }
+
+    private func confirm(_ number: UInt64, participant id: String, owner: String) -> Decision<ErasureState> {
+        let known = participants.filter { $0.id == id }
+        let isAwaited = known.contains { $0.owner == owner && $0.unconfirmed.contains(number) }
+        return Decision(
+            ErasureReply(erasures.filter { $0.number == number }, participants: known),
+            events: isAwaited ? [.confirmed(number, participant: id)] : [])
     }
 
     public mutating func apply(_ event: ErasureEvent, at time: Instant) {
@@ -132,6 +179,12 @@ public struct ErasureState: Entity, Equatable {
             let isInBackups = erasures[place].step > backedUp ?? .max
             begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: place, time)
             erasures[place].openConversations = open
+            for index in participants.indices where stage == .done { participants[index].unconfirmed.append(number) }
+        case .registered(let id, let owner): participants.append(ErasureParticipant(id: id, owner: owner))
+        case .unregistered(let id):
+            release(unconfirmed, from: id, at: time)
+            participants.removeAll { $0.id == id }
+        case .confirmed(let number, let id): release([number], from: id, at: time)
         case .backedUp(let number):
             backedUp = number
             for place in erasures.indices where erasures[place].stage == .awaitingBackup {
@@ -139,9 +192,18 @@ public struct ErasureState: Entity, Equatable {
             }
         }
         for (stage, limit) in Self.limits where erasures.count > limit {
-            let oldest = Set(erasures.filter { $0.stage == stage }.dropLast(limit).map(\.number))
+            let oldest = Set(erasures.filter { $0.stage == stage }.dropLast(limit).map(\.number)).subtracting(
+                unconfirmed)
             erasures.removeAll { oldest.contains($0.number) }
         }
+    }
+
+    /// Ends the wait of these erasures for one participant.
+    private mutating func release(_ numbers: Set<UInt64>, from id: String, at time: Instant) {
+        guard let participant = participants.firstIndex(where: { $0.id == id }) else { return }
+        let released = numbers.intersection(participants[participant].unconfirmed)
+        participants[participant].unconfirmed.removeAll(where: released.contains)
+        for index in erasures.indices where released.contains(erasures[index].number) { erasures[index].changed = time }
     }
 
     private mutating func begin(_ stage: Erasure.Stage, at place: Int, _ time: Instant) {
@@ -151,131 +213,18 @@ public struct ErasureState: Entity, Equatable {
     }
 
     public func encodeState(into writer: inout ByteWriter) {
-        writer.write(Self.version)
+        writer.write(UInt8(participants.isEmpty ? 1 : 2))
         writer.writeVariable(last)
         writer.write(erasures)
         writer.write(optional: backedUp)
+        if !participants.isEmpty { writer.write(participants) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        try reader.readStateVersion(of: Self.kind, newest: Self.version)
+        let version = try reader.readStateVersion(of: Self.kind, newest: 2)
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()
-    }
-}
-
-public enum ErasureCommand: EntityCommand, Equatable {
-    /// Those for which nodes have still something to do.
-    case pending
-    case find(UInt64)
-    /// Answered with the one that is under way, where the same was asked before; with none where too many are.
-    case ask([CustomerID])
-    /// How far the nodes are with one.
-    case note(UInt64, Erasure.Stage, openConversations: UInt64)
-    /// Keys are about to leave the cluster, or have come from outside; answered with all erasures, and the last number that was given.
-    case readKeys
-    /// The keys that were read at this number have taken the place of all older ones. Answered with no number where newer ones
-    /// were written before: the file may have lost them.
-    case wroteKeys(UInt64)
-
-    public typealias Reply = ErasureReply
-    public static var kind: EntityKind { .erasures }
-    public static var method: UInt16 { 10 }
-    public var isRead: Bool {
-        switch self {
-        case .pending, .find: true
-        case .ask, .note, .readKeys, .wroteKeys: false
-        }
-    }
-    public var isRepeatable: Bool { isRead || self == .readKeys }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .pending: writer.write(UInt8(1))
-        case .find(let number):
-            writer.write(UInt8(2))
-            writer.writeVariable(number)
-        case .ask(let customers):
-            writer.write(UInt8(3))
-            writer.write(customers)
-        case .note(let number, let stage, let open):
-            writer.write(UInt8(4))
-            writer.writeVariable(number)
-            writer.write(stage.rawValue)
-            writer.writeVariable(open)
-        case .readKeys: writer.write(UInt8(5))
-        case .wroteKeys(let number):
-            writer.write(UInt8(6))
-            writer.writeVariable(number)
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 1: self = .pending
-        case 2: self = .find(try reader.readVariable())
-        case 3: self = .ask(try reader.readList(limit: Erasure.customerLimit))
-        case 4:
-            self = .note(
-                try reader.readVariable(), try readCase(Erasure.Stage.self, from: &reader),
-                openConversations: try reader.readVariable())
-        case 5: self = .readKeys
-        case 6: self = .wroteKeys(try reader.readVariable())
-        case let tag: throw .unknownTag("erasure command", Int(tag))
-        }
-    }
-}
-
-public enum ErasureEvent: WireValue, Equatable {
-    case asked([CustomerID])
-    case noted(UInt64, Erasure.Stage, openConversations: UInt64)
-    /// The backups' file of keys has nobody whose entities had forgotten by this number, and may have anybody else.
-    case backedUp(UInt64)
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .asked(let customers):
-            writer.write(UInt8(1))
-            writer.write(customers)
-        case .noted(let number, let stage, let open):
-            writer.write(UInt8(2))
-            writer.writeVariable(number)
-            writer.write(stage.rawValue)
-            writer.writeVariable(open)
-        case .backedUp(let number):
-            writer.write(UInt8(3))
-            writer.writeVariable(number)
-        }
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        switch try reader.read(UInt8.self) {
-        case 1: self = .asked(try reader.readList(limit: Erasure.customerLimit))
-        case 2:
-            self = .noted(
-                try reader.readVariable(), try readCase(Erasure.Stage.self, from: &reader),
-                openConversations: try reader.readVariable())
-        case 3: self = .backedUp(try reader.readVariable())
-        case let tag: throw .unknownTag("erasure event", Int(tag))
-        }
-    }
-}
-
-public struct ErasureReply: EntityMessage, Equatable {
-    public let erasures: [Erasure]
-    /// For who reads or writes keys: nobody whose entities had forgotten by this number is among them.
-    public let last: UInt64?
-
-    public init(_ erasures: [Erasure], last: UInt64? = nil) { (self.erasures, self.last) = (erasures, last) }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(erasures)
-        writer.write(optional: last)
-    }
-
-    public init(from reader: inout ByteReader) throws(WireError) {
-        erasures = try reader.readList(limit: ErasureState.limit)
-        last = try reader.readOptionalNumber()
+        if version >= 2 { participants = try reader.readList(limit: ErasureParticipant.limit) }
     }
 }

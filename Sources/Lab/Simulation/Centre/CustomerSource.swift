@@ -87,9 +87,20 @@ final class CustomerSource: @unchecked Sendable {
                 .wroteKeys(number),
             ]
             calls.call(commands[Int(dice.pick(0...(hasBackups ? 5 : 3)))], on: ErasureState.id, key: key()) { _ in }
+            takePart(inErasure: number)
         case 12: copy(customer)
         default: visit(customer)
         }
+    }
+
+    /// Acts as a system that confirms erasures, once the cluster's format allows it.
+    private func takePart(inErasure number: UInt64) {
+        let nodes = centre.cluster.alive
+        guard !nodes.isEmpty, nodes.allSatisfy({ $0.format >= .v24 }) else { return }
+        let commands: [ErasureCommand] = [
+            .register("crm", owner: "crm"), .confirm(number, participant: "crm", owner: "crm"), .unregister("crm"),
+        ]
+        for command in commands where dice.chance(600) { calls.call(command, on: ErasureState.id, key: key()) { _ in } }
     }
 
     private func change(_ customer: CustomerID, _ profile: CustomerProfile, _ identifiers: [CustomerIdentifier]) {

@@ -43,40 +43,42 @@ extension CustomerRoutes {
         services.logger.notice(
             "a customer is to be forgotten",
             metadata: ["tandem.customer": "\(text)", "tandem.by": "\(request.principal.subject)"])
-        return APIAnswer(202, view(await progress(of: erasure, services))).with(
-            "Location", "\(Route.base)/cluster/operations/\(name(of: erasure.number))")
+        return APIAnswer(202, await progress(of: erasure, services)).with(
+            "Location", "\(Route.base)/cluster/operations/\(Erasure.name(of: erasure.number))")
     }
 
     /// Waits until the customer is gone, so that whoever reads next finds nobody; not for conversations that go on.
     /// The wish is committed, so no failure here is one of the request.
-    private static func progress(of asked: Erasure, _ services: APIServices) async -> Erasure {
+    private static func progress(of asked: Erasure, _ services: APIServices) async -> JSONValue {
         let end = services.realNow + erasingPatience
-        var erasure = asked
+        var (erasure, awaiting) = (asked, [ErasureParticipant]())
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
             try? await Task.sleep(for: erasingPause)
             let reply = try? await services.call(until: end) {
                 try await services.system.erasures.perform(.find(asked.number))
             }
             guard let later = reply?.erasures.first else { break }
-            erasure = later
+            (erasure, awaiting) = (later, reply?.participants ?? [])
         }
-        return erasure
+        return view(erasure, awaiting: awaiting)
     }
-
-    private static func name(of number: UInt64) -> String { "erasure-\(number)" }
 
     /// The operation of this name; nil for names of others.
     static func erasure(_ name: String, _ services: APIServices) async throws -> JSONValue? {
-        guard name.hasPrefix("erasure-"), let number = UInt64(name.dropFirst(8)) else { return nil }
-        return try await services.system.erasures.perform(.find(number)).erasures.first.map(view)
+        guard let number = Erasure.number(named: name) else { return nil }
+        let reply = try await services.system.erasures.perform(.find(number))
+        return reply.erasures.first.map { view($0, awaiting: reply.participants) }
     }
 
-    private static func view(_ erasure: Erasure) -> JSONValue {
+    private static func view(_ erasure: Erasure, awaiting: [ErasureParticipant]) -> JSONValue {
         .fields([
-            "id": .text(name(of: erasure.number)), "kind": "erasure", "state": .text("\(erasure.stage)"),
+            "id": .text(Erasure.name(of: erasure.number)), "kind": "erasure",
+            "state": .text(awaiting.isEmpty ? "\(erasure.stage)" : "awaitingApplications"),
+            "awaiting": awaiting.isEmpty ? nil : .list(awaiting.map { .text($0.id) }),
             "customers": .list(erasure.customers.map { .text($0.key) }),
             "openConversations": .integer(Int64(clamping: erasure.openConversations)),
-            "createdAt": .time(erasure.asked), "endedAt": erasure.stage == .done ? .time(erasure.changed) : nil,
+            "createdAt": .time(erasure.asked),
+            "endedAt": erasure.stage == .done && awaiting.isEmpty ? .time(erasure.changed) : nil,
         ])
     }
 

@@ -107,8 +107,9 @@ extension Schema {
         [
             .required("id", anyText), .required("kind", .choice(["erasure"])),
             .required(
-                "state", .choice(["erasing", "purging", "awaitingBackup", "done"]),
-                "Entities forget; then disks do; then the file of keys that goes with the backups, where there is one."),
+                "state", .choice(["erasing", "purging", "awaitingApplications", "awaitingBackup", "done"]),
+                "In order: entities, disks, registered participants, and the backups' key file if there is one."),
+            .optional("awaiting", .list(anyText), "The participants that have yet to confirm."),
             .required("customers", .list(anyText), "All who were merged."),
             .required("openConversations", count, "Those are waited for."), .required("createdAt", .time),
             .optional("endedAt", .time),

@@ -15,6 +15,7 @@ package enum APIRoutes {
             ConversationRoutes.explanations, [ConversationRoutes.secondMedium], ConversationRoutes.messages,
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
             ConversationRoutes.names, CustomerRoutes.ofConversation, [AuditRoutes.route],
+            ErasureParticipantRoutes.routes,
             WorkItemRoutes.routes + [WorkItemRoutes.batch],
             EventRoutes.routes, [FeedRoute.route],
             ClusterRoutes.routes,

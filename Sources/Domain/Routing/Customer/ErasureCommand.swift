@@ -1,0 +1,64 @@
+public import Primitives
+
+public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
+    /// Returns the erasures that the nodes still work on, and all participants.
+    case pending  // wire: tag=1
+    /// Returns an erasure with the participants that it waits for.
+    case find(UInt64)  // wire: tag=2 0.as=varint
+    /// Starts an erasure, or returns the pending one for the same customers. Returns none if too many are in progress.
+    case ask([CustomerID])  // wire: tag=3 0.limit=Erasure.customerLimit
+    /// Records the nodes' progress.
+    // wire: tag=4 0.as=varint openConversations.as=varint
+    case note(UInt64, Erasure.Stage, openConversations: UInt64)
+    /// Records that keys are about to leave the cluster, or have come from outside. Returns all erasures and the last number.
+    case readKeys  // wire: tag=5
+    /// Records that the keys read at this number have replaced all older ones. Returns no number if newer keys were
+    /// written before, because the file may have lost them.
+    case wroteKeys(UInt64)  // wire: tag=6 0.as=varint
+    /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.
+    case register(String, owner: String)  // wire: tag=7 since=24
+    /// Removes a participant, which releases the erasures that wait for it. Returns it, if it existed.
+    case unregister(String)  // wire: tag=8 since=24
+    /// Records a confirmation if it comes from the participant's owner. Returns the participant and the erasure.
+    case confirm(UInt64, participant: String, owner: String)  // wire: tag=9 since=24 0.as=varint
+    /// Sent by an erased conversation. The list publishes it, which orders it before the erasure's `purged` event.
+    case conversationErased(ConversationID, division: String)  // wire: tag=10 since=24
+
+    public typealias Reply = ErasureReply
+    public static var kind: EntityKind { .erasures }
+    public static var method: UInt16 { 10 }
+    public var isRead: Bool {
+        switch self {
+        case .pending, .find: true
+        default: false
+        }
+    }
+    public var isRepeatable: Bool {
+        switch self {
+        case .readKeys, .register, .confirm: true
+        default: isRead
+        }
+    }
+}
+
+public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
+    case asked([CustomerID])  // wire: tag=1 0.limit=Erasure.customerLimit
+    // wire: tag=2 0.as=varint openConversations.as=varint
+    case noted(UInt64, Erasure.Stage, openConversations: UInt64)
+    /// The backups' key file lacks every customer whose entities were erased by this number, and may hold any other.
+    case backedUp(UInt64)  // wire: tag=3 0.as=varint
+    case registered(String, owner: String)  // wire: tag=4 since=24
+    case unregistered(String)  // wire: tag=5 since=24
+    case confirmed(UInt64, participant: String)  // wire: tag=6 since=24 0.as=varint
+}
+
+public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
+    public let erasures: [Erasure]  // wire: limit=ErasureState.limit
+    /// For readers and writers of keys: the keys lack every customer whose entities were erased by this number.
+    public let last: UInt64?
+    public var participants: [ErasureParticipant] = []  // wire: since=24 limit=ErasureParticipant.limit
+
+    public init(_ erasures: [Erasure], last: UInt64? = nil, participants: [ErasureParticipant] = []) {
+        (self.erasures, self.last, self.participants) = (erasures, last, participants)
+    }
+}

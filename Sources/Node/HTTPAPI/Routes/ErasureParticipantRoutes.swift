@@ -1,0 +1,109 @@
+import Cluster
+import ContactCentre
+internal import JSONDocuments
+import Logging
+import Primitives
+import Routing
+
+/// The systems outside the cluster that must confirm each erasure.
+enum ErasureParticipantRoutes {
+    private static let path = "\(Route.base)/erasure-participants"
+    private static let participant = Schema.object(
+        "ErasureParticipant",
+        [
+            .required("id", .identifier),
+            .required("owner", Schema.anyText, "The subject of the token that registered it."),
+            .required("unconfirmed", .list(.identifier), "The erasures that wait for it, oldest first."),
+        ])
+
+    static let routes = [
+        Route(
+            method: "GET", template: path, summary: "List the systems that must confirm erasures",
+            roles: [.admin, .compliance],
+            answers: [
+                .init(
+                    status: 200, note: "All participants.",
+                    schema: .object("ErasureParticipantList", [.required("items", .list(participant))]))
+            ], handler: list),
+        Route(
+            method: "PUT", template: "\(path)/{id}", summary: "Make erasures wait for a system's confirmation",
+            roles: [.admin, .integration], body: .empty,
+            answers: [.init(status: 200, note: "The new or existing registration.", schema: participant)],
+            handler: register),
+        Route(
+            method: "DELETE", template: "\(path)/{id}", summary: "Stop waiting for a system's confirmation",
+            roles: [.admin], answers: [.init(status: 204, note: "No erasure waits for it any more.", schema: nil)],
+            handler: unregister),
+        Route(
+            method: "POST", template: "\(path)/{id}/confirm", summary: "Confirm that a system has erased its data",
+            roles: [.admin, .integration],
+            body: .json(.object("ErasureConfirmation", [.required("erasure", .identifier, "The operation's id.")])),
+            answers: [.init(status: 204, note: "The erasure does not wait for this system.", schema: nil)],
+            handler: confirm),
+    ]
+
+    private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let participants = try await services.system.erasures.perform(.pending).participants
+        return APIAnswer(200, ["items": .list(participants.map(view))])
+    }
+
+    private static func register(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let (id, owner) = (try id(request, services), request.principal.subject)
+        guard request.principal.sees(division: Principal.allDivisions) else {
+            throw Problem.forbidden("A participant needs a token for all divisions, because erasures span them")
+        }
+        let reply = try await services.system.erasures.perform(.register(id, owner: owner))
+        guard let participant = reply.participants.first else {
+            throw Problem.conflict("There can be at most \(ErasureParticipant.limit) erasure participants")
+        }
+        guard participant.owner == owner else { throw Problem.conflict("Another subject has registered '\(id)'") }
+        return APIAnswer(200, view(participant))
+    }
+
+    private static func unregister(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let id = try id(request, services)
+        guard let removed = try await services.system.erasures.perform(.unregister(id)).participants.first else {
+            throw missing(id)
+        }
+        services.logger.notice(
+            "an erasure participant was unregistered",
+            metadata: [
+                "tandem.participant": "\(id)", "tandem.unconfirmed": "\(removed.unconfirmed.count)",
+                "tandem.by": "\(request.principal.subject)",
+            ])
+        return .noContent
+    }
+
+    private static func confirm(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let (id, owner) = (try id(request, services), request.principal.subject)
+        guard let number = request.body["erasure"]?.text.flatMap(Erasure.number(named:)) else {
+            throw Problem.invalid("/erasure", "must be the id of an erasure, such as erasure-1")
+        }
+        let reply = try await services.system.erasures.perform(.confirm(number, participant: id, owner: owner))
+        guard let participant = reply.participants.first else { throw missing(id) }
+        guard participant.owner == owner else {
+            throw Problem.forbidden("Only the subject that registered '\(id)' can confirm for it")
+        }
+        guard !reply.erasures.contains(where: \.stage.isPending) else {
+            throw Problem.conflict("The cluster may still find conversations; confirm after the event erasure.purged")
+        }
+        return .noContent
+    }
+
+    private static func id(_ request: APIRequest, _ services: APIServices) throws -> String {
+        try services.require(.v24, for: "the confirmation of erasures")
+        guard request.parameter("id").isIdentifier else {
+            throw Problem.malformed("A participant's id must be 1 to 64 letters, digits, '.', '_' or '-'")
+        }
+        return request.parameter("id")
+    }
+
+    private static func missing(_ id: String) -> Problem { .notFound("erasure participant '\(id)'") }
+
+    private static func view(_ participant: ErasureParticipant) -> JSONValue {
+        [
+            "id": .text(participant.id), "owner": .text(participant.owner),
+            "unconfirmed": .list(participant.unconfirmed.map { .text(Erasure.name(of: $0)) }),
+        ]
+    }
+}

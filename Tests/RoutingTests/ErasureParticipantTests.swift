@@ -1,0 +1,52 @@
+import Primitives
+import Routing
+import Testing
+
+@Suite struct ErasureParticipantTests {
+    private var list = Bench<ErasureState>("all")
+
+    private mutating func awaited(_ number: UInt64) -> [String] {
+        list.give(.find(number)).reply.participants.map(\.id)
+    }
+
+    @Test mutating func `a purged erasure waits until each participant has confirmed or is unregistered`() {
+        for id in ["apps", "crm"] { list.give(.register(id, owner: id)) }
+        list.give(.ask([Samples.zoe]))
+        #expect(list.give(.confirm(1, participant: "apps", owner: "apps")).events.isEmpty, "too early")
+        #expect(list.give(.note(1, .purging, openConversations: 0)).notices.isEmpty)
+        #expect(list.give(.note(1, .done, openConversations: 0)).notices.map(\.name) == ["erasure.purged"])
+        list.give(.register("late", owner: "late"))
+        #expect(list.give(.register("apps", owner: "crm")).reply.participants.map(\.owner) == ["apps"])
+        list.give(.confirm(1, participant: "apps", owner: "crm"))
+        #expect(awaited(1) == ["apps", "crm"])
+
+        list.give(.confirm(1, participant: "apps", owner: "apps"))
+        #expect(awaited(1) == ["crm"])
+        list.give(.unregister("crm"))
+        let released = list.now
+        #expect(awaited(1).isEmpty)
+        #expect(list.give(.find(1)).reply.erasures.map(\.changed) == [released])
+    }
+
+    @Test mutating func `the number of participants is limited, and without any the state has its released encoding`() {
+        let released = list.state.stateBytes
+        let ids = (0..<ErasureParticipant.limit).map { "p\($0)" }
+        for id in ids { list.give(.register(id, owner: "a")) }
+        #expect(list.give(.register("more", owner: "a")).reply.participants.isEmpty)
+        for id in ids { list.give(.unregister(id)) }
+        #expect(list.state.stateBytes == released)
+    }
+
+    @Test func `an unconfirmed erasure outlasts the limit on finished ones`() throws {
+        var (state, soft) = (ErasureState(key: "all"), ErasureState.freshSoft())
+        var context = DecisionContext(now: list.now, random: SeededRandom(seed: 1), shardCount: 1)
+        state.apply(.registered("apps", owner: "a"), at: list.now)
+        // Each erasure takes two numbers: its own, and that of its last stage.
+        for number in stride(from: 1 as UInt64, through: 2_009, by: 2) {
+            state.apply(.asked([Samples.zoe]), at: list.now)
+            state.apply(.noted(number, .done, openConversations: 0), at: list.now)
+            if number > 1 { state.apply(.confirmed(number, participant: "apps"), at: list.now) }
+        }
+        #expect([1, 3].map { state.decide(.find($0), soft: &soft, in: &context).reply.erasures.count } == [1, 0])
+    }
+}
