@@ -127,7 +127,7 @@ let package = Package(
         library(
             "Client", "OperatorCommands",
             ["APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", nio, nioPosix, arguments, yams]),
-        library("Client", "TandemSDK", ["APIClient", nio, nioPosix]),
+        library("Client", "TandemSDK", ["APIClient", "JSONDocuments", nio, nioPosix]),
         program("Client", "tandemctl", ["OperatorCommands"]),
 
         library("Lab", "Linearizability"),
@@ -155,17 +155,20 @@ let package = Package(
         library(
             "Apps", "AppCore",
             [
-                "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments", "Primitives",
+                "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments",
+                "Primitives",
                 hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
             ]),
         feature("Accounts", ["CArgon2", "Cryptography", nioPosix]),
         feature("Messaging", [hummingbird]),
         feature("Desktop", ["Messaging"]),
         feature("WebChat", ["Messaging"]),
+        feature("Webhooks", ["Cryptography"]),
         program(
             "Apps", "tandem-apps",
             [
-                "AppCore", "Accounts", "Messaging", "Desktop", "WebChat", "JSONDocuments", arguments, lifecycle,
+                "AppCore", "Accounts", "Messaging", "Desktop", "WebChat", "Webhooks", "JSONDocuments", arguments,
+                lifecycle,
                 logging, yams,
             ]),
 
@@ -265,7 +268,9 @@ let package = Package(
             swiftSettings: tests),
         .testTarget(
             name: "AppsTests",
-            dependencies: ["AppCore", "Database", "Messaging", "WebChat", "JSONDocuments", "Primitives", logging],
+            dependencies: [
+                "AppCore", "Database", "Messaging", "WebChat", "Webhooks", "JSONDocuments", "Primitives", logging,
+            ],
             swiftSettings: tests),
         .testTarget(name: "AcceptanceTests", dependencies: ["APIClient", "TandemSDK", nioPosix], swiftSettings: tests),
         // No tests of its own, so that it is optimized like what it is held against.

@@ -15,7 +15,7 @@ import Testing
     }
 
     private static func event(_ id: String) -> String {
-        "id: \(id)\nevent: e\ndata: {\"subject\":\"agent/\(id)\",\"time\":\"2026-01-31T08:00:00Z\"}\n\n"
+        "id: \(id)\nevent: e\ndata: {\"id\":\"\(id)\",\"type\":\"e\",\"subject\":\"agent/\(id)\",\"time\":\"2026-01-31T08:00:00Z\"}\n\n"
     }
 
     /// Two servers that share one script: the nth request to either gets the nth response, and later ones the last.

@@ -7,6 +7,7 @@ import pytest
 from support.browser import People, chromium
 from support.centre import Centre
 from support.processes import ROOT
+from support.receiver import Receiver
 from support.site import Site
 from support.stack import Stack
 
@@ -56,6 +57,12 @@ def other_centre(stack, site):
     """A second division, which must not see the first."""
     with Centre(stack, site.origin) as centre:
         yield centre
+
+
+@pytest.fixture
+def receiver(centre):
+    with Receiver(centre) as receiver:
+        yield receiver
 
 
 @pytest.fixture

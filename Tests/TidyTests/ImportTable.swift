@@ -56,7 +56,7 @@ enum ImportTable {
             "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc "
                 + "Synchronization"),
         "tandemctl": Row(6, "OperatorCommands"),
-        "TandemSDK": Row(5, "APIClient NIOCore NIOPosix Foundation Synchronization"),
+        "TandemSDK": Row(5, "APIClient JSONDocuments NIOCore NIOPosix Foundation Synchronization"),
         "CPostgres": Row(0, ""),
         "CArgon2": Row(0, ""),
         "CCurl": Row(0, ""),
@@ -67,14 +67,15 @@ enum ImportTable {
             7,
             "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
-                + "Foundation Synchronization"),
+                + "CCurl Foundation Synchronization"),
         "Accounts": Row(8, feature + " CArgon2 Cryptography NIOPosix"),
         "Messaging": Row(8, feature + " Hummingbird"),
         "Desktop": Row(9, feature + " Messaging"),
         "WebChat": Row(9, feature + " Messaging"),
+        "Webhooks": Row(8, feature + " Cryptography"),
         "tandem-apps": Row(
             10,
-            "AppCore Accounts Messaging Desktop WebChat JSONDocuments ArgumentParser ServiceLifecycle Logging Yams Foundation"
+            "AppCore Accounts Messaging Desktop WebChat Webhooks JSONDocuments ArgumentParser ServiceLifecycle Logging Yams Foundation"
         ),
         "tandem-lab": Row(
             6,

@@ -28,6 +28,9 @@ package enum Accounts: Feature {
         """
     ]
 
+    /// Users are staff, not customers.
+    package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
+
     package static func install(in registry: inout Registry, _ services: Services) async throws {
         let roles = ConfigurationStore<Role>(services)
         let sessions = Sessions(services, roles: roles)

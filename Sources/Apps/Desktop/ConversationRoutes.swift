@@ -36,7 +36,12 @@ struct ConversationRoutes: Sendable {
         try uploads.take(reader.user.id, now: call.services.now)
         let attachments = Attachments(call.services)
         let file = try await attachments.upload(call, owner: "user:\(reader.user.id)", client: reader.user.id)
-        try await attachments.link([file.id], to: reader.conversation)
+        do {
+            try await attachments.link([file.id], to: reader.conversation)
+        } catch let refusal as Problem {
+            try await call.services.database.transaction { try await attachments.deleteUnused(ids: [file.id], in: $0) }
+            throw refusal
+        }
         return file
     }
 }

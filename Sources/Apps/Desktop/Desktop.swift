@@ -20,6 +20,8 @@ package enum Desktop: Feature {
         """
     ]
 
+    package static func personalData(_ services: Services) -> (any PersonalData)? { DesktopData() }
+
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.add(ConfigurationStore<StandardResponse>(services))
         registry.routes += NoteRoutes.routes + ConversationRoutes().routes

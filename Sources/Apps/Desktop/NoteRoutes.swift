@@ -62,14 +62,17 @@ enum NoteRoutes {
     @Sendable private static func add(_ call: Call, _ reader: ConversationReader, _ note: NewNote) async throws -> Note
     {
         let (conversation, user) = (reader.conversation, reader.user)
-        let rows = try await call.services.database.query(
-            """
-            INSERT INTO notes (conversation, author, author_name, client_id, kind, text, time)
-            SELECT \(conversation), \(user.id), \(user.name), \(note.clientId), \(note.kind.rawValue), \(note.text), \(call.services.now)
-            WHERE (SELECT count(*) FROM notes WHERE conversation = \(conversation) AND client_id <> \(note.clientId))
-                < \(notesPerConversation)
-            ON CONFLICT (conversation, author, client_id) DO UPDATE SET client_id = excluded.client_id RETURNING *
-            """)
+        let rows = try await call.services.database.transaction { transaction in
+            try await ErasedConversations.refuse(conversation, in: transaction)
+            return try await transaction.query(
+                """
+                INSERT INTO notes (conversation, author, author_name, client_id, kind, text, time)
+                SELECT \(conversation), \(user.id), \(user.name), \(note.clientId), \(note.kind.rawValue), \(note.text), \(call.services.now)
+                WHERE (SELECT count(*) FROM notes WHERE conversation = \(conversation) AND client_id <> \(note.clientId))
+                    < \(notesPerConversation)
+                ON CONFLICT (conversation, author, client_id) DO UPDATE SET client_id = excluded.client_id RETURNING *
+                """)
+        }
         guard let row = rows.first else {
             throw Problem.conflict("A conversation can have at most \(notesPerConversation) notes.")
         }

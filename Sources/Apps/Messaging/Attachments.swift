@@ -61,6 +61,10 @@ package struct Attachments: Sendable {
             try await services.jobs.schedule(Self.discardKind, key: id, at: now + Self.unusedLifetime, in: transaction)
         }
         try await services.files.put(content, key: id)
+        guard try await !services.database.query("SELECT FROM files WHERE id = \(id)").isEmpty else {
+            try await services.jobs.schedule(Self.discardKind, key: id, at: now)
+            throw Problem.conflict("The sender's data was erased during the upload.")
+        }
         return StoredFile(id: id, name: name, contentType: type, size: content.count, url: Self.referencePrefix + id)
     }
 
@@ -81,8 +85,34 @@ package struct Attachments: Sendable {
     /// Lets the readers of a conversation read these files.
     package func link(_ ids: [String], to conversation: String) async throws {
         guard !ids.isEmpty else { return }
-        try await services.database.query(
-            "INSERT INTO conversation_files SELECT unnest(\(ids)::text[]), \(conversation) ON CONFLICT DO NOTHING")
+        try await services.database.transaction { transaction in
+            try await ErasedConversations.refuse(conversation, in: transaction)
+            try await transaction.query(
+                "INSERT INTO conversation_files SELECT unnest(\(ids)::text[]), \(conversation) ON CONFLICT DO NOTHING")
+        }
+    }
+
+    /// Deletes the files with these ids or owners that no conversation uses. The contents go before the commit, so that a
+    /// repetition after a failure still finds their rows.
+    package func deleteUnused(ids: [String] = [], owners: [String] = [], in transaction: Transaction) async throws {
+        let rows = try await transaction.query(
+            """
+            DELETE FROM files WHERE (id = ANY(\(ids)) OR owner = ANY(\(owners)))
+                AND NOT EXISTS (SELECT FROM conversation_files WHERE file = files.id) RETURNING id
+            """)
+        for id: String in try rows.map({ try $0.get("id") }) {
+            try await services.files.delete(id)
+            try await services.jobs.delete(Self.discardKind, keys: [id], in: transaction)
+        }
+    }
+
+    /// Returns the export query for the files of these owners that no conversation uses.
+    package static func exportUnused(owners: [String], limit: Int) -> SQL {
+        """
+        SELECT json_build_object('name', name, 'contentType', content_type, 'size', size, 'time', created_at) AS item
+        FROM files WHERE owner = ANY(\(owners)) AND NOT EXISTS (SELECT FROM conversation_files WHERE file = files.id)
+        ORDER BY created_at LIMIT \(limit)
+        """
     }
 
     /// Returns a file that belongs to `owner` or to one of `conversations`, in a form that a browser never runs.

@@ -35,8 +35,16 @@ package enum Messaging: Feature {
             customer bigint NOT NULL,
             agent bigint NOT NULL
         );
+        """,
         """
+        CREATE INDEX inbound_messages_by_conversation ON inbound_messages (conversation);
+        CREATE INDEX files_by_owner ON files (owner);
+        """,
     ]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? {
+        MessagingData(attachments: Attachments(services))
+    }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.jobs.append(Attachments(services).discardJob)

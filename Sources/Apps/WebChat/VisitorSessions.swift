@@ -21,16 +21,18 @@ struct VisitorSession: Sendable {
     let expiresAt: Date
 
     /// The owner of the files that the visitor uploads.
-    var fileOwner: String { "web:\(id)" }
+    var fileOwner: String { Self.fileOwner(id) }
     /// The topic on which a new conversation of the session is signalled.
     var topic: String { "visitor/\(id)" }
+
+    static func fileOwner(_ id: String) -> String { "web:\(id)" }
 }
 
 /// The tables of visitors' sessions.
 struct VisitorSessions: Sendable {
     /// A session ends this long after its last conversation did.
     private static let viewWindow: TimeInterval = 72 * 3_600
-    private static let expiryKind = "web-chat.expire"
+    static let expiryKind = "web-chat.expire"
 
     private let services: Services
 
@@ -94,12 +96,14 @@ struct VisitorSessions: Sendable {
     var expiryJob: JobKind {
         JobKind(Self.expiryKind, .atLeastOnce(attempts: 50)) { job in
             if let session = try await find(job.key) { return .again(at: session.expiresAt) }
-            try await services.database.transaction { transaction in
-                try await InboundMessages(channel: WebChat.channel, services).delete(thread: job.key, in: transaction)
-                try await transaction.query("DELETE FROM web_sessions WHERE id = \(job.key)")
-            }
+            try await services.database.transaction { try await delete(job.key, in: $0) }
             return .done
         }
+    }
+
+    func delete(_ id: String, in transaction: Transaction) async throws {
+        try await InboundMessages(channel: WebChat.channel, services).delete(thread: id, in: transaction)
+        try await transaction.query("DELETE FROM web_sessions WHERE id = \(id)")
     }
 
     private func load(_ id: String) async throws -> VisitorSession? {
@@ -115,17 +119,6 @@ struct VisitorSessions: Sendable {
                 details: try row.json("visitor"), conversations: try row.json("conversations"),
                 seenAt: try row.get("seen_at"),
                 heldAt: try row.optional("held_at"), expiresAt: try row.get("expires_at"))
-        }
-    }
-}
-
-extension TandemClient {
-    /// Returns nil if the cluster no longer has the conversation.
-    func conversationIfPresent(_ id: String) async throws -> Conversation? {
-        do {
-            return try await conversation(id)
-        } catch let error as TandemError where error.status == 404 {
-            return nil
         }
     }
 }

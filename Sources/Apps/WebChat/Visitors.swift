@@ -60,7 +60,8 @@ struct Visitors: Sendable {
         try requestsBySession.take(token.session, now: services.now)
         guard let session = try await sessions.find(token.session) else {
             throw Problem(
-                410, "session-expired", "The session has expired", "The session ended after 72 hours without activity.")
+                410, "session-expired", "The session has expired",
+                "The session ended after 72 hours without activity, or was erased.")
         }
         return Visitor(session: session, deployment: try await deployment(session.deployment, call))
     }

@@ -21,11 +21,14 @@ package enum WebChat: Feature {
             conversation text NOT NULL,
             PRIMARY KEY (session, conversation)
         );
-        """
+        """,
+        "CREATE INDEX web_conversations_by_conversation ON web_conversations (conversation)",
     ]
 
     /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.
     static let channel = "web"
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { WebChatData(services: services) }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let deployments = ConfigurationStore<WebDeployment>(services)

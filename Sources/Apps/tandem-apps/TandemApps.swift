@@ -7,6 +7,7 @@ import Logging
 import Messaging
 import ServiceLifecycle
 import WebChat
+import Webhooks
 
 @main
 struct TandemApps: AsyncParsableCommand {
@@ -16,7 +17,9 @@ struct TandemApps: AsyncParsableCommand {
         discussion: "Runs until SIGTERM or SIGINT. Exits with 1 if it cannot start.")
 
     /// Every feature, in the order of their migrations.
-    private static let features: [any Feature.Type] = [Accounts.self, Messaging.self, Desktop.self, WebChat.self]
+    private static let features: [any Feature.Type] = [
+        Accounts.self, Messaging.self, Desktop.self, WebChat.self, Webhooks.self,
+    ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)
 

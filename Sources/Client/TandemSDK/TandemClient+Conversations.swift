@@ -6,6 +6,15 @@ extension TandemClient {
 
     public func conversation(_ id: String) async throws -> Conversation { try await get(["conversations", id]) }
 
+    /// Returns nil if the cluster no longer has the conversation.
+    public func conversationIfPresent(_ id: String) async throws -> Conversation? {
+        do {
+            return try await conversation(id)
+        } catch let error as TandemError where error.status == 404 {
+            return nil
+        }
+    }
+
     /// Ends a conversation, connected or not.
     @discardableResult
     public func endConversation(_ id: String, key: String? = nil) async throws -> Conversation {

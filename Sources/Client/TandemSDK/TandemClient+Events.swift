@@ -121,7 +121,8 @@ extension TandemClient {
                 return nil
             }
             for event in events {
-                try await handle(event.event == "reset" ? .reset : .event(try TandemEvent(event)))
+                try await handle(
+                    event.event == "reset" ? .reset : .event(try TandemEvent(json: event.data, position: event.id)))
             }
             position = parser.resumeID ?? position
             // A node that is cut off from the others keeps sending heartbeats, but no events.

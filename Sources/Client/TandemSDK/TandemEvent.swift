@@ -1,4 +1,3 @@
-import APIClient
 public import Foundation
 
 /// An update from ``TandemClient/follow(_:after:renewEvery:_:)``.
@@ -16,7 +15,10 @@ public enum StreamUpdate: Sendable {
 /// An event in CloudEvents 1.0 form.
 public struct TandemEvent: Sendable {
     private struct Envelope: Decodable {
+        let id: String
+        let type: String
         let subject: String
+        let division: String?
         let time: Date
     }
 
@@ -24,22 +26,27 @@ public struct TandemEvent: Sendable {
         let data: Value
     }
 
+    /// Unique, and the same each time the event is read.
+    public let id: String
     /// As `com.tandem.conversation.messagePosted.v1`.
     public let type: String
     /// The entity, as `conversation/c-…`.
     public let subject: String
+    /// Nil for an entity that belongs to no division.
+    public let division: String?
     public let time: Date
-    /// The position to resume after.
+    /// The position to resume a stream after. In the feed, only pages have one.
     public let position: String?
     /// The whole event as it was received.
     public let json: String
 
-    init(_ event: ServerSentEvent) throws(TandemError) {
-        guard let envelope = try? TandemJSON.decode(Envelope.self, from: Array(event.data.utf8)) else {
-            throw .unexpectedResponse("the event \(event.event) is no CloudEvent")
+    init(json: String, position: String?) throws(TandemError) {
+        guard let envelope = try? TandemJSON.decode(Envelope.self, from: Array(json.utf8)) else {
+            throw .unexpectedResponse("an event is not a CloudEvent")
         }
-        (type, subject, time) = (event.event, envelope.subject, envelope.time)
-        (position, json) = (event.id, event.data)
+        (id, type, subject) = (envelope.id, envelope.type, envelope.subject)
+        (division, time) = (envelope.division, envelope.time)
+        (self.position, self.json) = (position, json)
     }
 
     /// Decodes the event's `data`, for example as ``Offer`` for `com.tandem.offer.alerting.v1`.

@@ -10,6 +10,7 @@ import pytest
 
 from support.api import Api, refused
 from support.centre import Centre
+from support.receiver import Receiver
 from support.users import PASSWORD
 from support.visitor import message
 
@@ -19,11 +20,13 @@ ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance
 ROLES_BY_PERMISSION = {
     "audit.read": {"admin"},
     "conversations.notes": {"admin", "supervisor", "agent"},
+    "customers.export": {"admin", "compliance"},
     "deployments.manage": {"admin"},
     "desktop.use": {"agent"},
     "responses.manage": {"admin", "supervisor"},
     "responses.read": {"admin", "supervisor", "agent"},
     "users.manage": {"admin"},
+    "webhooks.manage": {"admin"},
 }
 OPEN_ROUTES = {
     "DELETE /session",
@@ -57,7 +60,7 @@ class Operation:
 class Examples:
     """Valid requests for the applications' routes, about things in one division. Add those of a new route here."""
 
-    def __init__(self, centre):
+    def __init__(self, centre, receiver):
         self.centre = centre
         self.chat = centre.chat()
         self.file = self.chat.send_file("receipt.txt", b"paid")
@@ -67,6 +70,7 @@ class Examples:
             "standard-responses": {"name": "Example", "text": "Hello", "division": division},
             "users": {"name": "Example", "username": centre.id("example"), "roles": ["agent"]},
             "web-deployments": {"name": "Example", "allowedOrigins": ["self"], "topics": topics, "division": division},
+            "webhooks": receiver.document(),
         }
 
     def request(self, operation):
@@ -76,6 +80,8 @@ class Examples:
         if kind in self.documents:
             id = self.centre.id("example")
             self.centre.admin.put(f"/{kind}/{id}", self.documents[kind])
+        elif kind == "customers":
+            id = self.centre.customer("Example")
         elif kind == "widget":
             id = self.chat.deployment if "deployments" in operation.path else self.file
         request = {"method": operation.method, "path": operation.path.format(id=id, fileId=self.file)}
@@ -83,7 +89,7 @@ class Examples:
         if "application/octet-stream" in types:
             return request | {"params": {"name": "note.txt"}, "content": b"text"}
         if types:
-            return request | {"body": self.documents.get(kind) or self._bodies()[operation.path]}
+            return request | {"body": self._bodies().get(operation.path, self.documents.get(kind))}
         return request
 
     def _bodies(self):
@@ -91,6 +97,7 @@ class Examples:
             "/conversations/{id}/notes": {"text": "Hello", "clientId": uuid.uuid4().hex},
             "/conversations/{id}/read-marks": {"number": 1},
             "/session/password": {"currentPassword": PASSWORD, "newPassword": PASSWORD},
+            "/webhooks/{id}/redeliver": {},
             "/widget/deployments/{id}/sessions": {},
             "/widget/messages": message("Hello"),
             "/widget/read-mark": {"message": f"{self.chat.id}:1"},
@@ -119,8 +126,8 @@ def user_operations(operations):
 
 @pytest.fixture(scope="module")
 def examples(stack, site):
-    with Centre(stack, site.origin) as centre:
-        yield Examples(centre)
+    with Centre(stack, site.origin) as centre, Receiver(centre) as receiver:
+        yield Examples(centre, receiver)
 
 
 def assert_as_documented(document, operation, response):
@@ -167,7 +174,9 @@ def test_no_role_reaches_into_another_division(user_operations, examples, other_
 
     for operation in user_operations:
         response = outsider.request(**examples.request(operation))
-        if "{" in operation.path:
+        if role == "compliance" and operation.path.startswith("/customers/"):
+            assert response.is_success, "Customers belong to no division"
+        elif "{" in operation.path:
             assert response.status_code in (403, 404), f"{operation}: {response.status_code}"
         else:
             assert response.status_code < 500 and examples.centre.division not in response.text, operation
@@ -193,8 +202,8 @@ def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations,
             refused(user.request(operation.method, re.sub("{.*?}", "1", operation.path), {}), 403)
 
 
-def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre):
-    examples = Examples(centre)
+def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre, receiver):
+    examples = Examples(centre, receiver)
     visitor = examples.chat.visitor
     stranger = Api(stack.url, visitor.token, "https://other.example")
     routes = [operation for operation in operations if operation.path.startswith("/widget/")]

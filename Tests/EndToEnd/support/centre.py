@@ -153,6 +153,13 @@ class Centre:
         visitor.say(text)
         return Chat(self.accept(agent), visitor, agent, queue, deployment, socket)
 
+    def abandoned(self) -> str:
+        """Creates a conversation that waits in a queue without agents and is abandoned. Returns its id."""
+        conversation = self.admin.post("/conversations", {"mediaType": "chat", "queue": self.queue("Unstaffed")})["id"]
+        self.wait_for_state(conversation, "waiting")
+        self.admin.post(f"/conversations/{conversation}/abandon")
+        return str(conversation)
+
     def conversation(self, conversation: str) -> Json:
         return self.admin.get(f"/conversations/{conversation}")
 

@@ -1,6 +1,7 @@
 """A further instance of tandem-apps, with a configuration file of its own."""
 
 import json
+import signal
 import tempfile
 from pathlib import Path
 from typing import Self
@@ -34,6 +35,7 @@ class Instance:
             **settings,
         }
         self._stack = stack
+        self._is_killed = False
 
     def __enter__(self) -> Self:
         self.launch()
@@ -45,6 +47,8 @@ class Instance:
         return self
 
     def __exit__(self, *_: object) -> None:
+        if self._is_killed:
+            return
         status = self._stop()
         assert status == 0, f"tandem-apps ended with status {status}:\n{log_tail(self.log)}"
 
@@ -58,9 +62,13 @@ class Instance:
         self.process = Child(self.command(), self.log)
         self._stack.instance_urls.append(self.url)
 
-    def _stop(self) -> int:
+    def kill(self) -> None:
+        self._is_killed = True
+        self._stop(signal.SIGKILL)
+
+    def _stop(self, *signals: int) -> int:
         self._stack.instance_urls.remove(self.url)
-        return self.process.stop()
+        return self.process.stop(*signals)
 
     def wait_until_ready(self) -> None:
         def has_started() -> bool:

@@ -1,3 +1,4 @@
+import Database
 import JSONDocuments
 
 /// A kind of configuration document. Storage, validation, routes, OpenAPI, audit and the default form follow from this type.
@@ -11,12 +12,19 @@ package protocol ConfigurationKind: APIModel {
     static func problems(ofID id: String) -> [FieldProblem]
     /// Checks references to other things when the document is saved.
     func problems(checkedWith services: Services) async throws -> [FieldProblem]
+    /// Updates the feature's own tables in the transaction that saves or deletes a document. Throwing refuses the change.
+    static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws
 }
 
 extension ConfigurationKind {
     package var division: String? { nil }
     package static func problems(ofID id: String) -> [FieldProblem] { [] }
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] { [] }
+    package static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {}
 }
 
 /// The names and permissions of a configuration kind.

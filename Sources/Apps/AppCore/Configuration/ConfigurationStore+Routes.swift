@@ -7,7 +7,8 @@ extension ConfigurationStore {
     var routes: [Route] {
         let info = Kind.info
         guard case .object(let fields) = schema.unwrapped else { preconditionFailure("\(Kind.self) is no object") }
-        let view = Schema.named(Kind.schemaName, .object([.required("id", .identifier)] + fields))
+        let readable = fields.filter { !Self.secretFields.contains($0.name) }
+        let view = Schema.named(Kind.schemaName, .object([.required("id", .identifier)] + readable))
         let input = Schema.named(
             "\(Kind.schemaName)Input", .object([.optional("id", .identifier, "As in the path.")] + fields))
         let page = Schema.list(named: "\(Kind.schemaName)List", of: view)
@@ -74,30 +75,38 @@ extension ConfigurationStore {
             guard old != nil || new != nil else { throw missing(call) }
             try call.checkPreconditions(tag: old.map(Self.tag))
             let version = try await AuditLog.record(
-                kind: kind, id: id, before: old.map(stored), after: new?.json, by: user, at: services.now,
+                kind: kind, id: id, before: old.map(stored), after: new.map { forAudit($0.json) }, by: user,
+                at: services.now,
                 in: transaction)
             guard let new else {
                 try await transaction.query("DELETE FROM configuration WHERE kind = \(kind) AND id = \(id)")
+                try await Kind.didChange(id, from: old.map(decoded), to: nil, services, in: transaction)
                 return false
             }
-            let text = ([id] + new.json.texts).joined(separator: "\n")
-            try await transaction.query(
+            let document = withoutSecrets(new.json)
+            let secrets = try sealedSecrets(of: new.json, id: id, replacing: old)
+            let text = ([id] + document.texts).joined(separator: "\n")
+            let saved = try await transaction.query(
                 """
-                INSERT INTO configuration VALUES (\(kind), \(id), \(version), \(new.division), \(new.json.encodedText), \(text))
+                INSERT INTO configuration
+                VALUES (\(kind), \(id), \(version), \(new.division), \(document.encodedText), \(text), \(secrets.encodedText))
                 ON CONFLICT (kind, id) DO UPDATE SET version = excluded.version, division = excluded.division,
-                    document = excluded.document, search_text = excluded.search_text
+                    document = excluded.document, search_text = excluded.search_text, secrets = excluded.secrets
+                RETURNING *
                 """)
+            try await Kind.didChange(id, from: old.map(decoded), to: decoded(saved[0]), services, in: transaction)
             call.responseHeaders[.eTag] = "\"\(version)\""
             return old == nil
         }
         services.hub.publish(Signal("changed", on: Self.topic))
-        return new.map { Response(isNew ? 201 : 200, view($0.json, id: id).encoded) } ?? Response(status: .noContent)
+        return new.map { Response(isNew ? 201 : 200, view(withoutSecrets($0.json), id: id).encoded) }
+            ?? Response(status: .noContent)
     }
 
     /// Returns nil if there is no such document, and throws 404 if it belongs to a division that the user may not see.
     private func current(_ call: Call, _ user: Principal, in database: some SQLExecutor) async throws -> Row? {
         let row = try await database.query(
-            "SELECT version, division, document FROM configuration WHERE kind = \(Kind.info.path) AND id = \(call["id"])"
+            "SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(call["id"])"
         ).first
         if let division: String = try row?.optional("division"), !user.seesAllDivisions,
             !user.divisions.contains(division)

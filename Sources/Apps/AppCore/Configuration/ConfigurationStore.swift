@@ -6,7 +6,7 @@ import TandemSDK
 /// Reads the documents of one configuration kind through a cache, which a change on any instance clears.
 package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
     let schema = Kind.schema
-    private let services: Services
+    let services: Services
     /// The lifetime bounds staleness if a signal is lost.
     private let cache = ExpiringCache<String, Kind?>(lifetime: 10, capacity: 10_000)
     private let subscription: Hub.Subscription
@@ -20,15 +20,25 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
     }
 
     package func document(_ id: String) async throws -> Kind? {
-        try await cache.value(for: id, now: services.now) {
-            let rows = try await services.database.query(
-                "SELECT document FROM configuration WHERE kind = \(Kind.info.path) AND id = \(id)")
-            return try rows.first.map { try TandemJSON.decode(Kind.self, from: stored($0).encoded) }
-        }
+        try await cache.value(for: id, now: services.now) { try await document(id, in: services.database) }
     }
+
+    /// Reads a document without the cache.
+    package func document(_ id: String, in database: some SQLExecutor) async throws -> Kind? {
+        try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(id)").first.map(
+            decoded)
+    }
+
+    /// Reads all documents without the cache, ordered by id. Only for kinds that limit their number.
+    package func documents(in database: some SQLExecutor) async throws -> [(id: String, document: Kind)] {
+        try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) ORDER BY id")
+            .map { (try $0.get("id"), try decoded($0)) }
+    }
+
+    func decoded(_ row: Row) throws -> Kind { try TandemJSON.decode(from: withSecrets(row).encoded) }
 
     /// Returns a row's document with the defaults of fields that were added after it was saved.
     func stored(_ row: Row) throws -> JSONValue {
-        schema.fillingDefaults(try JSONParser.parse(Array(row.get("document", as: String.self).utf8)))
+        schema.fillingDefaults(try row.document("document"))
     }
 }

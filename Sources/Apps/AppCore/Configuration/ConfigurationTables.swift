@@ -27,6 +27,7 @@ enum ConfigurationTables {
         );
         CREATE INDEX configuration_changes_by_kind ON configuration_changes (kind, id);
         """
+    static let secrets = "ALTER TABLE configuration ADD COLUMN secrets json NOT NULL DEFAULT '{}'"
 
     private static let kind = Schema.named(
         "ConfigurationKind",
@@ -82,9 +83,7 @@ package enum AuditLog {
         access: .permission(.readAudit), query: [.optional("kind", .identifier)] + Route.paging,
         output: .json(.list(named: "ConfigurationChangeList", of: change))
     ) { call, _ in
-        guard let before = Int(call.query["cursor"] ?? "\(Int.max)") else {
-            throw Problem.malformed("The cursor is not one that this list returned.")
-        }
+        let before = try call.descendingCursor()
         let kind = call.query["kind"]
         let rows = try await call.services.database.query(
             """

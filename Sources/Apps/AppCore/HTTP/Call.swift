@@ -33,6 +33,14 @@ package final class Call {
     /// The size of a page; see ``Route/paging``.
     package var limit: Int { query["limit"].flatMap { Int($0) } ?? 50 }
 
+    /// Returns the number below which the next page starts, in a list that is ordered by falling number.
+    package func descendingCursor() throws -> Int {
+        guard let before = Int(query["cursor"] ?? "\(Int.max)") else {
+            throw Problem.malformed("The cursor is not one that this list returned.")
+        }
+        return before
+    }
+
     /// Whether `origin` is this server's own, by its public URL or by the host that the request names.
     package func isOwn(origin: String) -> Bool {
         let host = request.head.authority ?? ""

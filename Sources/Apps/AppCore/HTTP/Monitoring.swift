@@ -17,7 +17,7 @@ enum Monitoring {
         case "/metrics":
             // Unlike a node, this server faces the internet.
             try await call.principal().require(.readMetrics)
-            let text = services.metrics.text(
+            let text = await services.metrics.text(
                 jobs: try? await services.jobs.counts(), isFollowingCluster: services.hub.isFollowingCluster)
             return Response(200, Array(text.utf8), type: "text/plain; version=0.0.4; charset=utf-8")
         default: return nil

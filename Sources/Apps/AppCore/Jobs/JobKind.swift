@@ -26,18 +26,27 @@ package struct JobKind: Sendable {
 
     let name: String
     let guarantee: Guarantee
+    /// Gives a kind that waits for other systems this many concurrent runs of its own, so that it delays no other kind.
+    let ownSlots: Int?
     let run: @Sendable (Job) async throws -> Outcome
 
-    package init(_ name: String, _ guarantee: Guarantee, run: @escaping @Sendable (Job) async throws -> Outcome) {
-        (self.name, self.guarantee, self.run) = (name, guarantee, run)
+    package init(
+        _ name: String, _ guarantee: Guarantee, ownSlots: Int? = nil,
+        run: @escaping @Sendable (Job) async throws -> Outcome
+    ) {
+        (self.name, self.guarantee, self.ownSlots, self.run) = (name, guarantee, ownSlots, run)
     }
 
     /// The pause doubles from 2 s up to an hour.
     /// - Parameter jitter: from 0 to 1; lengthens the pause by up to a quarter, so that retries spread out.
+    package static func backOff(attempt: Int, jitter: Double) -> TimeInterval {
+        min(longestBackOff, pow(2, Double(attempt))) * (1 + jitter / 4)
+    }
+
     package func afterFailure(attempt: Int, now: Date, jitter: Double) -> AfterFailure {
         guard case .atLeastOnce(let attempts) = guarantee else { return .unknown }
         guard attempt < attempts else { return .dead }
-        return .retry(at: now + min(Self.longestBackOff, pow(2, Double(attempt))) * (1 + jitter / 4))
+        return .retry(at: now + Self.backOff(attempt: attempt, jitter: jitter))
     }
 
     /// Whether a claim may run. It may not if earlier runs were interrupted and have used up the attempts.

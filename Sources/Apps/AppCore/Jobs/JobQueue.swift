@@ -45,6 +45,17 @@ package struct JobQueue: Sendable {
             """)
     }
 
+    /// Deletes pending jobs. A run in progress continues.
+    package func delete(_ kind: String, keys: [String], in transaction: Transaction) async throws {
+        try await transaction.query(
+            "DELETE FROM jobs WHERE kind = \(kind) AND key = ANY(\(keys)) AND state = 'pending'")
+    }
+
+    /// Deletes the jobs of these conversations, in any state.
+    func delete(ofConversations conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM jobs WHERE conversation = ANY(\(conversations))")
+    }
+
     /// Leases due jobs. The lease is committed before they run.
     package func claim(kinds: [String], limit: Int) async throws -> [Job] {
         let now = clock.now

@@ -8,7 +8,7 @@ package final class JobWorker: Sendable {
         let description: String
     }
 
-    private static let concurrency = 16
+    package static let sharedSlots = 16
     private static let pollInterval = Duration.milliseconds(500)
     /// The pause while all slots are taken or more jobs are due.
     private static let busyInterval = Duration.milliseconds(20)
@@ -17,19 +17,29 @@ package final class JobWorker: Sendable {
 
     private let queue: JobQueue
     private let kinds: [String: JobKind]
+    private let slots: Int
     private let failures: FailureLog
     private let running = Atomic(0)
 
-    package init(queue: JobQueue, kinds: [JobKind], failures: FailureLog) {
+    package init(queue: JobQueue, kinds: [JobKind], slots: Int = sharedSlots, failures: FailureLog) {
+        self.slots = slots
         self.queue = queue
         self.kinds = Dictionary(uniqueKeysWithValues: kinds.map { ($0.name, $0) })
         self.failures = failures
     }
 
+    /// Returns one worker for each kind that has its own slots, and one for all others.
+    static func workers(for kinds: [JobKind], _ services: Services) -> [JobWorker] {
+        Dictionary(grouping: kinds) { $0.ownSlots == nil ? "" : $0.name }.values.map {
+            JobWorker(
+                queue: services.jobs, kinds: $0, slots: $0[0].ownSlots ?? sharedSlots, failures: services.failures)
+        }
+    }
+
     @Sendable func run() async {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
-                let free = Self.concurrency - running.load(ordering: .relaxed)
+                let free = slots - running.load(ordering: .relaxed)
                 var jobs: [Job] = []
                 do {
                     if free > 0 { jobs = try await queue.claim(kinds: Array(kinds.keys), limit: free) }

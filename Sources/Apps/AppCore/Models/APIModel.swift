@@ -36,7 +36,7 @@ extension APIModel {
 package struct FieldRule: Sendable {
     /// How a generated form shows the field.
     package enum Widget: String, Sendable {
-        case multiline, color
+        case multiline, color, signingSecret
     }
 
     let schema: Schema?
@@ -44,6 +44,7 @@ package struct FieldRule: Sendable {
     let standard: JSONValue?
     let count: ClosedRange<Int>?
     let unique: String?
+    let isSecret: Bool
     let hints: [JSONValue.Member]
 
     /// - Parameters:
@@ -53,16 +54,18 @@ package struct FieldRule: Sendable {
     ///   - count: the number of items of a list or a dictionary.
     ///   - unique: the field that no two items of a list share; empty for the items themselves.
     ///   - references: the list route, such as `queues`, whose ids this field takes.
+    ///   - isSecret: makes an optional text at the top level of a ``ConfigurationKind`` write-only and encrypted at rest.
     package init(
         _ schema: Schema? = nil, title: String? = nil, note: String? = nil, standard: JSONValue? = nil,
         count: ClosedRange<Int>? = nil,
-        unique: String? = nil, widget: Widget? = nil, references: String? = nil
+        unique: String? = nil, widget: Widget? = nil, references: String? = nil, isSecret: Bool = false
     ) {
         (self.schema, self.note, self.standard, self.count, self.unique) = (schema, note, standard, count, unique)
+        self.isSecret = isSecret
         hints =
             JSONValue.fields([
                 "title": title.map { .text($0) }, "x-widget": widget.map { .text($0.rawValue) },
-                "x-references": references.map { .text($0) },
+                "x-references": references.map { .text($0) }, "writeOnly": isSecret ? .flag(true) : nil,
             ]).members ?? []
     }
 

@@ -28,7 +28,8 @@ package struct AppInstance: Service {
         }
         let database = Database(
             url: postgres?.url ?? settings.database.url ?? "", connections: settings.database.connections)
-        let permissions = [.readAudit, .readMetrics, .moveTestClock] + features.flatMap { $0.permissions }
+        let permissions =
+            [.readAudit, .readMetrics, .exportCustomers, .moveTestClock] + features.flatMap { $0.permissions }
         let services = try Services(settings, database: database, permissions: permissions, logger: logger)
         // PostgreSQL stops last: leaving this scope cancels it and waits for it.
         async let _: Void? = { [postgres] in await postgres?.run() }()
@@ -37,7 +38,12 @@ package struct AppInstance: Service {
     }
 
     private func migrate(_ database: Database) async throws {
-        let core = Migrations(feature: "core", [JobQueue.schema, ConfigurationTables.schema])
+        let core = Migrations(
+            feature: "core",
+            [
+                JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedRunner.schema,
+                ErasedConversations.schema,
+            ])
         let all = [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
         let began = ContinuousClock.now
         var hasWarned = false
@@ -65,11 +71,18 @@ package struct AppInstance: Service {
         for feature in features where feature.isRequired || settings.parts?.contains(feature.name) ?? true {
             try await feature.install(in: &registry, services)
         }
+        let erasure = ErasureConsumer(services: services, features: features.compactMap { $0.personalData(services) })
+        registry.feedConsumers.append(erasure)
+        registry.jobs.append(erasure.confirmJob)
+        registry.routes.append(CustomerExport.route(erasure.features))
         registry.routes += ConfigurationTables.routes(for: registry.configurationKinds)
         registry.routes.append(OpenAPIDocument.route(describing: registry.routes))
-        let worker = JobWorker(queue: services.jobs, kinds: registry.jobs, failures: services.failures)
+        for worker in JobWorker.workers(for: registry.jobs, services) { registry.backgroundTasks.append(worker.run) }
+        let runners = registry.feedConsumers.map { FeedRunner($0, services) }
+        for runner in runners { registry.backgroundTasks.append(runner.run) }
+        services.metrics.register { FeedRunner.metrics(of: runners) }
         registry.backgroundTasks += [
-            worker.run, services.hub.exchangeSignals,
+            services.hub.exchangeSignals,
             {
                 await services.hub.followConversations(services.cluster.client(forChannel: "events"), services.failures)
             },

@@ -2,7 +2,9 @@ import Foundation
 import Synchronization
 
 /// The metrics of one instance, in Prometheus' text format.
-final class AppMetrics: Sendable {
+package final class AppMetrics: Sendable {
+    package typealias Source = @Sendable () async throws -> [MetricFamily]
+
     private static let buckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5, .infinity]
 
     private struct Requests {
@@ -12,7 +14,11 @@ final class AppMetrics: Sendable {
     }
 
     private let requests = Mutex<[String: Requests]>([:])
+    private let sources = Mutex<[Source]>([])
     private let sockets = Mutex<[String: Int]>([:])
+
+    /// Adds metrics that are read at each scrape, and left out if that fails.
+    package func register(_ source: @escaping Source) { sources.withLock { $0.append(source) } }
 
     func recordRequest(route: String, status: Int, duration: Duration) {
         let seconds = duration / .seconds(1)
@@ -28,7 +34,7 @@ final class AppMetrics: Sendable {
     func countSockets(_ change: Int, path: String) { sockets.withLock { $0[path, default: 0] += change } }
 
     /// - Parameter jobs: the number of jobs by state; nil if the database did not respond.
-    func text(jobs: [String: Int]?, isFollowingCluster: Bool) -> String {
+    func text(jobs: [String: Int]?, isFollowingCluster: Bool) async -> String {
         var text = ""
         func family(_ name: String, _ type: String, _ help: String, _ samples: [String]) {
             text += "# HELP \(name) \(help)\n# TYPE \(name) \(type)\n" + samples.map { "\(name)\($0)\n" }.joined()
@@ -60,6 +66,9 @@ final class AppMetrics: Sendable {
             [isFollowingCluster ? " 1" : " 0"])
         family(
             "process_resident_memory_bytes", "gauge", "Resident memory.", Self.residentBytes.map { [" \($0)"] } ?? [])
+        for source in sources.withLock({ $0 }) {
+            for metric in (try? await source()) ?? [] { family(metric.name, metric.type, metric.help, metric.samples) }
+        }
         return text
     }
 

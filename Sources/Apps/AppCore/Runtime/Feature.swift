@@ -10,6 +10,10 @@ package protocol Feature: SendableMetatype {
     static var migrations: [String] { get }
     static var permissions: [Permission] { get }
 
+    /// Returns how to erase and export the feature's data about customers, or nil if it stores none. Every instance uses
+    /// this, whatever `parts:` says.
+    static func personalData(_ services: Services) -> (any PersonalData)?
+
     /// Runs once at start, after the migrations and before the server listens.
     static func install(in registry: inout Registry, _ services: Services) async throws
 }
@@ -24,6 +28,7 @@ package struct Registry {
     package var routes: [Route] = []
     package var sockets: [SocketRoute] = []
     package var jobs: [JobKind] = []
+    package var feedConsumers: [any FeedConsumer] = []
     /// Loops that run until they are cancelled.
     package var backgroundTasks: [@Sendable () async -> Void] = []
     private(set) var configurationKinds: [KindDescription] = []

@@ -12,12 +12,14 @@ package final class Services: Sendable {
     package let files: any FileStore
     package let cluster: ClusterGateway
     package let signer: Signer
+    package let secrets: SecretBox
+    package let outbound: OutboundClient
     package let hub: Hub
     package let jobs: JobQueue
     package let failures: FailureLog
     /// The permissions of all features.
     package let permissions: [Permission]
-    let metrics = AppMetrics()
+    package let metrics = AppMetrics()
     private let authenticator = Mutex<(any SessionAuthenticator)?>(nil)
 
     init(_ settings: Settings, database: Database, permissions: [Permission], logger: Logger) throws {
@@ -29,6 +31,8 @@ package final class Services: Sendable {
         files = try Self.fileStore(settings.files)
         cluster = try ClusterGateway(settings, clock: clock)
         signer = try Signer(keyFile: settings.keys.secret)
+        secrets = SecretBox(signer: signer)
+        outbound = OutboundClient(policy: AddressPolicy(allowing: settings.outbound.allowedNetworks))
         hub = Hub(listener: NotificationListener(database))
         jobs = JobQueue(database: database, clock: clock)
     }

@@ -55,6 +55,11 @@ package struct Settings: APIModel {
         let demo: Bool
     }
 
+    package struct Outbound: APIModel {
+        package static let rules = ["allowedNetworks": FieldRule(standard: [], count: 0...100)]
+        let allowedNetworks: [String]
+    }
+
     package struct Log: APIModel {
         package static let rules = [
             "level": FieldRule(.choice(Logger.Level.allCases.map(\.rawValue)), standard: "info")
@@ -63,7 +68,7 @@ package struct Settings: APIModel {
     }
 
     package static let rules = [
-        "listen": FieldRule(standard: [:]), "log": FieldRule(standard: [:]),
+        "listen": FieldRule(standard: [:]), "log": FieldRule(standard: [:]), "outbound": FieldRule(standard: [:]),
         "trustedProxies": FieldRule(standard: [], count: 0...100),
     ]
 
@@ -75,6 +80,7 @@ package struct Settings: APIModel {
     let files: Files
     let web: Web?
     let trustedProxies: [String]
+    let outbound: Outbound
     /// The features that this instance runs; nil is all of them.
     let parts: [String]?
     package let log: Log
@@ -110,6 +116,11 @@ package struct Settings: APIModel {
         expect((files.directory == nil) != (files.s3 == nil), "/files", "needs either directory or s3")
         for (index, proxy) in trustedProxies.enumerated() {
             expect(ClientAddress.isAddress(proxy), "/trustedProxies/\(index)", "must be an IP address")
+        }
+        for (index, network) in outbound.allowedNetworks.enumerated() {
+            expect(
+                IPNetwork(network) != nil, "/outbound/allowedNetworks/\(index)",
+                "must be an IP address or a range such as 10.1.0.0/16")
         }
         if let web {
             expect(

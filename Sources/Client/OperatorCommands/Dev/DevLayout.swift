@@ -84,6 +84,7 @@ package struct DevLayout: Sendable, Equatable {
         database: {directory: \(Self.quoted(directory + "/apps/postgres"))}
         files: {directory: \(Self.quoted(directory + "/apps/files"))}
         web: {directory: \(Self.quoted(web)), demo: \(servesDemo)}
+        outbound: {allowedNetworks: ["127.0.0.1", "::1"]}
         log: {level: info}
 
         """

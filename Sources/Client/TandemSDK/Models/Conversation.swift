@@ -35,6 +35,10 @@ public struct Conversation: Decodable, Sendable {
     public let treatment: Treatment?
     public let attributes: [String: String]
     public let segments: [Segment]
+    private let identification: String?
+
+    /// Whether its content was erased together with its customer.
+    public var isErased: Bool { identification == "forgotten" }
 }
 
 /// One agent's part in a conversation.

@@ -8,6 +8,7 @@ import { idProblem, suggestId } from "../identifiers";
 import { adminPath, newId } from "../paths";
 import { t } from "../texts";
 import { useVersion } from "../useVersion";
+import { Deliveries } from "../webhooks/Deliveries";
 import { type DraftObject, toDocument, toDraft } from "./draft";
 import { FormContext } from "./formContext";
 import { displayName, type Kind, limitedToOwnDivisions, type StoredDocument } from "./kind";
@@ -36,6 +37,12 @@ export function DocumentEditor({ kind, id }: { kind: Kind; id: string }) {
       )}
     </EditorLoader>
   );
+}
+
+/** The section that some kinds show above their form. */
+function Preface({ kind, id, saved }: { kind: Kind; id: string; saved: DraftObject }) {
+  if (kind.id === "web-deployments") return <WidgetSnippet id={id} origins={saved.allowedOrigins} />;
+  return kind.id === "webhooks" ? <Deliveries id={id} isPaused={saved.paused === true} /> : null;
 }
 
 interface DocumentFormProps {
@@ -77,7 +84,7 @@ function DocumentForm({ kind, loaded, references, restart }: DocumentFormProps) 
       save={save}
       restart={restart}
       remove={() => request("DELETE", path, { path: { id } })}
-      preface={loaded && kind.id === "web-deployments" && <WidgetSnippet id={id} origins={saved.allowedOrigins} />}
+      preface={loaded && <Preface kind={kind} id={id} saved={saved} />}
     >
       <Section title={t("settings")} description={kind.description}>
         <FormContext.Provider value={{ errors: save.fieldErrors, references }}>

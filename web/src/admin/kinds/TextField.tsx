@@ -4,6 +4,7 @@ import { t } from "../texts";
 import { storesEmptyText } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
 import { optionsFor } from "./references";
+import { SigningSecretInput } from "./SigningSecretInput";
 import { shapeOf } from "./schema";
 
 /** The field for a string, a number, or a value that is edited as JSON. */
@@ -11,7 +12,7 @@ export function TextField(props: ValueProps<string> & { hideLabel?: boolean }) {
   const { label, schema, required, pointer, hideLabel } = props;
   const { errors } = useContext(FormContext);
   const hint = [schema.description, shapeOf(schema) === "json" && t("jsonHint")].filter(Boolean).join(" ");
-  const optional = !required && schema.default === undefined;
+  const optional = !required && !schema.writeOnly && schema.default === undefined;
   return (
     <Field label={label} hideLabel={hideLabel} hint={hint} optional={optional} error={errors[pointer]}>
       <Control {...props} />
@@ -39,6 +40,7 @@ function Control({ schema, required, value, onChange }: ValueProps<string>) {
       </Select>
     );
   }
+  if (schema["x-widget"] === "signingSecret") return <SigningSecretInput value={value} onChange={onChange} />;
   const shape = shapeOf(schema);
   const placeholder = shape === "json" || storesEmptyText(schema) ? undefined : schema.default?.toString();
   if (shape === "json" || schema["x-widget"] === "multiline") {

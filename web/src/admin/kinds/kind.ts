@@ -1,5 +1,6 @@
 import responsesIcon from "icons/chat-quote.svg";
 import defaultIcon from "icons/gear.svg";
+import webhooksIcon from "icons/send.svg";
 import rolesIcon from "icons/shield-check.svg";
 import deploymentsIcon from "icons/window.svg";
 import type { ResponseOf } from "../../api";
@@ -16,6 +17,7 @@ const icons: Record<string, string> = {
   roles: rolesIcon,
   "standard-responses": responsesIcon,
   "web-deployments": deploymentsIcon,
+  webhooks: webhooksIcon,
 };
 
 export function kindIcon(kind: Kind): string {

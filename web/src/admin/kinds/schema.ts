@@ -14,6 +14,7 @@ export interface Schema {
   maximum?: number;
   minLength?: number;
   maxLength?: number;
+  writeOnly?: boolean;
   "x-widget"?: string;
   /** The path of the list whose IDs are the allowed values, such as `queues`. */
   "x-references"?: string;

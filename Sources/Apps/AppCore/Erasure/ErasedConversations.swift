@@ -1,0 +1,25 @@
+import Database
+
+/// The ids of erased conversations. They stop a late write, such as a note during wrap-up, from outliving the erasure.
+package enum ErasedConversations {
+    static let schema = "CREATE TABLE erased_conversations (conversation text PRIMARY KEY)"
+
+    /// Refuses an erased conversation with 409. Otherwise its erasure waits until the transaction ends.
+    package static func refuse(_ conversation: String, in transaction: Transaction) async throws {
+        try await lock(conversation, in: transaction)
+        let rows = try await transaction.query("SELECT FROM erased_conversations WHERE conversation = \(conversation)")
+        guard rows.isEmpty else {
+            throw Problem.conflict("This conversation was erased with its customer. Nothing can be added to it.")
+        }
+    }
+
+    static func add(_ conversations: [String], in transaction: Transaction) async throws {
+        for conversation in conversations { try await lock(conversation, in: transaction) }
+        try await transaction.query(
+            "INSERT INTO erased_conversations SELECT unnest(\(conversations)::text[]) ON CONFLICT DO NOTHING")
+    }
+
+    private static func lock(_ conversation: String, in transaction: Transaction) async throws {
+        try await transaction.lock("erasure \(conversation)")
+    }
+}

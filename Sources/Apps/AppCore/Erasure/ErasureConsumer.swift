@@ -1,0 +1,97 @@
+import Database
+import TandemSDK
+
+/// Erases every feature's data of the conversations that the cluster has erased, and then confirms the erasure.
+///
+/// Both events come from the cluster's list of erasures, so all conversations of an erasure precede its `purged` event.
+struct ErasureConsumer: FeedConsumer {
+    private struct ConversationErased: Decodable {
+        let conversation: String
+    }
+
+    private struct Purged: Decodable {
+        let erasure: String
+    }
+
+    private static let participant = "tandem-apps"
+    private static let confirmKind = "erasure.confirm"
+    /// Conversations that a resynchronization looks up in the cluster at once.
+    private static let lookupLimit = 16
+    /// A lookup outlasts the failover of a node, because a failure restarts the whole resynchronization.
+    private static let lookupAttempts = 5
+
+    let name = "erasure"
+    let batchInterval = Duration.seconds(1)
+    let services: Services
+    let features: [any PersonalData]
+
+    private var cluster: TandemClient { services.cluster.client(forChannel: "erasure") }
+
+    /// Retried for about six weeks.
+    var confirmJob: JobKind {
+        JobKind(Self.confirmKind, .atLeastOnce(attempts: 1_000)) { job in
+            do {
+                try await cluster.confirmErasure(job.key, as: Self.participant)
+            } catch let error as TandemError where error.status == 404 {
+                // An operator has unregistered the applications, so nothing waits for them.
+            }
+            return .done
+        }
+    }
+
+    func prepare() async throws { try await cluster.registerErasureParticipant(Self.participant) }
+
+    func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
+        let erased = events.filter { $0.type == "com.tandem.erasure.conversationErased.v1" }
+        try await erase(erased.map { try $0.data(as: ConversationErased.self).conversation }, in: transaction)
+        for event in events where event.type == "com.tandem.erasure.purged.v1" {
+            try await confirm(event.data(as: Purged.self).erasure, in: transaction)
+        }
+    }
+
+    /// Looks up every stored conversation in the cluster. That also covers erasures from before the registration.
+    func resynchronize(in database: Database) async throws {
+        // Read first: the conversations of these erasures are already erased when the lookups begin.
+        let unconfirmed = try await cluster.registerErasureParticipant(Self.participant).unconfirmed
+        for feature in features {
+            var page = [""]
+            while let cursor = page.last {
+                page = try await database.query(feature.conversations(after: cursor, limit: Self.lookupLimit))
+                    .map { try $0.get("conversation") }
+                let erased = try await erased(among: page)
+                if !erased.isEmpty { try await database.transaction { try await erase(erased, in: $0) } }
+            }
+        }
+        for erasure in unconfirmed { try await confirm(erasure, in: database) }
+    }
+
+    private func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        guard !conversations.isEmpty else { return }
+        try await ErasedConversations.add(conversations, in: transaction)
+        for feature in features { try await feature.erase(conversations, in: transaction) }
+        try await services.jobs.delete(ofConversations: conversations, in: transaction)
+    }
+
+    /// Uses a job, so that the cluster receives the confirmation only after the deletions are committed.
+    private func confirm(_ erasure: String, in transaction: some SQLExecutor) async throws {
+        try await services.jobs.schedule(Self.confirmKind, key: erasure, at: services.now, in: transaction)
+    }
+
+    private func erased(among conversations: [String]) async throws -> [String] {
+        try await withThrowingTaskGroup(of: String?.self) { group in
+            for id in conversations { group.addTask { try await isErased(id) ? id : nil } }
+            var erased: [String] = []
+            for try await case let id? in group { erased.append(id) }
+            return erased
+        }
+    }
+
+    /// An unknown conversation is not erased: an empty or wrong cluster must not make the applications delete their data.
+    private func isErased(_ id: String, attempt: Int = 1) async throws -> Bool {
+        do {
+            return try await cluster.conversationIfPresent(id)?.isErased ?? false
+        } catch let error as TandemError where error.status == nil && attempt < Self.lookupAttempts {
+            return try await isErased(id, attempt: attempt + 1)
+        }
+    }
+}

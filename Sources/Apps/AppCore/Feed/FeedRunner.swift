@@ -1,0 +1,143 @@
+import Database
+import Foundation
+import Synchronization
+import TandemSDK
+
+/// Runs one ``FeedConsumer`` while this instance holds its advisory lock, and stands by otherwise.
+final class FeedRunner: Sendable {
+    private enum State: String, CaseIterable {
+        case standby, belowVersionFloor, resynchronizing, consuming, failing
+    }
+
+    private struct Statistics {
+        var state = State.standby
+        var events = 0
+        var resynchronizations = 0
+        var lagSeconds = 0
+    }
+
+    static let schema = "CREATE TABLE feed_positions (consumer text PRIMARY KEY, position text NOT NULL)"
+    private static let batchLimit = 500
+    private static let retryInterval = Duration.seconds(1)
+    /// PostgreSQL ends the session of an instance that hangs or is cut off for this long, which frees the lock.
+    private static let silenceLimit = "60s"
+
+    private let consumer: any FeedConsumer
+    private let services: Services
+    private let cluster: TandemClient
+    /// One connection outside the pool: it holds the lock, and requests never wait for it.
+    private let database: Database
+    private let statistics = Mutex(Statistics())
+
+    init(_ consumer: any FeedConsumer, _ services: Services) {
+        (self.consumer, self.services) = (consumer, services)
+        cluster = services.cluster.client(forChannel: "feed")
+        database = Database(url: services.database.url, connections: 1)
+    }
+
+    @Sendable func run() async {
+        repeat {
+            do {
+                try await consume()
+                enter(.standby)
+            } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
+                enter(.belowVersionFloor)
+            } catch {
+                guard !Task.isCancelled else { return }
+                enter(.failing)
+                services.failures.report("the feed consumer \(consumer.name) failed and will retry", error)
+                // Another instance may be able to reach what this one cannot.
+                _ = try? await database.query("SELECT pg_advisory_unlock_all()")
+            }
+        } while (try? await Task.sleep(for: Self.retryInterval)) != nil
+    }
+
+    /// Returns when another instance holds the lock.
+    private func consume() async throws {
+        guard try await claim().isHeld else { return }
+        try await consumer.prepare()
+        while case (true, let stored) = try await claim() {
+            guard let stored, let page = try await read(after: stored) else {
+                try await resynchronize(replacing: stored)
+                continue
+            }
+            if page.next != stored { try await commit(page.items, from: stored, to: page.next) }
+            let lag = page.items.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
+            statistics.withLock { ($0.state, $0.lagSeconds) = (.consuming, lag ?? 0) }
+            try await Task.sleep(for: page.items.count < Self.batchLimit ? consumer.batchInterval : .zero)
+        }
+    }
+
+    /// Takes the lock again for each batch, because a connection that was replaced has lost it.
+    private func claim() async throws -> (isHeld: Bool, position: String?) {
+        let row = try await database.query(
+            """
+            SELECT pg_try_advisory_lock(hashtextextended(\("feed " + consumer.name), 0)) AS held,
+                (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)),
+                set_config('idle_session_timeout', \(Self.silenceLimit), false),
+                set_config('idle_in_transaction_session_timeout', \(Self.silenceLimit), false)
+            """)[0]
+        return (try row.get("held"), try row.optional("position"))
+    }
+
+    /// Returns nil if the cluster can no longer continue from this position.
+    private func read(after position: String) async throws -> FeedPage? {
+        do {
+            return try await cluster.feed(
+                after: position, waitSeconds: TandemClient.longestFeedWait, limit: Self.batchLimit)
+        } catch let error as TandemError where error.status == 410 {
+            services.failures.report("the feed consumer \(consumer.name) missed events and resynchronizes", error)
+            return nil
+        }
+    }
+
+    private func resynchronize(replacing stored: String?) async throws {
+        let position = try await cluster.feedPosition()
+        enter(.resynchronizing)
+        try await consumer.resynchronize(in: database)
+        try await commit([], from: stored, to: position)
+        statistics.withLock {
+            $0.resynchronizations += 1
+            $0.state = .consuming
+        }
+    }
+
+    /// Does nothing unless the position is still `old`: the lock may have passed to another instance during the read.
+    private func commit(_ events: [TandemEvent], from old: String?, to new: String) async throws {
+        let count = try await database.transaction { transaction in
+            let moved = try await transaction.query(
+                """
+                INSERT INTO feed_positions VALUES (\(consumer.name), \(new)) ON CONFLICT (consumer)
+                DO UPDATE SET position = excluded.position WHERE feed_positions.position = \(old) RETURNING consumer
+                """)
+            guard !moved.isEmpty, !events.isEmpty else { return 0 }
+            try await consumer.apply(events, in: transaction)
+            return events.count
+        }
+        statistics.withLock { $0.events += count }
+    }
+
+    private func enter(_ state: State) { statistics.withLock { $0.state = state } }
+
+    static func metrics(of runners: [FeedRunner]) -> [MetricFamily] {
+        var states = MetricFamily("tandem_apps_feed_state", "1 for the state of each consumer on this instance.")
+        var events = MetricFamily("tandem_apps_feed_events_total", "Events that this instance has applied.")
+        var starts = MetricFamily("tandem_apps_feed_resynchronizations_total", "Starts without a usable position.")
+        var lag = MetricFamily("tandem_apps_feed_lag_seconds", "The age of the oldest event in the last batch.")
+        for runner in runners {
+            let (name, current) = (runner.consumer.name, runner.statistics.withLock { $0 })
+            for state in State.allCases {
+                states.add(state == current.state ? 1 : 0, ["consumer": name, "state": state.rawValue])
+            }
+            events.add(current.events, ["consumer": name])
+            starts.add(current.resynchronizations, ["consumer": name])
+            if current.state == .consuming { lag.add(current.lagSeconds, ["consumer": name]) }
+        }
+        return [states, events, starts, lag]
+    }
+}
+
+extension APIProblem {
+    /// A node of a release without the feed does not know its routes at all.
+    fileprivate var isBelowVersionFloor: Bool { type.hasSuffix("version-floor-too-low") || status == 404 }
+}

@@ -1,0 +1,22 @@
+import AppCore
+import Database
+
+/// Erases and exports internal notes.
+struct DesktopData: PersonalData {
+    func conversations(after cursor: String, limit: Int) -> SQL {
+        "SELECT DISTINCT conversation FROM notes WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM notes WHERE conversation = ANY(\(conversations))")
+    }
+
+    func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        [
+            "notes": """
+            SELECT json_build_object('conversation', conversation, 'kind', kind, 'author', author, 'text', text, 'time', time) AS item
+            FROM notes WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
+            """
+        ]
+    }
+}

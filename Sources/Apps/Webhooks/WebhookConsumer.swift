@@ -1,0 +1,33 @@
+import AppCore
+import Database
+import TandemSDK
+
+/// Copies each event of the feed into the outboxes of the webhooks that subscribe to it.
+struct WebhookConsumer: FeedConsumer {
+    let name = "webhooks"
+    let batchInterval = Duration.milliseconds(250)
+    let services: Services
+    let store: ConfigurationStore<Webhook>
+
+    func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
+        for (id, webhook) in try await store.documents(in: transaction) {
+            let patterns = webhook.eventTypes.compactMap(EventPattern.init)
+            let matching = events.filter { event in
+                (webhook.division == nil || webhook.division == event.division)
+                    && patterns.contains { $0.matches(event.type) }
+            }
+            guard !matching.isEmpty else { continue }
+            try await Outbox(locking: id, services, in: transaction)?
+                .add(matching.map(OutgoingEvent.init), backlogLimit: webhook.backlogLimit)
+        }
+    }
+
+    /// Missed events cannot be reconstructed, so each receiver is asked to resynchronize itself.
+    func resynchronize(in database: Database) async throws {
+        try await database.transaction { transaction in
+            for (id, _) in try await store.documents(in: transaction) {
+                try await Outbox(locking: id, services, in: transaction)?.reportGap(reason: "feedInterrupted")
+            }
+        }
+    }
+}

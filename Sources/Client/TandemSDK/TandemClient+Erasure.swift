@@ -1,0 +1,19 @@
+/// A system outside the cluster whose confirmation every erasure waits for.
+public struct ErasureParticipant: Decodable, Sendable {
+    public let id: String
+    /// The erasures that the cluster has finished and this participant has not confirmed.
+    public let unconfirmed: [String]
+}
+
+extension TandemClient {
+    /// Registers a participant, or returns the existing registration.
+    @discardableResult
+    public func registerErasureParticipant(_ id: String) async throws -> ErasureParticipant {
+        try await put(["erasure-participants", id], Empty())
+    }
+
+    /// Reports that a participant has erased its data. Safe to repeat.
+    public func confirmErasure(_ erasure: String, as participant: String) async throws {
+        try await post(["erasure-participants", participant, "confirm"], ["erasure": erasure], as: Empty.self)
+    }
+}

@@ -1,0 +1,37 @@
+import APIClient
+import JSONDocuments
+
+/// A page of the durable event feed.
+public struct FeedPage: Sendable {
+    /// In order for each entity.
+    public let items: [TandemEvent]
+    /// The position to read after next. Store it together with the effect of `items`.
+    public let next: String
+}
+
+extension TandemClient {
+    /// The longest wait of one read, which must end before the client gives up on the node.
+    public static let longestFeedWait = 5
+
+    /// Reads committed events from the feed.
+    /// - Parameters:
+    ///   - position: the `next` of an earlier page; nil starts at the oldest retained event.
+    ///   - waitSeconds: how long to wait if there is no event yet, at most ``longestFeedWait``.
+    /// - Throws: a refusal with status 410 if the position is too old or belongs to another cluster. Take a new
+    ///   ``feedPosition()``, then read the current state from the lists.
+    public func feed(after position: String?, waitSeconds: Int = 0, limit: Int = 500) async throws -> FeedPage {
+        let wait = min(waitSeconds, Self.longestFeedWait)
+        let response = try await send(
+            "GET", Self.target(["feed"], query: ["after": position, "waitSeconds": "\(wait)", "limit": "\(limit)"]))
+        guard response.status == 200 else { throw TandemError(response) }
+        guard let page = try? JSONParser.parse(response.body, valueLimit: response.body.count),
+            let items = page["items"]?.list, let next = page["next"]?.text
+        else { throw TandemError.unexpectedResponse("the feed's page lacks items or next") }
+        return FeedPage(
+            items: try items.map { try TandemEvent(json: String(decoding: $0.encoded, as: UTF8.self), position: nil) },
+            next: next)
+    }
+
+    /// Returns the position of the feed's current end.
+    public func feedPosition() async throws -> String { try await feed(after: "now").next }
+}

@@ -1,0 +1,120 @@
+"""Erasure and export of a customer across the cluster and every feature of the applications."""
+
+import json
+import uuid
+
+from support.api import pointers, refused
+from support.centre import Chat
+from support.feed import consumer_states, postgres_client, wait_for_consumers
+from support.fixtures import own_stack
+from support.receiver import Reply
+from support.waiting import until, until_equal
+
+stack = own_stack()
+
+# The places of a marker before its erasure.
+STORED = ["file content"] * 3 + ["files", "inbound_messages", "notes", "web_sessions"]
+# Tables that may still name an erased conversation. They hold ids only.
+TABLES_OF_IDS = ["erased_conversations", "webhook_deliveries"]
+
+
+def marked_chat(centre, name):
+    """Sends a marker through every feature, ends the chat, and returns it with the marker and the customer's path."""
+    marker = uuid.uuid4().hex
+    queue = centre.queue(name)
+    deployment, agent = centre.deployment(queue, name), centre.agent(name, queue)
+    socket = centre.connect(agent)
+    agent.go_on_queue()
+    customer = centre.customer(marker, emails=[centre.email(marker)])
+    until(lambda: centre.admin.get("/customers", email=centre.email(marker))["items"], "the address to be known")
+    details = {"name": marker, "email": centre.email(marker), "page": f"{centre.origin}/{marker}"}
+    visitor = centre.visitor(deployment, attributes={"order": marker}, **details)
+    visitor.api.post("/widget/messages", {"clientId": marker, "text": marker})
+    chat = Chat(centre.accept(agent), visitor, agent, queue, deployment, socket)
+    chat.send_file(f"sent-{marker}.txt", marker.encode())
+    visitor.store(f"unsent-{marker}.txt", marker.encode())
+    assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success
+    chat.add_note(marker)
+    agent.api.put(f"{chat.path}/read-marks", {"number": 1})
+    agent.api.post(f"{chat.path}/end")
+    return chat, marker, f"/customers/{customer}"
+
+
+def traces(stack, marker):
+    """Returns the tables, stored files and logs that contain the marker."""
+    tables = [part.split()[0] for part in postgres_client(stack, "pg_dump").split("COPY public.") if marker in part]
+    files = [*stack.directory.glob("apps/files/*/*"), *stack.directory.glob("*.log")]
+    files.append(stack.directory / "apps/postgres/postgres.log")
+    return sorted(tables + [file.suffix or "file content" for file in files if marker.encode() in file.read_bytes()])
+
+
+def wait_for(centre, erasure, state, awaiting=None):
+    def read():
+        operation = centre.admin.get(f"/cluster/operations/{erasure['id']}")
+        return operation["state"], operation.get("awaiting")
+
+    until_equal(read, (state, awaiting))
+
+
+def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, receiver):
+    receiver.subscribe(eventTypes=["*"], division=None)
+    _, other_marker, _ = marked_chat(centre, "Ben")
+    chat, marker, customer = marked_chat(centre, "Ann")
+    receiver.respond = lambda _: Reply(200, marker.encode())
+    session = centre.conversation(chat.id)["externalId"]
+    officer = stack.api("compliance")
+    assert traces(stack, marker) == STORED
+
+    export = officer.get(f"{customer}/export")
+    lists = export["applications"]
+    counts = {"files": 2, "inboundMessages": 2, "readMarks": 1, "notes": 1, "webSessions": 1, "unsentUploads": 1}
+    assert {name: len(items) for name, items in lists.items()} == counts
+    assert export["isWhole"] and export["report"]["customer"]["name"] == lists["notes"][0]["text"] == marker
+    assert [officer.http.get(file["url"]).text for file in lists["files"]] == [marker] * 2
+    assert other_marker not in json.dumps(export)
+
+    wait_for(centre, officer.delete(customer), "done")
+
+    refused(centre.admin.request("POST", f"{chat.path}/notes", {"text": marker, "clientId": "late"}), 409)
+    refused(stack.api("admin", "agent").upload(f"{chat.path}/files", "late.txt", marker.encode()), 409)
+    refused(chat.visitor.api.request("GET", "/widget/messages"), 410)
+    assert traces(stack, marker) == traces(stack, session) == []
+    assert [place for place in traces(stack, chat.id) if place != ".log"] == TABLES_OF_IDS
+    assert traces(stack, other_marker) == STORED
+    named = {"conversation.erased", "customer.erased", "erasure.conversationErased", "erasure.purged"}
+    until_equal(lambda: named - {request.name for request in receiver.requests}, set())
+    assert not any(marker.encode() in request.body for request in receiver.requests)
+
+
+def test_an_erasure_waits_for_all_participants_and_survives_a_gap_in_the_feed(stack, shared_stack, centre, receiver):
+    def set_positions(position):
+        postgres_client(stack, "psql", "-c", f"UPDATE feed_positions SET position = '{position}'")
+
+    crm, path = stack.api("integration", subject="crm"), "/erasure-participants/crm"
+    crm.put(path, {})
+    refused(centre.integration.request("PUT", path, {}), 403)
+    refused(stack.api("integration").request("PUT", path, {}), 409)
+    receiver.subscribe()
+    # The consumers cannot read on from here, as if the applications were down.
+    set_positions("damaged")
+    _, other_marker, _ = marked_chat(centre, "Ben")
+    _, marker, customer = marked_chat(centre, "Ann")
+    until_equal(lambda: consumer_states(centre.admin)["erasure"], "failing")
+
+    erasure = centre.admin.delete(customer)
+    wait_for(centre, erasure, "awaitingApplications", ["tandem-apps", "crm"])
+    assert traces(stack, marker) == STORED
+
+    # Another cluster's position gets 410, as an expired one does.
+    set_positions(shared_stack.admin.get("/feed", after="now")["next"])
+    wait_for(centre, erasure, "awaitingApplications", ["crm"])
+    assert (traces(stack, marker), traces(stack, other_marker)) == ([], STORED)
+    wait_for_consumers(centre.admin)
+    assert receiver.wait_for(1)[0].event["data"] == {"reason": "feedInterrupted"}
+
+    assert crm.put(path, {})["unconfirmed"] == [erasure["id"]]
+    assert pointers(crm.request("POST", f"{path}/confirm", {"erasure": "1"})) == ["/erasure"]
+    refused(centre.admin.request("POST", f"{path}/confirm", {"erasure": erasure["id"]}), 403)
+    centre.admin.delete(path)
+    wait_for(centre, erasure, "done")
+    assert [each["id"] for each in centre.admin.get("/erasure-participants")["items"]] == ["tandem-apps"]
