@@ -28,7 +28,7 @@ def place(entity):
 
 
 def conversation(name):
-    """As ConversationName.derived."""
+    """As ConversationRequest.id."""
     high, low = (stable_hash(f"{half} external 11 integration {name}") for half in ("high", "low"))
     return "c-" + "".join("0123456789abcdefghjkmnpqrstvwxyz"[(high << 64 | low) >> 5 * digit & 31] for digit in range(26))
 

@@ -72,6 +72,24 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     /// A node tells news of itself, refutations too, without raising its incarnation.
     case sameIncarnation
 
+    // Use cases.
+
+    /// The resolver keeps its own new customer after another request has claimed the identifier.
+    case ignoreIdentifierHolder
+    /// An idempotency key is not bound to its body when the request has an external id.
+    case skipKeyClaim
+    /// A message starts its own conversation although its thread has one.
+    case ignoreThread
+    /// A drain removes the queue without moving its work.
+    case drainNothing
+    /// An intervention runs although the audit could not record it.
+    case ignoreAuditFailure
+
+    /// Whether the bug shows only in runs with the use-case workload.
+    public var concernsUseCases: Bool {
+        [.ignoreIdentifierHolder, .skipKeyClaim, .ignoreThread, .drainNothing, .ignoreAuditFailure].contains(self)
+    }
+
     /// Shows only where shards move.
     public var concernsPlaces: Bool {
         switch self {

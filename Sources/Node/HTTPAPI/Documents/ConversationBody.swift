@@ -19,18 +19,7 @@ struct ConversationBody {
     }
 
     /// One of ``Schema/conversationStates``. An offer that does not ring yet is waiting.
-    var state: String {
-        if view.ended != nil { return "ended" }
-        if view.owner != nil, view.isToBeCalled { return "dialing" }
-        if view.owner != nil { return view.handling == .active ? "connected" : view.handling.rawValue }
-        switch live?.state {
-        case .connected: return "connected"
-        case .alerting: return "alerting"
-        case .waiting, .held: return "waiting"
-        case .scheduled: return "scheduled"
-        case nil: return view.segments.isEmpty ? "new" : "waiting"
-        }
-    }
+    var state: String { view.state(with: live) }
 
     /// Whether the queue has promised the conversation to this agent and the conversation has yet to hear of it.
     func isBeingConnected(to agent: AgentID) -> Bool {

@@ -20,10 +20,10 @@ struct OfferContext {
     ///   what is sealed.
     func read(_ customer: CustomerID, for conversation: String, hasWaited: Bool) async -> JSONValue {
         let end = hasWaited ? min(end, services.realNow + Self.secondPatience) : end
-        guard let group = try? await CustomerGroup(of: customer, services, mayBeOld: true, until: end) else {
+        guard let group = try? await CustomerGroup(of: customer, services.system, mayBeOld: true, until: end) else {
             return ["id": .text(customer.key), "degraded": true]
         }
-        let opened = try? await group.opened(services, until: end)
+        let opened = try? await group.opened(services.system, until: end)
         let context = JourneyBody.context(
             opened ?? group.whole, besides: conversation, services.follower.current, at: services.now)
         return opened == nil ? .object((context.members ?? []) + [.init("degraded", true)]) : context

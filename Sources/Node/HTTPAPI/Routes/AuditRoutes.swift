@@ -112,7 +112,7 @@ enum AuditRoutes {
     static func list(
         of customer: CustomerID, after cursor: ArchiveList.Cursor, count: Int, _ services: APIServices
     ) async throws -> ArchiveList {
-        let members = try await CustomerGroup(of: customer, services)?.members.map(\.id) ?? [customer]
+        let members = try await CustomerGroup(of: customer, services.system)?.members.map(\.id) ?? [customer]
         return ArchiveList(members.map(AuditState.id), after: cursor, count: count, services.node)
     }
 

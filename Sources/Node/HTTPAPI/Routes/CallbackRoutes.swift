@@ -131,7 +131,7 @@ enum CallbackRoutes {
         _ number: String, in queue: QueueID, for id: ConversationID, _ services: APIServices
     ) async throws {
         guard let other = try await services.system.queue(queue).claim(number: number, for: id) else { return }
-        throw Problem.conflict("The queue \"\(queue)\" calls \(number) back already, as \(other)")
+        throw Problem(.numberTaken(number, in: queue, by: other))
     }
 }
 

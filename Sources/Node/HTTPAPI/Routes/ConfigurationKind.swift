@@ -125,15 +125,16 @@ struct ConfigurationKind: Sendable {
         let expected = try request.expectedVersion(current: entry.version)
         let command = CentreCommand.put(removal(id), expected: expected)
         func carryOut() async throws {
-            try await checkRemoval(id, centre, services)
             try requireRemoved(try await services.ask(command), id)
         }
         // Only the route of queues takes this parameter.
         guard !removalQuery.isEmpty, let heir = request.query["drainTo"] else {
+            try await checkRemoval(id, centre, services)
             try await carryOut()
             return .noContent
         }
-        let drain = try QueueDrain(from: QueueID(id), to: QueueID(heir), centre, request.principal, services)
+        let drain = try QueueDrain(
+            from: QueueID(id), to: QueueID(heir), in: centre, services.useCases, seesDivision: request.principal.sees)
         // No work moves for a removal that the centre would refuse.
         var soft = CentreState.freshSoft()
         var context = DecisionContext(now: services.now, random: SeededRandom(seed: 0), shardCount: 1)

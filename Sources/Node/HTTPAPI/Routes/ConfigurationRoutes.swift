@@ -29,7 +29,7 @@ enum ConfigurationRoutes {
         change: { id, body, _ throws(Problem) in .queue(QueueID(id), try QueueBody.settings(body)) },
         removal: { .queue(QueueID($0), nil) },
         checkChange: checkCodes,
-        checkRemoval: checkQueueRemoval,
+        checkRemoval: { try await QueueRemoval.check(QueueID($0), in: $1, $2.system) },
         removalQuery: [
             .init(
                 name: "drainTo", schema: .identifier,
@@ -90,25 +90,4 @@ enum ConfigurationRoutes {
         guard problems.isEmpty else { throw Problem.invalid(problems) }
     }
 
-    /// Reads of members' slots under way at once.
-    private static let readsAtOnce = 16
-
-    /// A queue stays while interactions wait in it or agents have its work in hand.
-    private static func checkQueueRemoval(_ key: String, _ centre: CentreState, _ services: APIServices) async throws {
-        let id = QueueID(key)
-        if case .openTickets(let count) = try await services.system.queue(id).send(.openTickets), count > 0 {
-            throw Problem.conflict("\(count) interactions wait in the queue, are to be called back, or are with agents")
-        }
-        let members = (centre.effective(id)?.members ?? []).map(\.agent)
-        let busy = try await withThrowingTaskGroup(of: Bool.self) { group in
-            var isBusy = false
-            for (index, member) in members.enumerated() {
-                if index >= readsAtOnce, try await group.next() ?? false { isBusy = true }
-                group.addTask { try await services.live(member)?.slots.contains { $0.queue == id } ?? false }
-            }
-            for try await one in group where one { isBusy = true }
-            return isBusy
-        }
-        if busy { throw Problem.conflict("Agents have work of the queue in hand") }
-    }
 }

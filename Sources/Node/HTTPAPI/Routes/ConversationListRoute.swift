@@ -34,7 +34,7 @@ enum ConversationListRoute {
         guard let customer = request.query["customer"].map({ CustomerID($0) }) else {
             return try await page(request, services) { $0.created >= from }
         }
-        let members = try await CustomerGroup(of: customer, services)?.members.map(\.id) ?? []
+        let members = try await CustomerGroup(of: customer, services.system)?.members.map(\.id) ?? []
         try await services.accesses.note(.conversations, of: members, by: request, services)
         var query = IndexQuery()
         query.require(anyOf: members.map(IndexTerm.customer))

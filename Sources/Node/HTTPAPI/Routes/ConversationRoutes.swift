@@ -71,12 +71,8 @@ enum ConversationRoutes {
 
     /// Reads the live ticket. Where it is gone, its conversation may have moved on meanwhile: read that once more.
     static func body(of view: ConversationView, _ services: APIServices) async throws -> ConversationBody {
-        guard view.ended == nil else { return ConversationBody(view, services) }
-        let ticket = Ticket(view.id, view.ticket)
-        if let live = try await services.system.queue(view.work.queue).ticket(ticket) {
-            return ConversationBody(view, live: live, services)
-        }
-        return ConversationBody(try await Self.view(view.id, services) ?? view, services)
+        let current = try await services.system.withTicket(view)
+        return ConversationBody(current.view, live: current.ticket, services)
     }
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

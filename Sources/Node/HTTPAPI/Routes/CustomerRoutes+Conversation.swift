@@ -35,7 +35,7 @@ extension CustomerRoutes {
     private static func group(_ request: APIRequest, _ services: APIServices) async throws -> CustomerGroup? {
         let work = try await ConversationAccess(request, services).conversation.view.work
         guard let id = work.identification.customer else { return nil }
-        return try await CustomerGroup(of: id, services)
+        return try await CustomerGroup(of: id, services.system)
     }
 
     private static func readCustomer(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -67,7 +67,7 @@ extension CustomerRoutes {
         }
         var matches: [CustomerView] = []
         for holder in try await holders(request, services) {
-            guard let group = try await CustomerGroup(of: holder.id, services),
+            guard let group = try await CustomerGroup(of: holder.id, services.system),
                 !matches.contains(where: { $0.id == group.whole.id })
             else { continue }
             try await services.accesses.note(.found, of: group.members.map(\.id), by: request, services)

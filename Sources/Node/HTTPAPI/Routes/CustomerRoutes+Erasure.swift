@@ -34,7 +34,7 @@ extension CustomerRoutes {
         let text = request.parameter("id")
         _ = try await find(text, services)
         // Whoever is merged is the same person.
-        guard let group = try await CustomerGroup(of: CustomerID(text), services) else { throw missing(text) }
+        guard let group = try await CustomerGroup(of: CustomerID(text), services.system) else { throw missing(text) }
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
         let reply = try await services.system.erasures.perform(.ask(group.members.map(\.id)))
         guard let erasure = reply.erasures.first else {
@@ -54,7 +54,7 @@ extension CustomerRoutes {
         var (erasure, awaiting) = (asked, [ErasureParticipant]())
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
             try? await Task.sleep(for: erasingPause)
-            let reply = try? await services.call(until: end) {
+            let reply = try? await services.system.call(until: end) {
                 try await services.system.erasures.perform(.find(asked.number))
             }
             guard let later = reply?.erasures.first else { break }
@@ -85,7 +85,7 @@ extension CustomerRoutes {
     private static func report(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let text = request.parameter("id")
         _ = try await find(text, services)
-        guard let group = try await CustomerGroup(of: CustomerID(text), services) else { throw missing(text) }
+        guard let group = try await CustomerGroup(of: CustomerID(text), services.system) else { throw missing(text) }
         try await services.accesses.note(.report, of: group.members.map(\.id), by: request, services)
         var events = JourneyReader(group.members, after: .start, count: 200, services.system)
         let centre = try await services.rules()

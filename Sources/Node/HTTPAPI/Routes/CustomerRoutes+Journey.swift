@@ -53,7 +53,7 @@ extension CustomerRoutes {
         let began = services.now
         // Also says that the leader of its shard leads still.
         let asked = try await find(request.parameter("id"), services)
-        let group = asked.merged.isEmpty ? nil : try await CustomerGroup(of: asked.id, services)
+        let group = asked.merged.isEmpty ? nil : try await CustomerGroup(of: asked.id, services.system)
         let page = try await journey(of: group?.members ?? [asked], asOf: began, request, services)
         return .page(page.events.map(JourneyBody.view), page.next, asOf: began)
     }

@@ -41,7 +41,7 @@ enum CustomerRoutes {
         ) { request, services in
             let view = try await find(request.parameter("id"), services)
             // One that is merged is told alone; whoever stands for all, with them.
-            let group = view.merged.isEmpty ? nil : try await CustomerGroup(of: view.id, services)
+            let group = view.merged.isEmpty ? nil : try await CustomerGroup(of: view.id, services.system)
             try await services.accesses.note(.read, of: (group?.members ?? [view]).map(\.id), by: request, services)
             return APIAnswer(200, CustomerBody.view(group?.whole ?? view, at: services.now)).tagged(view.revision)
         },
@@ -143,7 +143,7 @@ enum CustomerRoutes {
         }
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         guard !identifiers.isEmpty else { throw Problem.invalid("", "must have an identifier") }
-        switch try await Identifying(services).find(identifiers) {
+        switch try await CustomerResolver(services.useCases).find(identifiers) {
         case .known(let id):
             try await services.accesses.note(.found, of: [id], by: request, services)
             return APIAnswer(
@@ -201,7 +201,7 @@ enum CustomerRoutes {
             if (try await find(other.id.key, services).primary == view.id) == isMerge { break }
             try await Task.sleep(for: pause)
         }
-        guard let group = try await CustomerGroup(of: view.id, services) else { throw missing(text) }
+        guard let group = try await CustomerGroup(of: view.id, services.system) else { throw missing(text) }
         return APIAnswer(200, CustomerBody.view(group.whole, at: services.now)).tagged(group.primary.revision)
     }
 }

@@ -1,3 +1,4 @@
+import ContactCentre
 import Cluster
 internal import JSONDocuments
 import Routing
@@ -21,10 +22,10 @@ extension WorkItemRoutes {
         }
         let lines = try batch.lines(of: request)
         // The same key with other lines is refused as a whole.
-        if let key = request.context(keyed: true).key {
-            try await ConversationRoutes.claim(
-                key, named: request.idempotencyKey.map { "batch \($0)" }, request, services)
-        }
+        let whole = ConversationRequest(
+            client: request.principal.subject, idempotencyKey: request.idempotencyKey.map { "batch \($0)" },
+            call: request.context(keyed: true))
+        try await ConversationCreator(services.useCases).claimKey(of: whole)
         return await batch.answer(lines, request)
     }
 }

@@ -21,7 +21,7 @@ package enum APIRoutes {
             ClusterRoutes.routes,
             ShardRoutes.routes, PlacementRoutes.routes, JoinRoutes.routes, BackupRoutes.routes,
         ]
-        return parts.flatMap(\.self).map(Supervision.audited)
+        return parts.flatMap(\.self).map(InterventionRoutes.audited)
     }()
 
     /// What the table says of one route, for comparison with the OpenAPI document.

@@ -26,6 +26,10 @@ struct APIServices: Sendable {
     /// Who asks on routes without a token.
     let nobody = Principal(TokenClaims(subject: "", roles: [], divisions: [], expires: .distantFuture))
 
+    var useCases: UseCaseContext {
+        UseCaseContext(system: system, follower: follower, configuration: configuration) { .random(in: .min ... .max) }
+    }
+
     var node: ClusterNode { system.node }
     /// The time of the contact centre, which a test clock moves.
     var now: Instant { node.world.entityClock.now }
@@ -33,9 +37,9 @@ struct APIServices: Sendable {
     var realNow: Instant { node.world.clock.now }
 
     /// How often and after which pauses a word that is still on its way to an entity is waited for.
-    static let pauses: [Duration] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
+    static let pauses: [Duration] = UseCaseContext.pollPauses.map { .microseconds($0.microseconds) }
 
-    func ask(_ command: CentreCommand) async throws -> CentreReply { try await configuration.ask(command) }
+    func ask(_ command: CentreCommand) async throws -> CentreReply { try await system.centre.perform(command) }
 
     /// The configuration as the centre has it now.
     func centre() async throws -> CentreState { try await configuration.read() }
@@ -63,14 +67,4 @@ struct APIServices: Sendable {
 
     /// What the agent's own shard says; nil while it has not heard of its configuration.
     func live(_ agent: AgentID) async throws -> AgentView? { try await system.agent(agent).view() }
-}
-
-extension APIServices {
-    /// Makes a call with the time that is left; with the usual patience where there is no end.
-    /// - Parameter end: by ``realNow``.
-    func call<Reply: Sendable>(until end: Instant?, _ call: () async throws -> Reply) async throws -> Reply {
-        guard let left = end.map({ $0 - realNow }) else { return try await call() }
-        guard left > .zero else { throw CallError.notExecuted(.expired) }
-        return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
-    }
 }

@@ -181,7 +181,7 @@ extension Problem {
         case let problem as Problem: self = problem
         case let error as CallError: self = Problem(error)
         case is CancellationError: self = .outcomeUnknown("The node is stopping")
-        default: self = .failure()
+        default: self = Problem(useCase: error) ?? .failure()
         }
     }
 }

@@ -21,8 +21,11 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     @TaskLocal private static var activating: EntityID?
 
     public let node: ClusterNode
+    private let port: any CallPort
 
-    public init(node: ClusterNode) { self.node = node }
+    public convenience init(node: ClusterNode) { self.init(node: node, port: node) }
+
+    package init(node: ClusterNode, port: any CallPort) { (self.node, self.port) = (node, port) }
 
     /// Returns an actor for the entity, without contacting its shard.
     public func activate<Act: EntityActor>(_ id: EntityID, as type: Act.Type = Act.self) -> Act {
@@ -95,7 +98,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         _ command: any EntityCommand, _ entity: EntityID, _ context: CallContext
     ) async throws -> CallAnswer {
         try await withUnsafeThrowingContinuation { continuation in
-            node.submit(command, to: entity, context: context) { result in
+            port.submit(command, to: entity, context: context) { result in
                 continuation.resume(with: result.mapError { $0 as any Error })
             }
         }
@@ -111,9 +114,25 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         }
     }
 
+    /// Sleeps on the node's clock.
+    /// - Throws: `CancellationError` after the sleep, if the task was cancelled.
+    public func sleep(for length: Span) async throws {
+        await wait(length)
+        try Task.checkCancellation()
+    }
+
+    /// Runs a call without an idempotency key, in the time left until `deadline` on the node's clock.
+    /// A nil deadline leaves the current ``CallContext`` in place.
+    public func call<Reply: Sendable>(until deadline: Instant?, _ call: () async throws -> Reply) async throws -> Reply
+    {
+        guard let left = deadline.map({ $0 - node.world.clock.now }) else { return try await call() }
+        guard left > .zero else { throw CallError.notExecuted(.expired) }
+        return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
+    }
+
     private func wait(_ length: Span) async {
         await withUnsafeContinuation { continuation in
-            node.world.loops[0].schedule(after: length) { continuation.resume() }
+            port.schedule(after: length) { continuation.resume() }
         }
     }
 }

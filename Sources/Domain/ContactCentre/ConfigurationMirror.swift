@@ -1,14 +1,13 @@
-import Cluster
-import ContactCentre
-import Primitives
-import Routing
-import Synchronization
+public import Cluster
+internal import Primitives
+public import Routing
+internal import Synchronization
 
 /// The configuration exactly as the centre has it, kept between reads so that only changes travel.
 ///
 /// Unlike the follower's copy, which keeps what a centre without its log has lost, this one forgets it too: a file that
 /// is applied again finds what is missing.
-final class ConfigurationMirror: Sendable {
+public final class ConfigurationMirror: Sendable {
     private struct Copy {
         var state = CentreState(key: CentreState.key)
         var origin: UInt64 = 0
@@ -17,15 +16,10 @@ final class ConfigurationMirror: Sendable {
     private let system: TandemSystem
     private let copy = Mutex(Copy())
 
-    init(system: TandemSystem) { self.system = system }
-
-    func ask(_ command: CentreCommand) async throws -> CentreReply {
-        let centre = system.centre
-        return try await centre.perform(command)
-    }
+    public init(system: TandemSystem) { self.system = system }
 
     /// The configuration as of a moment during this call.
-    func read() async throws -> CentreState {
+    public func read() async throws -> CentreState {
         let known = copy.withLock { $0 }
         if let state = try await read(from: known) { return state }
         // The centre began anew: nothing of the copy counts.
@@ -35,7 +29,7 @@ final class ConfigurationMirror: Sendable {
 
     /// - Returns: nil when the copy is of another life of the centre.
     private func read(from known: Copy) async throws -> CentreState? {
-        let reply = try await ask(.changes(since: known.state.version))
+        let reply = try await system.centre.perform(.changes(since: known.state.version))
         guard case .changes(let changes, let version, let origin) = reply else {
             throw CallError.malformed("the centre answers something else")
         }

@@ -5,10 +5,8 @@ import Logging
 import Primitives
 import Routing
 
-/// Gives the routes by which supervisors intervene a reason and an audit (routing-semantics 5 and 7).
-///
-/// The wish is noted first, and where that fails nothing is done. What came of it is a second note.
-enum Supervision {
+/// Adds a `reason` field to the routes by which supervisors intervene, and runs them through ``Supervision``.
+enum InterventionRoutes {
     private static let reasonLimit = 200
     private static let presence = "agent.presence"
     private static let join = "conversation.join"
@@ -52,15 +50,21 @@ enum Supervision {
         audited.handler = { request, services in
             guard try intervenes(deed, request) else { return try await route.handler(request, services) }
             let key = try await subject(of: request, by: route, services)
-            let wish = try await noteWish(deed, about: key, request, services)
-            do {
-                let answer = try await route.handler(request, services)
-                await noteOutcome(answer.status, of: wish, request, services)
-                return answer
-            } catch {
-                await noteOutcome(Problem(any: error).status, of: wish, request, services)
-                throw error
+            let intervention = try await authorize(deed, on: key, request, services)
+            let outcome = try await Supervision(services.useCases).intervene(intervention) {
+                try await route.handler(request, services)
+            } status: { result in
+                switch result {
+                case .success(let answer): answer.status
+                case .failure(let error): Problem(any: error).status
+                }
             }
+            if let error = outcome.auditFailure {
+                services.logger.warning(
+                    "outcome may be missing in the audit",
+                    metadata: ["path": "\(request.path)", "status": "\(outcome.status)", "error": "\(error)"])
+            }
+            return try outcome.result.get()
         }
         return audited
     }
@@ -96,76 +100,22 @@ enum Supervision {
         return first.ended == nil ? key : added.last ?? key
     }
 
-    private static func noteWish(
-        _ deed: String, about key: String, _ request: APIRequest, _ services: APIServices
-    ) async throws -> Intervention {
-        let (subject, division, before) = try await look(at: key, isAgent: deed == presence, request, services)
+    /// - Throws: a 404 problem if the principal may not see the subject.
+    private static func authorize(
+        _ deed: String, on key: String, _ request: APIRequest, _ services: APIServices
+    ) async throws -> Supervision.Request {
+        let subject: Supervision.Subject
+        if deed == presence {
+            subject = .agent(AgentID(key), division: try await services.agent(key, for: request.principal).division)
+        } else {
+            let found = try await ConversationRoutes.body(key, request, services)
+            subject = .conversation(found.view, ticket: found.live)
+        }
         let body = request.body
         let asked = Intervention.Standing(
             state: body["onQueue"]?.flag == true ? "onQueue" : body["presence"]?.text, queue: body["queue"]?.text,
             agent: body["agent"]?.text)
-        var reason = body["reason"]?.text
-        if let words = reason, subject.kind == .conversation {
-            reason = try await keep(words, in: ConversationID(subject.key), services)
-        }
-        let wish = Intervention(
-            AuditEntry(name(deed, request), by: request.principal.subject, on: services.node.id, at: services.now),
-            with: subject, division: division, reason: reason, before: before, asked: asked)
-        do {
-            _ = try await services.system.supervision.send(.intervene(wish))
-        } catch is CallError {
-            throw Problem.notExecuted("The audit cannot take note of it now")
-        }
-        return wish
-    }
-
-    /// - Returns: the name under which the conversation keeps the reason.
-    private static func keep(_ reason: String, in id: ConversationID, _ services: APIServices) async throws -> String {
-        // A repeated request takes no more room.
-        let known = try await ConversationRoutes.view(id, services)?.reasons.first { $0.value == reason }
-        if let known { return known.name }
-        let name = NameForm(prefix: "r-").name(of: nil)
-        guard try await services.system.conversation(id).send(.giveReason(Attribute(name, reason))) == .done else {
-            throw Problem.invalid("/reason", "must be left out: a conversation keeps \(ConversationState.reasonLimit)")
-        }
-        return name
-    }
-
-    /// Never fails: the client has to hear what became of its request.
-    private static func noteOutcome(
-        _ status: Int, of wish: Intervention, _ request: APIRequest, _ services: APIServices
-    ) async {
-        var deed = wish
-        deed.status = UInt16(clamping: status)
-        // A shard that has just failed to answer is not waited for again.
-        if status < 500 {
-            deed.after = try? await look(at: wish.subject.key, isAgent: wish.subject.kind == .agent, request, services)
-                .now
-        }
-        deed.entry = AuditEntry(
-            wish.entry.what, by: wish.entry.who, on: services.node.id, at: max(services.now, wish.entry.time))
-        do {
-            _ = try await services.system.supervision.send(.intervene(deed))
-        } catch {
-            services.logger.warning(
-                "outcome may be missing in the audit",
-                metadata: ["path": "\(request.path)", "status": "\(status)", "error": "\(error)"])
-        }
-    }
-
-    /// - Throws: a 404 problem for what the principal may not see.
-    private static func look(
-        at key: String, isAgent: Bool, _ request: APIRequest, _ services: APIServices
-    ) async throws -> (subject: EntityID, division: String, now: Intervention.Standing) {
-        if isAgent {
-            let settings = try await services.agent(key, for: request.principal)
-            let state = try await services.live(AgentID(key)).map { $0.onQueue ? "onQueue" : $0.presence.description }
-            return (AgentID(key).entity, settings.division, .init(state: state))
-        }
-        let found = try await ConversationRoutes.body(key, request, services)
-        let (view, agent) = (found.view, found.view.owner ?? found.live?.agent)
-        return (
-            view.id.entity, view.work.division, .init(state: found.state, queue: view.work.queue.key, agent: agent?.key)
-        )
+        return Supervision.Request(
+            name(deed, request), on: subject, by: request.principal.subject, reason: body["reason"]?.text, asked: asked)
     }
 }

@@ -1,0 +1,113 @@
+internal import Cluster
+internal import Primitives
+public import Routing
+
+/// Finds or creates the customer of an interaction, and applies that customer's treatment.
+///
+/// Concurrent first contacts with the same identifiers get the same customer, because the first identifier's shard
+/// picks one. Further identifiers are never added to an existing customer, since a sender can claim any address.
+/// Make one resolver for each request: its timeout starts when it is created.
+public struct CustomerResolver {
+    /// The limit for all calls together.
+    private static let timeout = Span.seconds(2)
+
+    private let context: UseCaseContext
+    private let deadline: Instant
+    private var system: TandemSystem { context.system }
+
+    public init(_ context: UseCaseContext) {
+        self.context = context
+        deadline = context.realNow + Self.timeout
+    }
+
+    /// Looks up the first identifier that has a holder. Returns `known`, `ambiguous`, or nil if none has one.
+    public func find(_ identifiers: [CustomerIdentifier]) async throws -> Identification? {
+        for identifier in identifiers {
+            let holders = try await system.call(until: deadline) { try await system.identifier(identifier).holders() }
+            if let found = try await identification(of: holders) { return found }
+        }
+        return nil
+    }
+
+    /// Sets the customer, last agent and treatment. If a lookup fails, marks the work as degraded so it is still routed.
+    func classify(_ work: inout NewConversation) async {
+        work.identification = await resolve(Self.identifiers(of: work))
+        if work.identification == .anonymous, let thread = work.thread, let known = await customer(of: thread) {
+            work.identification = .known(known)
+        }
+        work.routing.customer = work.identification.customer
+        work.routing.isDegraded = work.identification == .degraded
+        // Outbound work stays with the agent who started it.
+        guard work.outboundBy == nil else { return }
+        let centre = context.follower.current
+        let needsLastAgent =
+            work.routing.targets.lastAgent == nil && centre.queues[work.queue]?.document.routing.lastAgent != nil
+        var known: CustomerView?
+        if let customer = work.identification.customer, needsLastAgent || !centre.treatments.isEmpty {
+            do {
+                known = try await CustomerGroup(of: customer, system, mayBeOld: true, until: deadline)?.whole
+            } catch {
+                work.routing.isDegraded = true
+            }
+        }
+        if needsLastAgent { work.routing.targets.lastAgent = known?.history.lastAgent(at: context.now) }
+        centre.treat(&work, known.map { CustomerFacts($0, at: context.now) })
+    }
+
+    private static func identifiers(of work: NewConversation) -> [CustomerIdentifier] {
+        func given(_ kinds: [CustomerIdentifier.Kind]) -> [CustomerIdentifier] {
+            kinds.compactMap { kind in
+                work.customer.first { $0.name == kind.rawValue }.flatMap { CustomerIdentifier(kind, $0.value) }
+            }
+        }
+        let identifiers = given(CustomerIdentifier.Kind.identifying(work.media))
+        // Web messaging has no number or handle, so it identifies its visitors as a chat does.
+        return identifiers.isEmpty && work.media == .message ? given([.email]) : identifiers
+    }
+
+    private func customer(of thread: ThreadID) async -> CustomerID? {
+        let found = try? await system.call(until: deadline) { try await Threading(thread, context).current() }
+        return found?.work.identification.customer
+    }
+
+    private func resolve(_ identifiers: [CustomerIdentifier]) async -> Identification {
+        guard !identifiers.isEmpty else { return .anonymous }
+        do {
+            // The local replica usually has existing customers. It can lag, so a miss goes to the shard's leader.
+            for identifier in identifiers {
+                let holders = await system.node.replica(of: identifier.entity, as: IdentifierState.self)?.holders ?? []
+                if let found = try await identification(of: holders, mayBeOld: true) { return found }
+            }
+            // With a single identifier, the claim also does the lookup.
+            if identifiers.count > 1, let found = try await find(identifiers) { return found }
+            return try await claim(identifiers)
+        } catch {
+            return .degraded
+        }
+    }
+
+    /// Treats several holders as one customer only if they are merged.
+    private func identification(of holders: [CustomerID], mayBeOld: Bool = false) async throws -> Identification? {
+        guard let first = holders.first else { return nil }
+        guard holders.count > 1 else { return .known(first) }
+        let group = try await CustomerGroup(of: first, system, mayBeOld: mayBeOld, until: deadline)
+        return Set(holders).isSubset(of: group?.members.map(\.id) ?? []) ? .known(first) : .ambiguous
+    }
+
+    /// Claims the free identifiers for a new customer, unless another customer holds the first one.
+    private func claim(_ identifiers: [CustomerIdentifier]) async throws -> Identification {
+        let candidate = CustomerID(NameForm.customer.random(using: context.random))
+        for (index, identifier) in identifiers.enumerated() {
+            let holders = try await system.call(until: deadline) {
+                try await system.identifier(identifier).claim(for: candidate)
+            }
+            if holders == [candidate] || context.planted == .ignoreIdentifierHolder {
+                // The identifier sends the same command, but the customer must exist before this request returns.
+                try await system.call(until: deadline) { try await system.customer(candidate).adopt(identifier) }
+            } else if index == 0, let found = try await identification(of: holders) {
+                return found
+            }
+        }
+        return .known(candidate)
+    }
+}

@@ -1,0 +1,18 @@
+package import Primitives
+
+/// The two operations that ``TandemSystem`` suspends on. The simulator wraps them to interrupt a request at any step.
+package protocol CallPort: Sendable {
+    /// Sends a command once, and calls `complete` exactly once.
+    func submit(
+        _ command: any EntityCommand, to entity: EntityID, context: CallContext,
+        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void)
+
+    /// Runs `work` after at least `delay`.
+    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void)
+}
+
+extension ClusterNode: CallPort {
+    package func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+        world.loops[0].schedule(after: delay, work)
+    }
+}
