@@ -49,6 +49,16 @@ import Testing
         #expect(hashes[0] != hashes[2])
     }
 
+    @Test func `the use cases keep their guarantees under faults, with the same trace each time`() async {
+        let reports = await onThread {
+            var settings = Self.brief
+            settings.hasUseCases = true
+            return [7, 7].map { SimulationRun(seed: $0, settings: settings).run() }
+        }
+        #expect(reports[0].violation == nil)
+        #expect(reports[0].traceHash == reports[1].traceHash)
+    }
+
     @Test(arguments: planted)
     func `a planted bug is caught`(_ bug: PlantedBug) async {
         let caught = await onThread {

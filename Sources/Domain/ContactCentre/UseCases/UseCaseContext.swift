@@ -9,9 +9,9 @@ public struct UseCaseContext: Sendable {
     /// The pauses between polls for a message that is in flight between two entities.
     public static let pollPauses: [Span] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
 
-    let system: TandemSystem
+    public let system: TandemSystem
     let follower: CentreFollower
-    let configuration: ConfigurationMirror
+    public let configuration: ConfigurationMirror
     let random: @Sendable () -> UInt64
 
     /// - Parameter random: the source of new ids; it must be unpredictable outside the simulator.

@@ -13,6 +13,8 @@ public struct SimulationRun {
         public var isFaultFree = false
         /// Full, failing and decaying disks in this run whatever the seed draws; otherwise every other seed has them.
         public var alwaysDiskFaults = false
+        /// Adds ``UseCaseClients``. Their traffic changes the whole run, so a seed has them only on request.
+        public var hasUseCases: Bool
         public var planted: PlantedBug?
         /// The nemesis does only what has these numbers; nil for everything.
         public var strikes: Set<Int>?
@@ -22,6 +24,7 @@ public struct SimulationRun {
         public init(isFaultFree: Bool = false, planted: PlantedBug? = nil) {
             self.isFaultFree = isFaultFree
             self.planted = planted
+            hasUseCases = planted?.concernsUseCases ?? false
         }
     }
 
@@ -62,6 +65,7 @@ public struct SimulationRun {
     private let hasSupervisor: Bool
     private let operating: SimulatedOperator
     private let source: CustomerSource
+    private let useCases: UseCaseClients
     private let correspondent: Correspondent
     private let feedConsumer: FeedConsumer?
 
@@ -100,6 +104,8 @@ public struct SimulationRun {
             powers.wipes = cluster.replicationFactor == 1 && world.chance(600)
             // A wiped disk takes the registry with it where that has one copy.
             if settings.planted?.concernsPlaces ?? false { powers.wipes = false }
+            // The use cases guarantee nothing about a shard that has lost its only copy.
+            if settings.hasUseCases { powers.wipes = false }
             if !powers.wipes {
                 // Two of which one learns, if somebody asks for it; others may join them.
                 let areTwo = cluster.replicationFactor == 1 && world.chance(600)
@@ -126,6 +132,7 @@ public struct SimulationRun {
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)
         registers = RegisterClients(calls: self.centre.calls, world: world)
         supervisor = SimulatedSupervisor(centre: self.centre, seed: seed)
+        useCases = UseCaseClients(cluster: self.cluster, seed: seed)
         source = CustomerSource(centre: self.centre, seed: seed)
         correspondent = Correspondent(centre: self.centre, seed: seed)
         feedConsumer = seed % 2 == 0 ? FeedConsumer(cluster: self.cluster, seed: seed) : nil
@@ -150,6 +157,9 @@ public struct SimulationRun {
         if centre.settings.knowsCustomers { source.open(until: begin + settings.faults) }
         if seed % 2 == 1, !settings.isFaultFree { correspondent.open(until: begin + settings.faults) }
         feedConsumer?.open(until: begin + settings.faults)
+        if settings.hasUseCases {
+            useCases.open(until: begin + settings.faults, injectingFaults: !settings.isFaultFree)
+        }
         if hasSupervisor { supervisor.open(until: begin + settings.faults) }
         if cluster.settings.isOperated { operating.open(until: begin + settings.faults) }
         if cluster.settings.origin == .oldRelease { cluster.upgrade(within: settings.faults) }
@@ -179,6 +189,7 @@ public struct SimulationRun {
         centre.calmDown()
         let work = { centre.runToEnd(within: settings.patience) { state.violation != nil } }
         if settings.isFaultFree || centre.isOver { work() } else { nemesis.withQuorumAlone(work) }
+        finishUseCases(state)
         guard state.violation == nil else { return }
         guard centre.isOver else {
             let open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
@@ -210,6 +221,13 @@ public struct SimulationRun {
         }
     }
 
+    private func finishUseCases(_ state: Progress) {
+        world.run(until: world.now + settings.faults + settings.patience) {
+            state.violation != nil || useCases.unfinished.isEmpty
+        }
+        state.report(useCases.unfinished.min().map { "use case \($0): not finished although faults are over" })
+    }
+
     /// Nothing is under way or held any more, and all that was put aside is there.
     private func checkWhatIsLeft(_ state: Progress) {
         var left = lookAtAll()
@@ -223,7 +241,8 @@ public struct SimulationRun {
             let judges = registers.judges + (centre.settings.knowsCustomers ? source.judges : []) + correspondent.judges
             state.report(
                 left.differingFigures ?? left.underWay
-                    ?? ArchiveChecker.firstViolation(in: cluster, by: judges, within: settings.patience))
+                    ?? ArchiveChecker.firstViolation(
+                        in: cluster, by: judges + useCases.judges, within: settings.patience))
         }
         for agent in left.agents where !agent.slots.isEmpty {
             state.report("I4: \(agent.id) holds at the end \(agent.slots.map { "\($0.ticket) \($0.state)" })")

@@ -22,6 +22,7 @@ struct Simulate: ParsableCommand {
     var follow: String?
     @Flag(help: "No faults: the cluster at its ease.") var calm = false
     @Flag(help: "Full, failing and decaying disks in every seed, not in every other one.") var diskFaults = false
+    @Flag(help: "Also run the use cases: customers, creation, threads, drains and supervision.") var useCases = false
     @Flag(help: "The last line is JSON.") var json = false
     @Flag(help: "Print a line for each seed.") var verbose = false
 
@@ -63,6 +64,7 @@ struct Simulate: ParsableCommand {
     private func settings(of run: KeptSeed) -> SimulationRun.Settings {
         var settings = SimulationRun.Settings(isFaultFree: calm)
         settings.alwaysDiskFaults = diskFaults || run.hasDiskFaults
+        settings.hasUseCases = useCases || run.hasUseCases
         settings.followed = Set((follow ?? "").split(separator: ",").map(String.init))
         settings.faults = .milliseconds(Int64(minutes * 60_000))
         settings.strikes = faults.map { Set($0.split(separator: ",").compactMap { Int($0) }) }
@@ -78,6 +80,7 @@ struct Simulate: ParsableCommand {
         for line in report.trace.suffix(follow == nil ? 60 : .max) { print("    \(line)") }
         var again = "tandem-lab simulate --seeds 1 --from \(report.seed) --minutes \(minutes)"
         if settings.alwaysDiskFaults { again += " --disk-faults" }
+        if settings.hasUseCases { again += " --use-cases" }
         if let smaller {
             // The smaller run may end before the last of them.
             let left = smaller.strikes.filter(report.strikes.indices.contains).sorted()
