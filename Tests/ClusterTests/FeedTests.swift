@@ -1,6 +1,5 @@
 import Cluster
 import Foundation
-import NodeIO
 import NodeLog
 import Primitives
 import Synchronization
@@ -11,34 +10,6 @@ import Testing
     private static let day = Span.seconds(86_400)
     private let n1 = NodeID("n1")
     private let n2 = NodeID("n2")
-
-    /// A real disk whose writes run when the test calls `flush`.
-    private final class DiskShelf: SnapshotShelf {
-        let path = FileManager.default.temporaryDirectory.appendingPathComponent("tandem-\(UUID())").path
-        private let writes = Mutex<[@Sendable (inout SnapshotFiles) -> Void]>([])
-
-        deinit { try? FileManager.default.removeItem(atPath: path) }
-
-        func run(_ work: @escaping @Sendable (inout SnapshotFiles) -> Void) { writes.withLock { $0.append(work) } }
-
-        func read(_ work: @escaping @Sendable (inout ArchiveReader) -> Void) {
-            #expect(throws: Never.self) {
-                var reader = ArchiveReader(try POSIXDisk(root: path))
-                work(&reader)
-            }
-        }
-
-        func load(group: UInt32, mark: StoredMark) throws(SnapshotError) -> GroupSnapshot {
-            throw .notFound(group: group, index: mark.index)
-        }
-
-        /// Returns the archive files of shard 0.
-        @discardableResult func flush() throws -> [ArchiveName] {
-            var files = SnapshotFiles(try POSIXDisk(root: path))
-            for write in writes.withLock({ exchange(&$0, with: []) }) { write(&files) }
-            return try files.archive.names(group: 0)
-        }
-    }
 
     private final class Outcome: Sendable { let result = Mutex<Result<FeedPage, FeedError>?>(nil) }
 

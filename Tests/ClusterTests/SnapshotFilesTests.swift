@@ -191,11 +191,11 @@ import Testing
     @Test func `the feed's files travel with a snapshot, and expire separately from the others`() throws {
         try onDisk { source in
             try onDisk { target in
-                let first = ArchiveName.firstFeedPart
+                let first = ArchiveSeries.feed.firstPart
                 let snapshot = GroupSnapshot(
-                    group: 7, mark: mark, state: [1], parts: 0..<2, feedParts: first..<first + 3)
+                    group: 7, mark: mark, state: [1], parts: 0..<2, laterSeries: [first..<first + 3])
                 write(snapshot.parts, to: &source)
-                write(snapshot.feedParts, to: &source)
+                write(first..<first + 3, to: &source)
                 try source.save(snapshot)
                 source.retain(from: first + 1, group: 7)
                 #expect(try transfer(snapshot, from: &source, to: &target).found == snapshot)

@@ -34,7 +34,7 @@ final class TestCluster: @unchecked Sendable {
     private(set) var traced: [Told] = []
     private var machines: [NodeID: Machine] = [:]
     private let adapt: (inout ClusterNode.Settings) -> Void
-    /// For a cluster of one node.
+    /// Shared by all nodes.
     private let shelf: (any SnapshotShelf)?
     private var cut: Set<NodeID> = []
 

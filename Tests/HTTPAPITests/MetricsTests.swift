@@ -47,7 +47,7 @@ import Testing
                 shard: ShardID($0), role: .leader, condition: .intact, term: 7, hasLeader: true, commitLag: 5)
         }
         figures.links.refusals = ["plain_text": 2]
-        let lines = NodeMetrics.text(figures, started: .zero).split(separator: "\n")
+        let lines = NodeMetrics.text(figures, history: HistoryFigures(), started: .zero).split(separator: "\n")
         let types = lines.filter { $0.hasPrefix("# TYPE ") }.map { $0.split(separator: " ") }
         #expect(types.count > 40)
         #expect(Set(types.map { $0[2] }).count == types.count)

@@ -108,6 +108,8 @@ import Testing
         ("data", "data: {directory: ''}", "data.directory: is empty"),
         ("data", "data: {directory: d, snapshotKiB: 3}", "data.snapshotKiB: is 3"),
         ("data", "data: {directory: d, feedDays: 0}", "data.feedDays: is 0"),
+        ("data", "data: {directory: d, conversationDays: 0}", "data.conversationDays: is 0"),
+        ("data", "data: {directory: d, evictAfterSeconds: 86401}", "data.evictAfterSeconds: is 86401"),
         ("data", "data: {directory: d, journeyDays: 0}", "data.journeyDays: is 0"),
         ("data", "data: {directory: d, journeyMiB: -1}", "data.journeyMiB: is -1"),
         ("peers", "peers: []", "peers: has 0 entries"),

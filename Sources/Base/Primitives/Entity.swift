@@ -166,6 +166,8 @@ public protocol Entity: Sendable {
     var isGone: Bool { get }
     /// The terms under which the shard's index lists this entity.
     var indexTerms: [IndexTerm] { get }
+    /// Nil until it has ended. Only a kind that ``rests`` may have one, and is then listed under ``IndexTerm/ended``.
+    var lifetime: Lifetime? { get }
     init(key: String)
     static func freshSoft() -> Soft
 
@@ -194,6 +196,7 @@ extension Entity {
     public static var rests: Bool { false }
     public var isGone: Bool { false }
     public var indexTerms: [IndexTerm] { [] }
+    public var lifetime: Lifetime? { nil }
     /// Short enough for the eyes of whoever watches.
     public static var companyTime: Span { .milliseconds(20) }
 }

@@ -1,8 +1,13 @@
 /// A property by which a shard's index finds entities, such as "in queue billing".
 ///
-/// A term is a hash, so a query can return an entity that lacks the property; the caller checks each result. Terms are sent
-/// between nodes but never stored. Query for a new term only once the version floor guarantees that all nodes index it.
+/// A term is a hash, so a query can return an entity that lacks the property; the caller checks each result. Evicted entities
+/// keep the terms that they had, so never rename a term, and do not expect a new one to find them. Query for a new term
+/// only once the version floor guarantees that all nodes index it.
 public struct IndexTerm: Sendable, Hashable, WireValue {
+    /// A query that requires this term skips the evicted entities.
+    public static let open = IndexTerm("open")
+    public static let ended = IndexTerm("ended")
+
     public let hash: UInt64
 
     public init(_ name: String, _ value: String = "") {
@@ -19,6 +24,8 @@ public struct IndexQuery: Sendable, Equatable, WireValue {
     public static let termLimit = 64
 
     public private(set) var clauses: [[IndexTerm]] = []
+    /// Evicted entities that were created in an earlier second are left out.
+    public var createdFrom = Instant.zero
 
     public init(_ terms: IndexTerm...) { for term in terms { require(term) } }
 
@@ -32,11 +39,13 @@ public struct IndexQuery: Sendable, Equatable, WireValue {
     public func encode(into writer: inout ByteWriter) {
         writer.writeCount(clauses.count)
         for clause in clauses { writer.write(clause) }
+        writer.write(createdFrom)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         for _ in 0..<(try reader.readCount(limit: Self.clauseLimit)) {
             clauses.append(try reader.readList(limit: Self.termLimit))
         }
+        createdFrom = try reader.readInstant()
     }
 }

@@ -2,9 +2,15 @@
 public protocol Sealer: Sendable {
     /// A new key, which nobody can foretell.
     func newKey() -> [UInt8]
+    /// A new key of the smallest secure size, for keys that stay in memory by the million.
+    func newShortKey() -> [UInt8]
     func seal(_ content: [UInt8], with key: [UInt8]) -> [UInt8]
     /// Nil for what was not sealed with this key, or has changed since.
     func open(_ sealed: [UInt8], with key: [UInt8]) -> [UInt8]?
+}
+
+extension Sealer {
+    public func newShortKey() -> [UInt8] { newKey() }
 }
 
 /// Leaves everything as it is: for replays and simulations, in which nobody has secrets.

@@ -12,7 +12,19 @@ public struct ConversationDirectory: Sendable {
     /// - Returns: fewer than `limit` only at the end of the list.
     public func list(matching query: IndexQuery, limit: Int, after: ConversationID?) async throws -> [ConversationView]
     {
-        let keys = try await system.node.keys(of: .conversation, matching: query, after: after?.key ?? "", limit: limit)
+        var (views, last) = ([ConversationView](), after?.key ?? "")
+        // Retention can delete a conversation between the listing of its key and the read.
+        while views.count < limit {
+            let wanted = limit - views.count
+            let keys = try await system.node.keys(of: .conversation, matching: query, after: last, limit: wanted)
+            views += try await read(keys)
+            guard keys.count == wanted, let key = keys.last else { break }
+            last = key
+        }
+        return views
+    }
+
+    private func read(_ keys: [String]) async throws -> [ConversationView] {
         var views: [String: ConversationView] = [:]
         try await withThrowingTaskGroup(of: ConversationView?.self) { group in
             for key in keys {

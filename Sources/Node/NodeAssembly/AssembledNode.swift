@@ -173,6 +173,8 @@ public struct AssembledNode: Sendable {
             incarnation: incarnation)
         node.life = storage.life
         node.feedRetention = configuration.data.feedAge
+        node.history.evictAfter = configuration.data.evictAfter
+        node.history.retention = configuration.data.conversationAge
         node.retention = ArchiveRetention(
             age: configuration.data.journeyAge, parts: configuration.data.journeyBytes / node.archivePartBytes)
         connect(storage, to: &node)

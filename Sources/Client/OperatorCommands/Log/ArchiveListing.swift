@@ -26,7 +26,7 @@ package struct ArchiveListing {
             let parts = file.name.displayedParts
             table.add([
                 "\(group)", "\(parts.lowerBound) to \(parts.upperBound - 1)", "\(file.entries)",
-                "\(file.blocks)", "\(file.bytes)", file.name.isFeed ? "feed" : "entities",
+                "\(file.blocks)", "\(file.bytes)", "\(file.name.series)",
             ])
         }
         let sum = files.reduce(0) { $0 + $1.summary.entries }
@@ -42,7 +42,7 @@ package struct ArchiveListing {
                     ("blocks", Double(file.blocks)), ("bytes", Double(file.bytes)),
                 ]
                 var fields = Dictionary(numbers.map { ($0, JSONValue.number($1)) }) { $1 }
-                fields["isFeed"] = .bool(file.name.isFeed)
+                fields["content"] = .string("\(file.name.series)")
                 return .object(fields)
             })
     }

@@ -20,7 +20,7 @@ package struct LogVerdict {
     struct ArchiveFile {
         let group: UInt32
         let parts: Range<UInt64>
-        let isFeed: Bool
+        let series: ArchiveSeries
     }
 
     private let identity: NodeIdentity
@@ -61,7 +61,7 @@ package struct LogVerdict {
         for group in try archive.groups() {
             for name in try archive.names(group: group) {
                 do { try archive.verify(name, group: group) } catch {
-                    unreadable.append(ArchiveFile(group: group, parts: name.displayedParts, isFeed: name.isFeed))
+                    unreadable.append(ArchiveFile(group: group, parts: name.displayedParts, series: name.series))
                 }
             }
         }
@@ -99,7 +99,7 @@ package struct LogVerdict {
         for file in archives {
             lines.append(
                 "damaged: parts \(file.parts.lowerBound) to \(file.parts.upperBound - 1) of group \(file.group)'s "
-                    + (file.isFeed ? "feed" : "archive"))
+                    + (file.series == .entities ? "archive" : "\(file.series)"))
             lines.append("  -> the node takes them from its peers")
         }
         for group in groups {
@@ -133,7 +133,7 @@ package struct LogVerdict {
             archives.map {
                 .object([
                     "group": .number(Double($0.group)), "firstPart": .number(Double($0.parts.lowerBound)),
-                    "parts": .number(Double($0.parts.count)), "isFeed": .bool($0.isFeed),
+                    "parts": .number(Double($0.parts.count)), "content": .string("\($0.series)"),
                 ])
             })
         value["conditions"] = .array(

@@ -2,8 +2,6 @@ public import Primitives
 
 /// The terms by which conversations and work items are listed.
 extension IndexTerm {
-    public static let open = IndexTerm("open")
-    public static let ended = IndexTerm("ended")
     /// Open, and no agent is connected.
     public static let unowned = IndexTerm("unowned")
     public static let workItem = IndexTerm("work item")
@@ -19,6 +17,11 @@ extension IndexTerm {
 }
 
 extension ConversationState {
+    public var lifetime: Lifetime? {
+        guard let ended, participants.isEmpty else { return nil }
+        return Lifetime(created: created, ended: ended, dependencies: mentioned.sorted().map(\.entity))
+    }
+
     public var indexTerms: [IndexTerm] {
         guard let work else { return [] }
         var terms: [IndexTerm] = [isOpen ? .open : .ended, .queue(work.queue), .division(work.division)]

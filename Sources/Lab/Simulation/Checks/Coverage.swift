@@ -112,6 +112,7 @@ struct Counted<E: Entity>: Entity {
     private(set) var state: E
     var isGone: Bool { state.isGone }
     var indexTerms: [IndexTerm] { state.indexTerms }
+    var lifetime: Lifetime? { state.lifetime }
 
     init(key: String) { self.init(key, E(key: key)) }
 

@@ -128,6 +128,7 @@ public struct SimulationRun {
         centre.knowsCustomers = !settings.isFaultFree
         cluster.isOperated = seed % 8 == 2 && !settings.isFaultFree
         if !settings.isFaultFree { cluster.origin = SimulatedCluster.Origin(seed: seed) }
+        cluster.history = Self.historySettings(seed: seed)
         self.cluster = SimulatedCluster(world: world, settings: cluster)
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)
         registers = RegisterClients(calls: self.centre.calls, world: world)
@@ -138,6 +139,14 @@ public struct SimulationRun {
         feedConsumer = seed % 2 == 0 ? FeedConsumer(cluster: self.cluster, seed: seed) : nil
         operating = SimulatedOperator(cluster: self.cluster, seed: seed)
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
+    }
+
+    /// Four seeds in five evict a conversation within seconds of its end, while messages for it are still under way.
+    private static func historySettings(seed: UInt64) -> HistorySettings {
+        var history = HistorySettings()
+        history.evictAfter = .seconds([600, 0, 1, 0, 6][Int(seed % 5)])
+        history.partBytes = 400
+        return history
     }
 
     /// Has a check of decisions find this, so long after the run's beginning: for tests that it is not overlooked.
@@ -216,6 +225,9 @@ public struct SimulationRun {
             foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
                 ?? cluster.outdatedFormat() ?? toldWrongly)
         if state.violation == nil { checkWhatIsLeft(state) }
+        if state.violation == nil {
+            state.report(EvictionChecker.firstViolation(in: cluster, within: settings.patience))
+        }
         if state.violation == nil {
             state.report(feedConsumer?.firstViolation(within: settings.patience) ?? foundWhileDeciding)
         }

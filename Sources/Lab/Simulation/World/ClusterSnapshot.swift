@@ -102,9 +102,12 @@ final class ClusterSnapshot {
 
     /// When each node last started, went on, was no longer cut off, or had its disk back.
     private let started: [NodeID: Instant]
+    private let world: SimulatedWorld
 
-    init(_ parts: [Part?], map: ShardMap, started: [NodeID: Instant], after last: ClusterSnapshot?) {
-        (self.parts, self.map, self.started) = (parts, map, started)
+    init(
+        _ parts: [Part?], map: ShardMap, started: [NodeID: Instant], world: SimulatedWorld, after last: ClusterSnapshot?
+    ) {
+        (self.parts, self.map, self.started, self.world) = (parts, map, started, world)
         contents = last.flatMap { $0.isLike(parts) ? $0.contents : nil } ?? Contents(parts)
     }
 
@@ -122,6 +125,10 @@ final class ClusterSnapshot {
     func conversation(_ id: ConversationID) -> Shared<ConversationState>? {
         guard let part = shard(of: id.entity) else { return nil }
         if let ongoing = part.entities.ongoing[id] { return ongoing }
+        if let key = part.inspection.evictionKey(of: id.entity) {
+            var reader = ByteReader(world.plaintexts[key] ?? [])
+            return try? Shared(ConversationState(key: id.key, decodingState: &reader))
+        }
         return (part.inspection.entities[id.entity] as? Counted<ConversationState>).map { Shared($0.state) }
     }
 

@@ -24,6 +24,7 @@ final class SimulatedCluster: @unchecked Sendable {
         var checkEvery: UInt64 = 32
         /// Bytes after which a part of a shard's archive ends.
         var archivePartBytes = 400
+        var history = HistorySettings()
         /// Syncs, in thousandths, that take up to 600 ms.
         var slowSyncs = 0
         /// Largest difference of a clock from virtual time, and its rate in parts per million.
@@ -133,7 +134,7 @@ final class SimulatedCluster: @unchecked Sendable {
         (nodeSettings.metadata.zone, nodeSettings.formats) = (profile.zone, profile.formats)
         configureFormat(&nodeSettings, of: machine)
         nodeSettings.life = UInt64(world.now.microseconds)
-        nodeSettings.checkEvery = settings.checkEvery
+        (nodeSettings.checkEvery, nodeSettings.history) = (settings.checkEvery, settings.history)
         (nodeSettings.archivePartBytes, nodeSettings.feedPartBytes) = (settings.archivePartBytes, 2_000)
         nodeSettings.diverged = { [ledger] in ledger.report("replicas: \($0)") }
         let node = ClusterNode(
@@ -385,7 +386,7 @@ final class SimulatedCluster: @unchecked Sendable {
             }
         }
         let started = machines.mapValues { max($0.started, $0.disk.hangsUntil, network.blockedUntil[$0.id] ?? .zero) }
-        let snapshot = ClusterSnapshot(parts, map: map, started: started, after: lastLook?.snapshot)
+        let snapshot = ClusterSnapshot(parts, map: map, started: started, world: world, after: lastLook?.snapshot)
         lastLook = (snapshot, world.now)
         return snapshot
     }

@@ -16,6 +16,8 @@ final class SimulatedWorld: @unchecked Sendable {
     private var hash: UInt64 = 0
     private var lines: [String] = []
     private var eventCount: UInt64 = 0
+    /// What each key has sealed last. Checks read evicted conversations here, which takes no virtual time.
+    var plaintexts: [[UInt8]: [UInt8]] = [:]
 
     /// Where virtual time begins.
     static let origin = Instant(microseconds: 1_760_000_000_000_000)

@@ -13,8 +13,8 @@ enum MetricsRoute {
 
     private static func metrics(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let figures = try await services.figures(of: services.node.id)
-        return APIAnswer(
-            200, text: NodeMetrics.text(figures, started: services.started), type: PrometheusText.contentType)
+        let text = NodeMetrics.text(figures, history: await services.node.historyFigures(), started: services.started)
+        return APIAnswer(200, text: text, type: PrometheusText.contentType)
     }
 }
 

@@ -4,11 +4,12 @@ package import Primitives
 /// The figures of a node as metrics; docs/metrics.md says what each means. Renaming one breaks what others have built.
 package enum NodeMetrics {
     /// - Parameter started: when the interface was opened.
-    package static func text(_ figures: NodeFigures, started: Instant) -> String {
+    package static func text(_ figures: NodeFigures, history: HistoryFigures, started: Instant) -> String {
         var text = PrometheusText()
         node(figures, figures.time - started, into: &text)
         log(figures.log, into: &text)
         disk(figures, into: &text)
+        self.history(history, into: &text)
         membership(figures.membership, into: &text)
         calls(figures.calls, into: &text)
         links(figures, into: &text)
@@ -29,6 +30,18 @@ package enum NodeMetrics {
         text.single(
             "tandem_certificate_left_seconds", .gauge,
             "Seconds until the certificate for other nodes ends; negative when it has.", (ends - figures.time).seconds)
+    }
+
+    private static func history(_ history: HistoryFigures, into text: inout PrometheusText) {
+        text.single(
+            "tandem_history_conversations", .gauge, "Ended conversations that the node's replicas have evicted.",
+            Double(history.evicted))
+        text.single(
+            "tandem_history_index_bytes", .gauge, "Memory of the index of evicted conversations.",
+            Double(history.indexBytes))
+        text.single(
+            "tandem_history_held_messages", .gauge, "Messages that wait for an evicted conversation to be loaded.",
+            Double(history.heldMessages))
     }
 
     private static func log(_ log: LogFigures, into text: inout PrometheusText) {

@@ -84,7 +84,8 @@ enum CallbackRoutes {
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let (owner, earliest) = (request.query["owner"], try request.time("from"))
-        return try await ConversationListRoute.page(request, services, matching: IndexQuery(.openCallback)) { view in
+        return try await ConversationListRoute.page(request, services, matching: IndexQuery(.open, .openCallback)) {
+            view in
             guard let callback = view.work.callback, view.ended == nil else { return false }
             if let owner, view.work.routing.targets.direct?.key != owner { return false }
             return earliest.map { callback.due ?? view.created >= $0 } ?? true

@@ -31,12 +31,13 @@ enum ConversationListRoute {
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let from = try request.time("from") ?? .zero
+        var query = IndexQuery()
+        query.createdFrom = from
         guard let customer = request.query["customer"].map({ CustomerID($0) }) else {
-            return try await page(request, services) { $0.created >= from }
+            return try await page(request, services, matching: query) { $0.created >= from }
         }
         let members = try await CustomerGroup(of: customer, services.system)?.members.map(\.id) ?? []
         try await services.accesses.note(.conversations, of: members, by: request, services)
-        var query = IndexQuery()
         query.require(anyOf: members.map(IndexTerm.customer))
         return try await page(request, services, matching: query) {
             $0.created >= from && $0.work.identification.customer.map(members.contains) ?? false
@@ -83,7 +84,9 @@ enum ConversationListRoute {
         switch request.query["state"] {
         case nil: query.require(anyOf: [.open, .ended])
         case "ended": query.require(.ended)
-        case "new", "scheduled", "waiting", "alerting": query.require(.unowned)
+        case "new", "scheduled", "waiting", "alerting":
+            query.require(.open)
+            query.require(.unowned)
         default: query.require(.open)
         }
         if let queue = request.query["queue"] { query.require(.queue(QueueID(queue))) }

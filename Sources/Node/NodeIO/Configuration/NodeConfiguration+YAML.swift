@@ -40,7 +40,11 @@ extension NodeConfiguration {
         let tls = tls(root)
         let tokens = tokens(root)
         let data = root.section(
-            "data", known: ["directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays"],
+            "data",
+            known: [
+                "directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays", "evictAfterSeconds",
+                "conversationDays",
+            ],
             "where this node keeps its log"
         )
         .flatMap(data)
@@ -74,17 +78,29 @@ extension NodeConfiguration {
             : section.number("snapshotKiB", in: 4...1_048_576, "KiB of records between two snapshots of a shard")
         let days =
             section.field("journeyDays") == nil
-            ? 1_826 : section.number("journeyDays", in: 1...36_500, "days for which journeys are kept")
+            ? 36_500 : section.number("journeyDays", in: 1...36_500, "days for which journeys are kept")
         let size =
             section.field("journeyMiB") == nil
             ? Int.max >> 20 : section.number("journeyMiB", in: 1...1_048_576, "MiB of journeys that a shard keeps")
         let feedDays =
             section.field("feedDays") == nil
             ? 7 : section.number("feedDays", in: 1...90, "days for which the event feed retains events")
-        guard let directory, let snapshot, let days, let size, let feedDays else { return nil }
+        let evictAfter =
+            section.field("evictAfterSeconds") == nil
+            ? 600
+            : section.number(
+                "evictAfterSeconds", in: 0...86_400, "seconds for which ended conversations stay in memory")
+        var conversationAge: Span?
+        if section.field("conversationDays") != nil {
+            let meaning = "days for which ended conversations are kept"
+            guard let days = section.number("conversationDays", in: 1...36_500, meaning) else { return nil }
+            conversationAge = .seconds(Int64(days) * 86_400)
+        }
+        guard let directory, let snapshot, let days, let size, let feedDays, let evictAfter else { return nil }
         return DataSettings(
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
-            journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400))
+            journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400),
+            evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge)
     }
 
     private static func document(_ text: String, _ list: ProblemList) -> Node? {

@@ -54,12 +54,16 @@ public struct NodeConfiguration: Sendable, Equatable {
         /// A shard is stored as a snapshot after so many bytes of records, or after as many as its last one had: less
         /// means a faster restart and a shorter log, more means less work. `snapshotKiB` in the file, default 1 MiB.
         public var snapshotBytes: Int
-        /// So long what happened with customers is kept; equal on all nodes. `journeyDays` in the file, default 1,826.
-        public var journeyAge = Span.seconds(1_826 * 86_400)
+        /// So long what happened with customers is kept; equal on all nodes. `journeyDays` in the file, default 36,500.
+        public var journeyAge = Span.seconds(36_500 * 86_400)
         /// So much of it a shard keeps, before compression; equal on all nodes. `journeyMiB`, default: no limit.
         public var journeyBytes = Int.max
         /// How long the event feed retains events. `feedDays` in the file, default 7.
         public var feedAge = Span.seconds(7 * 86_400)
+        /// How long an ended conversation stays in memory. `evictAfterSeconds` in the file, default 600.
+        public var evictAfter: Span
+        /// How long an ended conversation is kept. `conversationDays` in the file; by default, for ever.
+        public var conversationAge: Span?
     }
 
     /// The least severe messages that are written.

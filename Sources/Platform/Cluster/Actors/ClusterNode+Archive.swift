@@ -279,8 +279,8 @@ extension ClusterNode {
             // What nobody gives does not keep later gaps open.
             return shelf.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
-                let feed = part < ArchiveName.firstFeedPart ? ArchiveName.firstFeedPart : nil
-                let next = [later?.first, feed].compactMap(\.self).min()
+                let series = ArchiveSeries.allCases.first { $0.firstPart > part }
+                let next = [later?.first, series?.firstPart].compactMap(\.self).min()
                 if let next { self?.mend(shard, from: next) } else { self?.mending.end() }
             }
         }

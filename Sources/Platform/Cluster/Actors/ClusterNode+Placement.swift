@@ -206,7 +206,7 @@ extension ClusterNode {
                 id: group, map: settings.map, table: settings.table, newEpoch: settings.incarnation,
                 planted: settings.planted, archivePartBytes: settings.archivePartBytes,
                 retention: settings.retention, feedPartBytes: settings.feedPartBytes,
-                feedRetention: settings.feedRetention,
+                feedRetention: settings.feedRetention, history: world.shelf == nil ? nil : settings.history,
                 checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts)
             let log = world.log
             let seed = StableHash.combine(world.seed, UInt64(group.number))

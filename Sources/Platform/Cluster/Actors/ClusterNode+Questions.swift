@@ -85,6 +85,7 @@ extension ClusterNode {
         case .archivedByLeader(let page): readAsLeader(page, give)
         case .feedHeads: localFeedHeads { give($0.encoded) }
         case .feed(let query): serve(query) { give($0.encoded) }
+        case .historyEntry(let shard, let entry): readHistory(entry, of: shard, give)
         case .progress(let shard):
             confirm(shard) { progress in
                 var writer = ByteWriter()

@@ -45,6 +45,7 @@ public final class ClusterNode: Sendable {
         public var feedPartBytes = 256 << 10
         /// How long the shards that this node leads retain their feed events.
         public var feedRetention = Span.seconds(7 * 86_400)
+        public var history = HistorySettings()
         /// Told when a replica of this node holds something else than its leader does: one of the two is wrong. It does
         /// not lead then while another can.
         public var diverged: @Sendable (StateDivergence) -> Void = { _ in }
@@ -287,6 +288,8 @@ extension ClusterNode {
             let batch = EventBatch(shard: source, epoch: epoch, index: index, notices: notices)
             events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
         case .archive(let part): keep(part, of: source)
+        case .load(let entity, let entry, let key): load(entity, entry: entry, key: key, for: source)
+        case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .goOn: comeBack(to: source) { $0.goOn() }
         case .seal: comeBack(to: source) { $0.seal() }
         case .restored(let index): events.restored(source, epoch: epoch, index: index)

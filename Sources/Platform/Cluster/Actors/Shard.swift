@@ -124,7 +124,8 @@ actor Shard {
         guard let core else { return nil }
         let archive = core.state.archive
         // Those that reach to the end: a snapshot may have come since, and it brings its files.
-        let parts = zip(core.unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
+        let unwritten = core.unwritten.filter { $0.series == .entities }
+        let parts = zip(unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
         let entries = parts.flatMap { $0.entries(of: page.entity, before: page.before) }
         return (
             entries + archive.entries(of: page.entity, before: page.before),
@@ -133,29 +134,24 @@ actor Shard {
     }
 
     /// A part has ended, and is being written.
-    func leaves(_ part: ArchivePart) {
-        if part.number >= ArchiveName.firstFeedPart {
-            core?.unwrittenFeed.append(part)
-        } else {
-            core?.unwritten.append(part)
-        }
-    }
+    func leaves(_ part: ArchivePart) { core?.unwritten.append(part) }
 
-    /// Files hold this part, and those before it.
+    func unwrittenPart(_ number: UInt64) -> ArchivePart? { core?.unwritten.first { $0.number == number } }
+
+    /// Files hold this part, and those before it in its series.
     func isWritten(_ part: UInt64) {
-        if part >= ArchiveName.firstFeedPart {
-            core?.unwrittenFeed.removeAll { $0.number <= part }
-        } else {
-            core?.unwritten.removeAll { $0.number <= part }
-        }
+        core?.unwritten.removeAll { $0.series == ArchiveSeries(part: part) && $0.number <= part }
     }
 
-    /// The parts that files should hold: those of the entities, then those of the feed, if either ever had a part.
+    /// The parts that files should hold, for each series that ever had a part.
     var archiveParts: [Range<UInt64>] {
         guard let core else { return [] }
-        let (entities, feed) = (core.state.archive.parts, core.state.feed.parts)
-        return (entities.upperBound > 0 ? [entities] : []) + (feed.upperBound > ArchiveName.firstFeedPart ? [feed] : [])
+        return ([core.state.archive.parts] + core.state.laterSeries).filter {
+            $0.upperBound > ArchiveSeries(part: $0.lowerBound).firstPart
+        }
     }
+
+    var history: ShardHistory { core?.state.history ?? ShardHistory() }
 
     var feedHead: EventPosition.Place? { core?.feedHead }
 

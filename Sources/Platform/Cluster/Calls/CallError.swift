@@ -18,6 +18,8 @@ public enum CallError: Error, Sendable, Equatable, CustomStringConvertible {
         case overloaded = 1
         case expired = 2
         case notHere = 3
+        /// Format 24.
+        case unreadable = 4
 
         public var description: String {
             switch self {
@@ -25,6 +27,7 @@ public enum CallError: Error, Sendable, Equatable, CustomStringConvertible {
             case .overloaded: "too many calls are under way"
             case .expired: "the deadline passed before the call was taken up"
             case .notHere: "the node asked does not lead this shard"
+            case .unreadable: "no reachable replica can read the archive file that holds it"
             }
         }
     }

@@ -28,6 +28,8 @@ enum NodeQuestion: WireValue, Equatable {
     case feedHeads
     /// Records of one shard's feed: a ``FeedReply``. Format 24.
     case feed(FeedQuery)
+    /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24.
+    case historyEntry(ShardID, UInt32)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -67,6 +69,11 @@ enum NodeQuestion: WireValue, Equatable {
             writer.require(.v24)
             writer.write(UInt8(31))
             writer.write(query)
+        case .historyEntry(let shard, let entry):
+            writer.require(.v24)
+            writer.write(UInt8(32))
+            writer.write(shard.number)
+            writer.write(entry)
         }
     }
 
@@ -87,6 +94,7 @@ enum NodeQuestion: WireValue, Equatable {
         case 16: self = .archivedByLeader(try reader.read())
         case 30: self = .feedHeads
         case 31: self = .feed(try reader.read())
+        case 32: self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self))
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

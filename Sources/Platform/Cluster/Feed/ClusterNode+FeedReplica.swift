@@ -25,7 +25,7 @@ extension ClusterNode {
                 guard let shelf = world.shelf else { return complete(.expired) }
                 shelf.read { reader in
                     do throws(ArchiveError) {
-                        let entries = try reader.feedBlock(after: index, part: part, group: query.shard)
+                        let entries = try reader.block(after: index, part: part, group: query.shard)
                         complete(query.reply(epoch: epoch, entries.lazy.map { FeedRecord($0) }))
                     } catch {
                         complete(.unavailable)

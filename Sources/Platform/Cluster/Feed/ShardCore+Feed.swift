@@ -60,7 +60,7 @@ extension ShardCore {
         guard let part = feed.part(after: index), settings.planted != .feedSkipsFiles else {
             return .reply(query.reply(epoch: epoch, feed.records[feed.records.firstPlace { $0.index > index }...]))
         }
-        guard let entries = unwrittenFeed.first(where: { $0.number == part })?.entries else {
+        guard let entries = unwritten.first(where: { $0.number == part })?.entries else {
             return .file(part: part, epoch: epoch, index: index)
         }
         return .reply(query.reply(epoch: epoch, entries.drop { $0.place.number <= index }.lazy.map { FeedRecord($0) }))

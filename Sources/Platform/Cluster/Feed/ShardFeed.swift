@@ -23,7 +23,7 @@ struct ShardFeed: WireValue, Equatable {  // wire: since=24
 
     /// The archive part numbers of the completed parts.
     var parts: Range<UInt64> {
-        let first = ArchiveName.firstFeedPart + firstPart
+        let first = ArchiveSeries.feed.firstPart + firstPart
         return first..<first + UInt64(partEnds.count)
     }
 

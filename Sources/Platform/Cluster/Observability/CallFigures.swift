@@ -49,7 +49,7 @@ final class CallCounts: Sendable {
         switch error {
         case .notExecuted(.overloaded): overloaded.add(1, ordering: .relaxed)
         case .notExecuted(.expired): expired.add(1, ordering: .relaxed)
-        case .notExecuted(.notConnected), .notExecuted(.notHere), .outcomeUnknown, .keyReused, .tooLarge, .malformed:
+        case .notExecuted, .outcomeUnknown, .keyReused, .tooLarge, .malformed:
             break
         }
     }

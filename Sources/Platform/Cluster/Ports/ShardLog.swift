@@ -73,10 +73,11 @@ public struct CommittedState: Sendable, Equatable {
     public let bytes: [UInt8]
     /// The parts of the archive that belong to it; files hold them.
     public let parts: Range<UInt64>
-    public let feedParts: Range<UInt64>
+    /// The same for the feed and the history.
+    public let laterSeries: [Range<UInt64>]
 
-    public init(bytes: [UInt8], parts: Range<UInt64>, feedParts: Range<UInt64>) {
-        (self.bytes, self.parts, self.feedParts) = (bytes, parts, feedParts)
+    public init(bytes: [UInt8], parts: Range<UInt64>, laterSeries: [Range<UInt64>]) {
+        (self.bytes, self.parts, self.laterSeries) = (bytes, parts, laterSeries)
     }
 }
 

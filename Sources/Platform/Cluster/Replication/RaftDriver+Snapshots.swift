@@ -66,7 +66,8 @@ extension RaftDriver {
         group.snapshots.phase = .saving
         group.snapshots.isRenewed = false
         let snapshot = GroupSnapshot(
-            group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts, feedParts: state.feedParts)
+            group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts,
+            laterSeries: state.laterSeries)
         let give = give
         shelf.run { files in
             let isStored: Bool

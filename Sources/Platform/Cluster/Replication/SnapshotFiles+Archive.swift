@@ -31,7 +31,11 @@ extension SnapshotFiles {
     /// Retention has let go of what came before this part.
     package mutating func retain(from part: UInt64, group: UInt32) {
         try? archive.letGo(before: part, group: group)
-        if part >= ArchiveName.firstFeedPart { retainedFeed[group] = part } else { retained[group] = part }
+        retained[group, default: [:]][ArchiveSeries(part: part)] = part
+    }
+
+    func retainedParts(of parts: Range<UInt64>, group: UInt32) -> Range<UInt64> {
+        parts.clamped(to: (retained[group]?[ArchiveSeries(part: parts.lowerBound)] ?? 0)..<UInt64.max)
     }
 
     /// The first of these that is missing: nil where none is, or the disk does not say.

@@ -9,16 +9,17 @@ public struct GroupSnapshot: Sendable, Equatable {
     public let state: [UInt8]
     /// The parts of the archive without which the state is not whole.
     public let parts: Range<UInt64>
-    public let feedParts: Range<UInt64>
+    /// The same for the feed and the history.
+    public let laterSeries: [Range<UInt64>]
 
     public init(
-        group: UInt32, mark: SnapshotMark, state: [UInt8], parts: Range<UInt64>, feedParts: Range<UInt64> = 0..<0
+        group: UInt32, mark: SnapshotMark, state: [UInt8], parts: Range<UInt64>, laterSeries: [Range<UInt64>] = []
     ) {
         self.group = group
         self.mark = mark
         self.state = state
         self.parts = parts
-        self.feedParts = feedParts
+        self.laterSeries = laterSeries
     }
 
     var storedMark: StoredMark { StoredMark(index: mark.index, term: mark.term) }
@@ -40,8 +41,7 @@ public struct SnapshotFiles {
     /// What entities have put aside; it is part of what a snapshot stands for.
     package var archive: ArchiveStore
     /// The first part of a group that retention has not let go, as last heard.
-    var retained: [UInt32: UInt64] = [:]
-    var retainedFeed: [UInt32: UInt64] = [:]
+    var retained: [UInt32: [ArchiveSeries: UInt64]] = [:]
     /// Groups of which a part was needed and could not be read.
     var lacking: Set<UInt32> = []
     /// One transfer a group; a newer one replaces it.
@@ -59,7 +59,7 @@ public struct SnapshotFiles {
         header.write(snapshot.mark)
         var parts = ByteWriter()
         snapshot.parts.encode(into: &parts)
-        snapshot.feedParts.encodeTrailing(into: &parts)
+        snapshot.laterSeries.encodeTrailing(into: &parts)
         let writer = try store.write(
             group: snapshot.group, mark: snapshot.storedMark, configuration: header.bytes, callerHeader: parts.bytes)
         try writer.append(snapshot.state)
@@ -81,14 +81,14 @@ public struct SnapshotFiles {
         var state: [UInt8] = []
         while let block = try reader.next() { state += block }
         let parts = try Self.parts(of: reader)
-        return GroupSnapshot(group: group, mark: full, state: state, parts: parts.entities, feedParts: parts.feed)
+        return GroupSnapshot(group: group, mark: full, state: state, parts: parts.entities, laterSeries: parts.later)
     }
 
     private static func parts(
         of reader: SnapshotReader
-    ) throws(SnapshotError) -> (entities: Range<UInt64>, feed: Range<UInt64>) {
+    ) throws(SnapshotError) -> (entities: Range<UInt64>, later: [Range<UInt64>]) {
         var header = ByteReader(reader.callerHeader)
-        do { return try (Range(from: &header), Range(trailing: &header)) } catch {
+        do { return try (Range(from: &header), Array(trailing: &header)) } catch {
             throw .damaged("group \(reader.group) at index \(reader.mark.index): \(error)")
         }
     }
@@ -97,7 +97,6 @@ public struct SnapshotFiles {
     package mutating func forget(group: UInt32) {
         receivers.removeValue(forKey: group)?.receiver.discard()
         retained[group] = nil
-        retainedFeed[group] = nil
         lacking.remove(group)
         // What stays holds committed state and takes room, no more.
         do { try store.forget(group: group) } catch {}
@@ -130,13 +129,13 @@ public struct SnapshotFiles {
         defer { reader.close() }
         // The state says what belongs to it, not the folder: a new replica must not take over what this one has lost.
         let stored = try Self.parts(of: reader)
-        let parts = stored.entities.clamped(to: (retained[group] ?? 0)..<UInt64.max)
-        let feedParts = stored.feed.clamped(to: (retainedFeed[group] ?? 0)..<UInt64.max)
+        let parts = retainedParts(of: stored.entities, group: group)
+        let laterSeries = stored.later.map { retainedParts(of: $0, group: group) }
         do throws(ArchiveError) {
             if let part = place.part {
                 let piece = try archive.piece(holding: part, group: group, at: offset)
                 return SnapshotPiece(
-                    shard: ShardID(group), mark: mark, file: piece.name, parts: parts, feedParts: feedParts,
+                    shard: ShardID(group), mark: mark, file: piece.name, parts: parts, laterSeries: laterSeries,
                     total: piece.total, offset: offset, bytes: piece.bytes)
             }
         } catch {
@@ -146,7 +145,7 @@ public struct SnapshotFiles {
         let total = try store.size(group: group, mark: mark)
         guard offset < total else { throw .misplaced(expected: total) }
         return SnapshotPiece(
-            shard: ShardID(group), mark: mark, parts: parts, feedParts: feedParts, total: total, offset: offset,
+            shard: ShardID(group), mark: mark, parts: parts, laterSeries: laterSeries, total: total, offset: offset,
             bytes: try store.piece(group: group, mark: mark, at: offset, count: LogLimits.snapshotBlockBytes))
     }
 
@@ -199,7 +198,7 @@ public struct SnapshotFiles {
         do throws(ArchiveError) {
             // What waits in memory would not be there after a crash.
             try archive.settle(group: piece.shard.number)
-            for parts in [piece.parts, piece.feedParts] {
+            for parts in [piece.parts] + piece.laterSeries {
                 if let part = try archive.missing(group: piece.shard.number, of: parts) {
                     return SnapshotPlace(part: part)
                 }

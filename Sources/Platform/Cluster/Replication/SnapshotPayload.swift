@@ -31,7 +31,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
     package let file: ArchiveName?
     /// Parts of the archive that belong to the state, whether the sender has them or not.
     package let parts: Range<UInt64>
-    package let feedParts: Range<UInt64>
+    package let laterSeries: [Range<UInt64>]
     /// Bytes of the whole file.
     package let total: UInt64
     package let offset: UInt64
@@ -39,13 +39,13 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
 
     package init(
         shard: ShardID, mark: StoredMark, file: ArchiveName? = nil, parts: Range<UInt64> = 0..<0,
-        feedParts: Range<UInt64> = 0..<0, total: UInt64, offset: UInt64, bytes: [UInt8]
+        laterSeries: [Range<UInt64>] = [], total: UInt64, offset: UInt64, bytes: [UInt8]
     ) {
         self.shard = shard
         self.mark = mark
         self.file = file
         self.parts = parts
-        self.feedParts = feedParts
+        self.laterSeries = laterSeries
         self.total = total
         self.offset = offset
         self.bytes = bytes
@@ -60,7 +60,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
         writer.writeVariable(total)
         writer.writeVariable(offset)
         writer.write(bytes: bytes)
-        feedParts.encodeTrailing(into: &writer)
+        laterSeries.encodeTrailing(into: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -71,7 +71,7 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
         total = try reader.readVariable()
         offset = try reader.readVariable()
         bytes = try reader.readBytes()
-        feedParts = try Range(trailing: &reader)
+        laterSeries = try Array(trailing: &reader)
     }
 }
 
@@ -131,12 +131,17 @@ extension Range<UInt64> {
         guard lower <= upper else { throw .unknownTag("range", Int(clamping: upper)) }
         self = lower..<upper
     }
+}
 
-    /// Encodes the last field of a message. An empty range takes no bytes, which is the encoding of format 23.
-    func encodeTrailing(into writer: inout ByteWriter) { if !isEmpty { encode(into: &writer) } }
+extension [Range<UInt64>] {
+    /// Encodes the last field of a message. Empty ranges take no bytes, which is the encoding of format 23.
+    func encodeTrailing(into writer: inout ByteWriter) {
+        for range in self where !range.isEmpty { range.encode(into: &writer) }
+    }
 
     init(trailing reader: inout ByteReader) throws(WireError) {
-        self = reader.remaining == 0 ? 0..<0 : try Range(from: &reader)
+        self = []
+        for _ in ArchiveSeries.allCases.dropFirst() where reader.remaining > 0 { append(try Range(from: &reader)) }
     }
 }
 

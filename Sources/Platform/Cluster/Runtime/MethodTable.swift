@@ -50,4 +50,18 @@ public struct MethodTable: Sendable {
     }
 
     func cell(for id: EntityID) -> EntityCell? { entries[id.kind]?.cell(key: id.key) }
+
+    /// Returns a new cell with this committed state, or nil if the state does not decode.
+    func cell(for id: EntityID, state: [UInt8]) -> EntityCell? {
+        guard let cell = cell(for: id), (try? cell.restore(state, key: id.key)) != nil else { return nil }
+        return cell
+    }
+
+    /// Returns the message that tells an entity of a shard's forced recovery.
+    func recoveryMessage(about shard: ShardID, to id: EntityID) -> StreamMessage? {
+        func message<E: Entity>(_ entity: E) -> StreamMessage {
+            StreamMessage(target: id, method: E.Command.method, payload: E.recoveredCommand(shard).encoded)
+        }
+        return cell(for: id).map { message($0.committed) }
+    }
 }

@@ -82,6 +82,7 @@ extension ShardCore {
         ticks += 1
         giveUpOldOrphans()
         expireFeed(at: clock)
+        tickHistory(at: clock)
         // Shards take turns: all at once would hold up their loop, and every offer on it.
         if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { putIdleToRest() }
         guard ticks % Self.ticksBeforeRest == 0 else { return }

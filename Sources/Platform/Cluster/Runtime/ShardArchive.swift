@@ -95,13 +95,15 @@ public struct ArchiveRetention: Sendable, Equatable {
     /// Parts of a shard.
     public var parts: Int
 
-    public init(age: Span = .seconds(1_826 * 86_400), parts: Int = .max) { (self.age, self.parts) = (age, parts) }
+    public init(age: Span = .seconds(36_500 * 86_400), parts: Int = .max) { (self.age, self.parts) = (age, parts) }
 }
 
 /// A part of a shard's archive that has ended.
 struct ArchivePart: Equatable {
     let number: UInt64
     let entries: [ArchivedEntry]
+
+    var series: ArchiveSeries { ArchiveSeries(part: number) }
 
     func entries(of entity: EntityID, before place: ArchivePlace) -> [ArchivedEntry] {
         entries.of(entity, before: place)

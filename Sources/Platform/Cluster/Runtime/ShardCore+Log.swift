@@ -45,7 +45,7 @@ extension ShardCore {
 
     /// Somebody waits for the open record: it goes to the log behind what waits for this loop already, since more of that may
     /// be for this shard.
-    private func hurry() {
+    func hurry() {
         guard draft?.isAwaited == false else { return }
         draft?.isAwaited = true
         effects.append(.seal)
@@ -180,6 +180,7 @@ extension ShardCore {
     private func absorb(_ record: ShardRecord, index: UInt64) {
         let before = state.index
         state.apply(record, index: index, map: settings.map, planted: isLeading ? nil : settings.planted)
+        for change in record.history { apply(change) }
         checkState(since: before)
         for kept in record.kept { overlay.requests[kept.key.scope] = nil }
         if !record.notices.isEmpty { publish(record.notices, index: index) }
@@ -252,6 +253,7 @@ extension ShardCore {
         for item in confirming + unconfirmed {
             if case .reply(let slot, _) = item.release { refuse(slot, .notExecuted(.notHere)) }
         }
+        for request in waiting.take(waitingSince: ticks) { refuse(request.slot, .notExecuted(.notHere)) }
         confirming = []
         unconfirmed = []
         overlay = ShardOverlay(over: state)

@@ -6,7 +6,7 @@ struct SnapshotInSlices {
     let index: UInt64
     /// Of the archive, then.
     let parts: Range<UInt64>
-    let feedParts: Range<UInt64>
+    let laterSeries: [Range<UInt64>]
     var writer: ByteWriter
     /// Entities to come, ascending.
     var left: ArraySlice<EntityID>
@@ -31,7 +31,7 @@ extension ShardCore {
         let known = cells.compactMap { $0.value.isCommitted ? $0.key : nil }.sorted()
         writer.writeCount(known.count)
         return SnapshotInSlices(
-            index: index, parts: state.archive.parts, feedParts: state.feed.parts, writer: writer, left: known[...])
+            index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer, left: known[...])
     }
 
     /// Writes the next slice; behind the last one the log gets it all.
@@ -41,7 +41,7 @@ extension ShardCore {
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
         if slices.left.isEmpty {
-            let state = CommittedState(bytes: slices.writer.bytes, parts: slices.parts, feedParts: slices.feedParts)
+            let state = CommittedState(bytes: slices.writer.bytes, parts: slices.parts, laterSeries: slices.laterSeries)
             return log.snapshot(state, slices.index)
         }
         self.slices = slices
@@ -93,7 +93,7 @@ extension ShardCore {
             let bytes = try reader.readBytes()
             try cell.restore(bytes, key: id.key)
             arm(id, cell)
-            indexes.update(id, from: [], to: cell.committed.indexTerms)
+            indexes.update(id, from: .init(nil), to: .init(cell.committed))
             if cell.isAtRest { cells[id] = .resting(cell.kind, bytes) }
             stateHash.add(id, bytes, isAtRest: cell.isAtRest)
         }

@@ -18,6 +18,7 @@ extension ShardCore {
                 continue
             }
             guard sequence == mark + 1 else { break }
+            if overlay.held.count >= HeldMessages.limit, isOffline(message.target) { break }
             take(message, .init(shard: payload.source, sequence: sequence), at: clock)
         }
         let count = (unmarked[payload.source] ?? 0) + payload.messages.count
@@ -122,7 +123,10 @@ extension ShardCore {
         var releases: [Release] = []
         var confirmed: [Release] = []
         if isRecovery {
-            for (id, resident) in cells.sorted(by: { $0.key < $1.key }) {
+            record.history = offlineEntities(dependingOn: shard).compactMap { entity in
+                settings.table.recoveryMessage(about: shard, to: entity).map(HistoryChange.hold)
+            }
+            for (id, resident) in cells.sorted(by: { $0.key < $1.key }) where !isOffline(id) {
                 let cell = resident.awakened(id.key)
                 var context = context(at: clock)
                 let decision = cell.decideRecovered(shard, leadingIn: term ?? 0, in: &context)
@@ -159,7 +163,14 @@ extension ShardCore {
     }
 
     private func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
-        let record = record(of: place, at: clock)
+        var record = record(of: place, at: clock)
+        guard isOffline(message.target) else { return deliver(message, in: record) }
+        record.history = [.hold(message)]
+        append(record, releases: [])
+        serveWaiting(for: message.target, at: clock)
+    }
+
+    func deliver(_ message: StreamMessage, in record: ShardRecord) {
         guard let cell = cell(message.target) else { return append(record, releases: []) }
         process(message.target, cell, .bytes(method: message.method, message.payload), record)
     }

@@ -1,23 +1,5 @@
+internal import NodeLog
 internal import Primitives
-
-/// What a shard wants done after an input. The shell does it; the core never waits.
-enum ShardEffect {
-    case reply(ReplySlot, Result<CallAnswer, CallError>)
-    case stream(to: ShardID, StreamPayload)
-    case mark(to: ShardID, MarkPayload)
-    case soft(Outgoing)
-    case notices(index: UInt64, [Notice], retained: [UInt8])
-    /// A part of the archive has ended: it is to be written before the log is cut.
-    case archive(ArchivePart)
-    /// The notices up to this index will not come any more.
-    case restored(index: UInt64)
-    /// Come back for ``ShardCore/goOn()`` after what waits already.
-    case goOn
-    /// The same for ``ShardCore/seal()``.
-    case seal
-    /// This replica holds something else after this index than its leader did, or the same again.
-    case compared(index: UInt64, differs: Bool)
-}
 
 /// One replica of one shard: its entities, its log position, its streams. Pure but for the log port; confined to the
 /// shard's loop.
@@ -44,6 +26,8 @@ final class ShardCore {
         var retention = ArchiveRetention()
         var feedPartBytes = 256 << 10
         var feedRetention = Span.seconds(7 * 86_400)
+        /// Nil on a node without a disk, which evicts nothing.
+        var history: HistorySettings?
         /// Entries between two comparisons of the replicas' states.
         var checkEvery: UInt64 = 4_096
         var sealer: any Sealer = NoSealer()
@@ -117,7 +101,9 @@ final class ShardCore {
     var state = ShardState()
     /// Parts of the archive that have ended and that no file holds yet, the oldest first.
     var unwritten: [ArchivePart] = []
-    var unwrittenFeed: [ArchivePart] = []
+    var waiting = WaitingRequests()
+    /// Evicted entities that are being read.
+    var loading: Set<EntityID> = []
     var cells: [EntityID: Resident] = [:]
     var indexes = ShardIndexes()
     /// Entities that may go to rest: used since the last look, and used before.
@@ -192,19 +178,30 @@ final class ShardCore {
     var epoch: UInt64 { isLeading ? overlay.epoch : state.epoch }
     var isLeading: Bool { term != nil }
 
+    func unwrittenCount(of series: ArchiveSeries) -> Int { unwritten.count { $0.series == series } }
+
     // MARK: inputs
 
     /// A call of this node or of another.
     /// - Precondition: `entity` belongs to this shard.
-    func request(_ entity: EntityID, _ input: CommandInput, key: RequestKey?, slot: ReplySlot, at clock: Instant) {
+    /// - Parameter copy: the entity as it was just loaded, if it is evicted.
+    func request(
+        _ entity: EntityID, _ input: CommandInput, key: RequestKey?, slot: ReplySlot, copy: EntityCell? = nil,
+        at clock: Instant
+    ) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
         if let key, answerAgain(key, slot) { return settings.counts.answeredAgain() }
         guard pending.count < settings.pendingLimit else { return refuse(slot, .notExecuted(.overloaded)) }
-        guard let cell = cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }
+        if copy == nil, isOffline(entity) { return wait(for: entity, input, key: key, slot: slot, at: clock) }
+        guard let cell = copy ?? cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }
         var context = context(at: clock)
         let decision: CellDecision
         do { decision = try cell.decide(input, leadingIn: term ?? 0, in: &context) } catch {
             return refuse(slot, .malformed(error.description))
+        }
+        if let copy, !decision.events.isEmpty {
+            append(.restore(entity, state: copy.encoded), at: clock)
+            return wait(for: entity, input, key: key, slot: slot, at: clock)
         }
         random = context.random
         let reply = Release.reply(slot, .success(.typed(decision.reply)))
@@ -227,8 +224,8 @@ final class ShardCore {
     private func objection(to decision: CellDecision, of cell: EntityCell, keeping answer: Int) -> CallError? {
         let size = decision.events.count + answer + decision.loggedBytes
         guard size <= settings.requestBytes else { return .tooLarge(bytes: UInt64(size)) }
-        guard decision.archived.isEmpty || unwritten.count < Self.unwrittenLimit,
-            decision.notices.isEmpty || unwrittenFeed.count < Self.unwrittenFeedLimit
+        guard decision.archived.isEmpty || unwrittenCount(of: .entities) < Self.unwrittenLimit,
+            decision.notices.isEmpty || unwrittenCount(of: .feed) < Self.unwrittenFeedLimit
         else { return .notExecuted(.overloaded) }
         // A leader applies its events as values. Bytes that nobody reads would end every replica, at every start.
         return cell.kind.areReadable(decision.events) ? nil : .malformed("what it would log cannot be read again")
@@ -256,7 +253,8 @@ final class ShardCore {
 
     /// A soft message: decided like any other, answered to nobody.
     func soft(_ entity: EntityID, method: UInt16, _ payload: [UInt8], at clock: Instant) {
-        guard isLeading, settings.map.shard(of: entity) == settings.id, let cell = cell(entity) else { return }
+        guard isLeading, settings.map.shard(of: entity) == settings.id, !isOffline(entity), let cell = cell(entity)
+        else { return }
         process(entity, cell, .bytes(method: method, payload), ShardRecord(time: now(clock)))
     }
 
@@ -284,7 +282,7 @@ final class ShardCore {
             finish(entity, cell, decision, record, reply: nil)
         } catch {
             // A peer's message that does not decode changes nothing, but its mark is taken.
-            if !record.marks.isEmpty { append(record, releases: []) }
+            if record.consumesMessage { append(record, releases: []) }
         }
     }
 
@@ -301,7 +299,7 @@ final class ShardCore {
         let isNews =
             !record.changes.isEmpty || !record.outgoing.isEmpty || !record.notices.isEmpty
             || !record.archived.isEmpty
-        if isNews || !record.marks.isEmpty || !record.kept.isEmpty {
+        if isNews || record.consumesMessage || !record.kept.isEmpty {
             releases.join(confirmed)
             append(record, releases: releases, within: cell.kind.companyTime)
         } else {

@@ -15,8 +15,13 @@ public struct ShardInspection: Sendable {
     public let epochs: [ShardID: UInt64]
     /// Parts of its archive that have ended and are kept.
     public let archiveParts: Range<UInt64>
+    fileprivate let stubs: StubTable
 
+    /// The resident entities.
     public var entities: [EntityID: any Entity] { committed.all }
+
+    /// Returns the key with which an entity's state is sealed, if the entity is evicted.
+    package func evictionKey(of entity: EntityID) -> [UInt8]? { stubs[entity]?.key }
 }
 
 private struct CommittedEntities: Sendable {
@@ -54,7 +59,7 @@ extension ShardCore {
             shard: settings.id, epoch: epoch, committedIndex: state.index,
             committed: entities ?? committedEntities(after: known?.committed), unsettled: unsettled,
             sent: state.streams.outboxes.mapValues(\.last), taken: state.streams.marks,
-            epochs: state.streams.epochs, archiveParts: state.archive.parts)
+            epochs: state.streams.epochs, archiveParts: state.archive.parts, stubs: state.history.stubs)
     }
 
     private func committedEntities(after known: CommittedEntities?) -> CommittedEntities {

@@ -61,6 +61,8 @@ struct ShardRecord: WireValue, Equatable {
     var forgotten: [UInt64] = []
     /// What the leader held after an earlier record, for its followers to compare.
     var check: StateCheck?
+    /// Applied after `changes`. An empty list takes no bytes, which is the encoding of format 23.
+    var history: [HistoryChange] = []
 
     init(time: Instant, cause: Cause = .work) {
         self.time = time
@@ -83,13 +85,19 @@ struct ShardRecord: WireValue, Equatable {
         notices.join(later.notices)
         archived.join(later.archived)
         forgotten.join(later.forgotten)
+        history.join(later.history)
     }
+
+    /// Whether the record of a decision takes a message from a stream or from the held ones.
+    var consumesMessage: Bool { !marks.isEmpty || !history.isEmpty }
 
     /// About how many bytes it takes.
     var size: Int {
-        changes.reduce(0) { $0 + $1.events.count + 32 } + outgoing.reduce(0) { $0 + $1.payload.count + 64 }
+        let decisions =
+            changes.reduce(0) { $0 + $1.events.count + 32 } + outgoing.reduce(0) { $0 + $1.payload.count + 64 }
             + kept.reduce(0) { $0 + $1.reply.count + 64 } + notices.count * 256
             + archived.reduce(0) { $0 + $1.content.content.count + 64 }
+        return history.reduce(decisions) { $0 + $1.size }
     }
 
     /// The number of an encoded record, without the rest.
@@ -128,6 +136,7 @@ struct ShardRecord: WireValue, Equatable {
         writer.writeCount(forgotten.count)
         for owner in forgotten { writer.write(owner) }
         writer.write(check)
+        if !history.isEmpty { writer.write(history) }
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
@@ -150,6 +159,9 @@ struct ShardRecord: WireValue, Equatable {
         archived = try reader.readList()
         for _ in 0..<(try reader.readCount(each: 8)) { forgotten.append(try reader.read(UInt64.self)) }
         check = try reader.readOptional()
+        guard reader.remaining > 0 else { return }
+        history = try reader.readList()
+        guard !history.isEmpty else { throw .trailingBytes(1) }
     }
 }
 

@@ -14,6 +14,10 @@ struct ShardState {
     var archive = ShardArchive()
     /// Empty below format 24.
     var feed = ShardFeed()
+    var history = ShardHistory()
+
+    /// The archive parts of the series that format 23 does not have.
+    var laterSeries: [Range<UInt64>] { [feed.parts, history.parts] }
 
     /// Takes in what a record says beside its changes of entities.
     mutating func apply(_ record: ShardRecord, index: UInt64, map: ShardMap, planted: PlantedBug?) {
@@ -42,7 +46,9 @@ extension ShardState {
         writer.write(streams)
         writer.write(requests)
         writer.write(archive)
-        if format >= .v24 { writer.write(feed) }
+        guard format >= .v24 else { return }
+        writer.write(feed)
+        writer.write(history)
     }
 
     init(fromSnapshot reader: inout ByteReader, index: UInt64) throws(WireError) {
@@ -57,7 +63,9 @@ extension ShardState {
         streams = try reader.read()
         requests = try reader.read()
         archive = try reader.read()
-        if format >= .v24 { feed = try reader.read() }
+        guard format >= .v24 else { return }
+        feed = try reader.read()
+        history = try reader.read()
     }
 }
 
@@ -81,6 +89,9 @@ struct ShardOverlay {
     /// Acknowledged messages that the next record lets go.
     var trims: [ShardID: UInt64] = [:]
     var requests: [String: Kept] = [:]
+    /// Entities whose eviction, restore or deletion is not committed yet.
+    var moving: Set<EntityID> = []
+    var held: HeldMessages
 
     init(over state: ShardState) {
         time = state.time
@@ -88,6 +99,7 @@ struct ShardOverlay {
         format = state.format
         marks = state.streams.marks
         epochs = state.streams.epochs
+        held = state.history.held
     }
 
     /// A decision goes into the record of this number.
@@ -95,6 +107,10 @@ struct ShardOverlay {
         time = max(time, decided.time)
         if case .genesis(let epoch) = decided.cause { self.epoch = epoch }
         if case .format(let format) = decided.cause { self.format = format }
+        for change in decided.history {
+            held.apply(change)
+            if let entity = change.movedEntity { moving.insert(entity) }
+        }
         for kept in decided.kept {
             requests[kept.key.scope] = Kept(body: kept.key.body, reply: kept.reply, number: number)
         }

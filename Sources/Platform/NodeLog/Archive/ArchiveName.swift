@@ -5,10 +5,6 @@
 public struct ArchiveName: Sendable, Hashable, Comparable {
     static let partsPerMerge: UInt64 = 8
     static let highestLevel: UInt8 = 4
-    /// A file is deleted only when all its parts have expired, so the feed's files stay smaller.
-    private static let highestFeedLevel: UInt8 = 3
-    /// Parts from this number on hold the group's event feed. Lower ones hold the entries of its entities.
-    public static let firstFeedPart: UInt64 = 1 << 48
     static let folder = "archive"
     private static let suffix = ".arc"
 
@@ -25,12 +21,11 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
 
     private static func parts(of level: UInt8) -> UInt64 { 1 << (3 * UInt64(level)) }
 
-    /// Whether the file belongs to the event feed.
-    public var isFeed: Bool { first >= Self.firstFeedPart }
+    public var series: ArchiveSeries { ArchiveSeries(part: first) }
 
-    /// The parts as tools show them: those of the feed count from 0, too.
+    /// The parts as tools show them: each series counts from 0.
     public var displayedParts: Range<UInt64> {
-        isFeed ? parts.lowerBound - Self.firstFeedPart..<parts.upperBound - Self.firstFeedPart : parts
+        parts.lowerBound - series.firstPart..<parts.upperBound - series.firstPart
     }
 
     /// The parts in it.
@@ -38,7 +33,7 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
 
     /// The file that this one and its neighbours become; nil on the highest level.
     var merged: ArchiveName? {
-        guard level < (isFeed ? Self.highestFeedLevel : Self.highestLevel) else { return nil }
+        guard level < series.highestLevel else { return nil }
         return ArchiveName(level: level + 1, first: first - first % Self.parts(of: level + 1))
     }
 

@@ -5,8 +5,8 @@ public struct ArchiveReader {
 
     private let disk: any Disk
     private var known: [UInt32: [ArchiveName: ArchiveFile]] = [:]
-    /// The feed file of each group that was read last.
-    private var feedFiles: [UInt32: ArchiveFile] = [:]
+    /// The file of each series and group that ``block(after:part:group:)`` read last.
+    private var lastFiles: [ArchiveSeries: [UInt32: ArchiveFile]] = [:]
     /// Blocks read since the beginning.
     public private(set) var blocksRead = 0
 
@@ -22,16 +22,16 @@ public struct ArchiveReader {
         try Self.retrying { () throws(ArchiveError) in try find(limit, owner, place, group, parts) }
     }
 
-    /// Returns the feed entries after log index `index`, oldest first, up to the end of the first one's block.
+    /// Returns the ownerless entries numbered above `index`, oldest first, up to the end of the first one's block.
     /// - Parameter part: the part that has the first of them.
-    public mutating func feedBlock(
+    public mutating func block(
         after index: UInt64, part: UInt64, group: UInt32
     ) throws(ArchiveError) -> [ArchivedEntry] {
         try Self.retrying { () throws(ArchiveError) in
             let names = try ArchiveStore.names(on: disk, group: group)
             guard let name = names.first(where: { $0.parts.contains(part) }) else { throw .missing(part: part) }
-            let file = try ArchiveFile(disk, name, in: group, known: feedFiles[group])
-            feedFiles[group] = file
+            let file = try ArchiveFile(disk, name, in: group, known: lastFiles[name.series]?[group])
+            lastFiles[name.series, default: [:]][group] = file
             let blocks = file.directory.blocks
             for number in max(0, blocks.firstPlace { $0.place.number > index } - 1)..<blocks.count {
                 blocksRead += 1

@@ -190,10 +190,10 @@ public struct ArchiveStore {
         }
     }
 
-    /// Removes the files that hold nothing but parts before this one. The feed and the entities' parts expire separately.
+    /// Removes the files that hold nothing but parts before this one, in its series.
     public func letGo(before part: UInt64, group: UInt32) throws(ArchiveError) {
-        let isFeed = part >= ArchiveName.firstFeedPart
-        let expired = try Self.all(on: disk, group: group).filter { $0.isFeed == isFeed && $0.parts.upperBound <= part }
+        let series = ArchiveSeries(part: part)
+        let expired = try Self.all(on: disk, group: group).filter { $0.series == series && $0.parts.upperBound <= part }
         try remove(expired, group: group)
     }
 

@@ -1,0 +1,109 @@
+internal import NodeLog
+internal import Primitives
+
+/// Moving ended entities to disk, and deleting them (decision 0041).
+///
+/// No decision is made about an entity while its move is uncommitted. The leader therefore applies a move exactly as a
+/// follower does, and has nothing to undo when it is deposed.
+extension ShardCore {
+    /// What one tick evicts or deletes at most.
+    private static let batch = (entities: 128, bytes: 256 << 10)
+    /// A larger state stays in memory, so that eviction and restore always fit a log entry.
+    private static let largestEvictedState = 768 << 10
+
+    func tickHistory(at clock: Instant) {
+        guard isLeading, overlay.format >= .v24 else { return }
+        retryWaiting(at: clock)
+        guard let history = settings.history, overlay.moving.count < Self.batch.entities else { return }
+        if history.evictAfter < ClusterNode.tick * Int64(Self.ticksBeforeRest) { refreshIndexes() }
+        evict(endedBy: clock + history.evictAfter * -1, at: clock)
+        guard let retention = history.retention else { return }
+        for entity in state.history.stubs.entities(endedBefore: clock + retention * -1, limit: Self.batch.entities)
+        where !overlay.moving.contains(entity) {
+            append(.delete(entity), at: clock)
+        }
+    }
+
+    func append(_ change: HistoryChange, at clock: Instant) {
+        var record = ShardRecord(time: now(clock))
+        record.history = [change]
+        append(record, releases: [])
+        hurry()
+    }
+
+    /// Applies a committed change on any replica.
+    func apply(_ change: HistoryChange) {
+        switch change {
+        case .evict(let stub, _):
+            let entity = stub.entity
+            // The state hash and a snapshot in progress follow only entities that are awake.
+            _ = cell(entity)
+            willChange(entity)
+            stateHash.forget(entity)
+            forget(entity)
+        case .restore(let entity, let bytes):
+            willChange(entity)
+            guard let cell = settings.table.cell(for: entity, state: bytes) else {
+                preconditionFailure("shard \(settings.id): the committed state of \(entity) cannot be read")
+            }
+            wake(entity, as: cell)
+        case .delete, .hold, .deliver: break
+        }
+        let partBytes = (settings.history ?? HistorySettings()).partBytes
+        if let part = state.history.apply(change, partBytes: partBytes), settings.planted != .historyNotWritten {
+            effects.append(.archive(part))
+        }
+        if let entity = change.movedEntity, overlay.moving.remove(entity) != nil, hasWaitingInput(entity) {
+            effects.append(.moved(entity))
+        }
+    }
+
+    /// Returns the entities that must be told of a shard's forced recovery and cannot decide now, in order.
+    func offlineEntities(dependingOn shard: ShardID) -> [EntityID] {
+        let query = IndexQuery(Self.dependency(on: shard))
+        let evicted = EntityKind.allCases.flatMap {
+            state.history.stubs.entities(matching: query, after: EntityID($0, ""), limit: .max)
+        }
+        return overlay.moving.union(overlay.held.byTarget.keys).union(evicted).sorted()
+    }
+
+    private func evict(endedBy cutoff: Instant, at clock: Instant) {
+        guard unwrittenCount(of: .history) < Self.unwrittenLimit else { return }
+        var candidates: [ShardIndexes.Ending] = []
+        _ = indexes.endings.first { ending in
+            guard ending.time <= cutoff else { return true }
+            if isIdle(ending.entity) { candidates.append(ending) }
+            return candidates.count == Self.batch.entities
+        }
+        var bytes = 0
+        for ending in candidates where bytes < Self.batch.bytes {
+            guard let change = eviction(of: ending.entity) else {
+                // It becomes a candidate again with its next change.
+                indexes.endings.remove(ending)
+                continue
+            }
+            bytes += change.size
+            append(change, at: clock)
+        }
+    }
+
+    private func isIdle(_ entity: EntityID) -> Bool {
+        indexes.stale[entity] == nil && !overlay.moving.contains(entity) && !hasWaitingInput(entity)
+            && awake(entity)?.isAtRest != false
+    }
+
+    private func eviction(of entity: EntityID) -> HistoryChange? {
+        guard let resident = cells[entity] else { return nil }
+        let (cell, bytes) = (resident.awakened(entity.key), resident.encoded)
+        let value = cell.committed
+        guard let lifetime = value.lifetime, cell.nextDue == nil, bytes.count <= Self.largestEvictedState else {
+            return nil
+        }
+        let terms = value.indexTerms + lifetime.dependencies.map { Self.dependency(on: settings.map.shard(of: $0)) }
+        let key = settings.sealer.newShortKey()
+        guard let stub = Stub(entity, lifetime: lifetime, terms: terms, key: key) else { return nil }
+        return .evict(stub, sealedState: settings.sealer.seal(bytes, with: key))
+    }
+
+    private static func dependency(on shard: ShardID) -> IndexTerm { IndexTerm("depends on shard", "\(shard.number)") }
+}

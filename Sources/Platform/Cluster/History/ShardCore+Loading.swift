@@ -1,0 +1,73 @@
+internal import Primitives
+
+/// Requests and messages for entities that are on disk.
+///
+/// A request waits in the leader's memory and is decided on a temporary copy. Only if it would change the entity is the
+/// entity restored, and the request decided again. A message waits in the replicated state, so its stream moves on.
+extension ShardCore {
+    /// Entities with held messages that one tick tries to load.
+    private static let retriesPerTick = 64
+
+    /// Whether input for the entity has to wait.
+    func isOffline(_ entity: EntityID) -> Bool {
+        if overlay.moving.contains(entity) || overlay.held.byTarget[entity] != nil { return true }
+        return state.history.stubs.count > 0 && cells[entity] == nil && state.history.stubs[entity] != nil
+    }
+
+    func hasWaitingInput(_ entity: EntityID) -> Bool {
+        waiting.byEntity[entity] != nil || overlay.held.byTarget[entity] != nil
+    }
+
+    func wait(for entity: EntityID, _ input: CommandInput, key: RequestKey?, slot: ReplySlot, at clock: Instant) {
+        guard max(waiting.count, loading.count) < WaitingRequests.limit else {
+            return refuse(slot, .notExecuted(.overloaded))
+        }
+        waiting.add(.init(input: input, key: key, slot: slot, tick: ticks), for: entity)
+        serveWaiting(for: entity, at: clock)
+    }
+
+    /// Starts to load an entity for which input waits, or decides that input if the entity is no longer on disk.
+    func serveWaiting(for entity: EntityID, at clock: Instant) {
+        guard isLeading, !overlay.moving.contains(entity), hasWaitingInput(entity) else { return }
+        if let stub = state.history.stubs[entity] {
+            guard loading.count < WaitingRequests.limit, loading.insert(entity).inserted else { return }
+            return effects.append(.load(entity, entry: stub.entry, key: stub.key))
+        }
+        for message in overlay.held.byTarget[entity] ?? [] {
+            var record = ShardRecord(time: now(clock))
+            record.history = [.deliver(entity)]
+            deliver(message, in: record)
+        }
+        for next in waiting.take(for: entity) { request(entity, next.input, key: next.key, slot: next.slot, at: clock) }
+    }
+
+    /// Takes the result of a load: the entity's state, or nil if no replica could read it.
+    func loaded(_ entity: EntityID, entry: UInt32, _ bytes: [UInt8]?, at clock: Instant) {
+        loading.remove(entity)
+        guard isLeading, !overlay.moving.contains(entity), state.history.stubs[entity]?.entry == entry else {
+            return serveWaiting(for: entity, at: clock)
+        }
+        guard let bytes, let copy = settings.table.cell(for: entity, state: bytes) else {
+            for next in waiting.take(for: entity) { refuse(next.slot, .notExecuted(.unreadable)) }
+            return
+        }
+        guard overlay.held.byTarget[entity] == nil else { return append(.restore(entity, state: bytes), at: clock) }
+        for next in waiting.take(for: entity) {
+            // An earlier one of these requests may have restored the entity.
+            let isCurrent = !overlay.moving.contains(entity) && cells[entity] == nil
+            request(entity, next.input, key: next.key, slot: next.slot, copy: isCurrent ? copy : nil, at: clock)
+        }
+    }
+
+    /// Fails the requests that have waited too long, and tries again to deliver held messages.
+    func retryWaiting(at clock: Instant) {
+        for next in waiting.take(waitingSince: ticks - WaitingRequests.timeoutTicks) {
+            refuse(next.slot, .notExecuted(.expired))
+        }
+        // Targets take turns, so that unreadable ones do not starve the others.
+        let targets = overlay.held.byTarget.keys.sorted()
+        for offset in 0..<min(targets.count, Self.retriesPerTick) {
+            serveWaiting(for: targets[(ticks * Self.retriesPerTick + offset) % targets.count], at: clock)
+        }
+    }
+}

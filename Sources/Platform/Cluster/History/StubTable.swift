@@ -1,0 +1,103 @@
+internal import NodeLog
+package import Primitives
+
+/// The stubs of a shard in id order. Page boundaries are local to a replica: neither encoding nor hash depends on them.
+package struct StubTable {
+    private static let pageBytes = 16 << 10
+
+    /// No page is empty.
+    private var pages: [StubPage] = []
+    package private(set) var count = 0
+    /// The sum of the stubs' hashes.
+    package private(set) var hash: UInt64 = 0
+
+    package init() {}
+
+    package var allocatedBytes: Int { pages.reduce(0) { $0 + $1.allocatedBytes } }
+
+    package subscript(entity: EntityID) -> Stub? {
+        guard !pages.isEmpty else { return nil }
+        let name = Stub.name(of: entity)
+        let page = pages[pageIndex(of: name)]
+        return page.stub(at: Stub.offset(of: name, in: page.bytes)).flatMap { $0.name == name[...] ? $0 : nil }
+    }
+
+    /// - Precondition: the entity has no stub yet.
+    package mutating func insert(_ stub: Stub) {
+        let index = pageIndex(of: Array(stub.name))
+        if pages.isEmpty { pages = [StubPage([])] }
+        pages[index].insert(stub)
+        if pages[index].bytes.count > Self.pageBytes {
+            pages.replaceSubrange(index...index, with: pages[index].halves())
+        }
+        count += 1
+        hash &+= Self.hash(of: stub)
+    }
+
+    package mutating func remove(_ entity: EntityID) -> Stub? {
+        guard let stub = self[entity] else { return nil }
+        let index = pageIndex(of: Array(stub.name))
+        var rest = pages[index].bytes
+        rest.removeSubrange(stub.range)
+        pages.replaceSubrange(index...index, with: rest.isEmpty ? [] : [StubPage(rest)])
+        count -= 1
+        hash &-= Self.hash(of: stub)
+        return stub
+    }
+
+    /// Returns the first matching entities that follow `after` and are of its kind.
+    package func entities(matching query: IndexQuery, after: EntityID, limit: Int) -> [EntityID] {
+        // Every stub has the term `ended` without storing it, and none is open.
+        guard !query.clauses.contains([.open]) else { return [] }
+        let clauses = query.clauses.filter { !$0.contains(.ended) }.map { $0.map(Stub.fingerprint) }
+        let (start, created) = (Stub.name(of: after) + [0], Stub.seconds(query.createdFrom))
+        var found: [EntityID] = []
+        for index in pageIndex(of: start)..<pages.count where pages[index].lastCreated >= created {
+            guard clauses.allSatisfy({ $0.contains { pages[index].mayContain($0) } }) else { continue }
+            for stub in pages[index].stubs(from: start) where stub.created >= created {
+                guard clauses.allSatisfy({ stub.fingerprints.contains(where: $0.contains) }) else { continue }
+                guard found.count < limit, stub.name.first == after.kind.rawValue else { return found }
+                found.append(stub.entity)
+            }
+        }
+        return found
+    }
+
+    /// Returns the first entities that ended in a second before that of `cutoff`.
+    package func entities(endedBefore cutoff: Instant, limit: Int) -> [EntityID] {
+        let seconds = Stub.seconds(cutoff)
+        var found: [EntityID] = []
+        for page in pages where page.firstEnded < seconds && found.count < limit {
+            found += page.stubs().filter { $0.ended < seconds }.prefix(limit - found.count).map(\.entity)
+        }
+        return found
+    }
+
+    private func pageIndex(of name: [UInt8]) -> Int {
+        max(0, pages.firstPlace { name.lexicographicallyPrecedes(Stub(in: $0.bytes, at: 0).name) } - 1)
+    }
+
+    private static func hash(of stub: Stub) -> UInt64 { StableHash.of(Array(stub.bytes)) }
+}
+
+extension StubTable: WireValue {
+    package func encode(into writer: inout ByteWriter) {
+        writer.writeCount(count)
+        for page in pages { writer.write(raw: page.bytes) }
+    }
+
+    package init(from reader: inout ByteReader) throws(WireError) {
+        count = try reader.readCount()
+        var (packed, previous) = ([UInt8](), ArraySlice<UInt8>())
+        for position in 0..<count {
+            let stub = try Stub(from: &reader)
+            guard previous.lexicographicallyPrecedes(stub.name) else { throw .unknownTag("place of a stub", position) }
+            previous = stub.name
+            hash &+= Self.hash(of: stub)
+            packed += stub.bytes
+            guard packed.count > Self.pageBytes * 3 / 4 || position == count - 1 else { continue }
+            pages.append(StubPage(packed))
+            packed.removeAll(keepingCapacity: true)
+        }
+    }
+}

@@ -1,0 +1,49 @@
+import Primitives
+
+/// A ``Counter`` that can be evicted: it has ended while its last number is 100.
+struct EndingCounter: Entity {
+    typealias Command = CounterCommand
+    typealias Event = CounterEvent
+    struct Soft: Sendable {}
+
+    static var kind: EntityKind { Counter.kind }
+    static var rests: Bool { true }
+    static var dueCommand: CounterCommand { .due }
+    static func freshSoft() -> Soft { Soft() }
+    static func recoveredCommand(_ shard: ShardID) -> CounterCommand { .recovered(shard) }
+
+    private var counter: Counter
+    private var changed = Instant.zero
+
+    init(key: String) { counter = Counter(key: key) }
+
+    var indexTerms: [IndexTerm] { [lifetime == nil ? .open : .ended] }
+    var lifetime: Lifetime? {
+        guard counter.taken.last == 100 else { return nil }
+        // Enough keys to cover both shards of a test cluster.
+        return Lifetime(created: .zero, ended: changed, dependencies: (0..<16).map { EntityID(.queue, "k\($0)") })
+    }
+
+    func nextDue(soft: Soft) -> Instant? { nil }
+
+    func decide(_ command: CounterCommand, soft: inout Soft, in context: inout DecisionContext) -> Decision<Self> {
+        var unused = Counter.Soft()
+        let decision = counter.decide(command, soft: &unused, in: &context)
+        return Decision(decision.reply, events: decision.events, outgoing: decision.outgoing)
+    }
+
+    mutating func apply(_ event: CounterEvent, at time: Instant) {
+        counter.apply(event, at: time)
+        changed = time
+    }
+
+    func encodeState(into writer: inout ByteWriter) {
+        counter.encodeState(into: &writer)
+        writer.write(changed)
+    }
+
+    init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
+        counter = try Counter(key: key, decodingState: &reader)
+        changed = try reader.readInstant()
+    }
+}

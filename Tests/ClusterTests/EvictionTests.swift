@@ -1,0 +1,174 @@
+import Cluster
+import Foundation
+import NodeLog
+import Primitives
+import Synchronization
+import Testing
+
+/// Ended entities on disk. The simulator adds replication, crashes and shard moves.
+@Suite struct EvictionTests {
+    private let n1 = NodeID("n1")
+    private let shard = ShardID(0)
+    private let shelf = DiskShelf()
+    private let cluster: TestCluster
+    private let ended: EntityID
+    private let other: EntityID
+
+    init() {
+        cluster = Self.cluster(shelf, format: .newest)
+        (ended, other) = (cluster.counter(on: NodeID("n1")), cluster.counter(on: NodeID("n1"), skip: 1))
+        cluster.call(.add(100), ended)
+    }
+
+    private static func cluster(_ shelf: DiskShelf, format: FormatVersion) -> TestCluster {
+        TestCluster(nodes: 2, shardCount: 2, format: format, shelf: shelf) { settings in
+            settings.table = MethodTable()
+            settings.table.register(EndingCounter.self)
+            settings.history.evictAfter = .seconds(2)
+            settings.history.retention = .seconds(1_000)
+            settings.history.partBytes = 1
+        }
+    }
+
+    private func pass(seconds: Int) {
+        for _ in 0..<seconds {
+            cluster.world.advance(.seconds(1))
+            cluster.settle()
+        }
+    }
+
+    private func isEvicted(in cluster: TestCluster) -> Bool {
+        let result = Mutex(false)
+        cluster.node(n1).inspect(shard, since: nil) { inspection in
+            result.withLock { $0 = inspection.evictionKey(of: ended) != nil && inspection.entities[ended] == nil }
+        }
+        return result.withLock { $0 }
+    }
+
+    /// Returns the file to which the ended counter was evicted.
+    @discardableResult private func evict() throws -> URL {
+        pass(seconds: 3)
+        try #require(isEvicted(in: cluster))
+        return URL(filePath: "\(shelf.path)/\(try #require(try shelf.flush().last).path(in: 0))")
+    }
+
+    private func numbers(of entity: EntityID) -> [UInt64]? {
+        if case .view(let numbers, _, _) = cluster.call(.view, entity).reply { numbers } else { nil }
+    }
+
+    private func list(_ query: IndexQuery) -> [String]? {
+        let answer = Answer()
+        cluster.node(n1).submitList(.queue, after: "", .init(limit: 9, query: query), on: shard) { answer.take($0) }
+        guard case .success(.typed(let list)) = answer.results.first else { return nil }
+        return (list as? KeyList)?.keys
+    }
+
+    private func restartFromSnapshot() {
+        cluster.log(n1).askForState(of: shard)
+        cluster.settle()
+        cluster.log(n1).cut(shard)
+        cluster.crash(n1)
+        cluster.start(n1)
+        cluster.settle()
+    }
+
+    @Test func `an evicted entity is read and listed without a log record`() throws {
+        cluster.call(.add(1), other)
+        pass(seconds: 1)
+        #expect(!isEvicted(in: cluster))
+        pass(seconds: 2)
+        #expect(numbers(of: ended) == [100], "before its part is written")
+        try evict()
+        restartFromSnapshot()
+        let records = cluster.log(n1).records(of: shard)
+        #expect(numbers(of: ended) == [100])
+        #expect(list(IndexQuery(.ended)) == [ended.key] && list(IndexQuery(.open)) == [other.key])
+        #expect(list(IndexQuery()) == [ended.key, other.key].sorted())
+        #expect(cluster.log(n1).records(of: shard) == records && isEvicted(in: cluster))
+    }
+
+    @Test func `nothing is evicted at format 23`() {
+        let old = Self.cluster(shelf, format: .v23)
+        old.call(.add(100), ended)
+        old.settleAfterLosses()
+        #expect(!isEvicted(in: old))
+    }
+
+    @Test func `a change takes effect once, and its replay needs no file`() throws {
+        let file = try evict()
+        restartFromSnapshot()
+        shelf.pauseReads()
+        let answers = (0..<2).map { _ in cluster.call(.add(5), ended, key: RequestKey(scope: "key", body: 1)) }
+        shelf.resumeReads()
+        cluster.settle()
+        #expect(answers.map(\.reply) == [.total(105), .total(105)])
+        try FileManager.default.removeItem(at: file)
+        cluster.crash(n1)
+        cluster.start(n1)
+        #expect(numbers(of: ended) == [100, 5])
+    }
+
+    @Test func `input that arrives during an eviction waits for its commit`() {
+        cluster.log(n1).isImmediate = false
+        pass(seconds: 3)
+        let answer = cluster.call(.add(5), ended)
+        cluster.call(.passOn(to: ended.key, [1, 2]), cluster.counter(on: NodeID("n2")))
+        cluster.settle()
+        #expect(answer.isOpen)
+        cluster.log(n1).isImmediate = true
+        cluster.log(n1).commitAll()
+        cluster.settle()
+        #expect(answer.reply == .total(108) && numbers(of: ended) == [100, 1, 2, 5])
+    }
+
+    @Test func `an unreadable file fails requests and holds messages, and their stream moves on`() throws {
+        let file = try evict()
+        let content = try Data(contentsOf: file)
+        try Data([1, 2, 3]).write(to: file)
+        #expect(cluster.call(.add(9), ended).error == .notExecuted(.unreadable))
+        cluster.call(.passOn(to: ended.key, [1, 2]), other)
+        cluster.call(.passOn(to: other.key, [3]), other)
+        cluster.settle()
+        #expect(numbers(of: other) == [3])
+
+        restartFromSnapshot()
+        try content.write(to: file)
+        pass(seconds: 3)
+        #expect(numbers(of: ended) == [100, 1, 2])
+    }
+
+    @Test func `requests wait for a stalled disk in limited number, for a limited time`() throws {
+        try evict()
+        shelf.pauseReads()
+        defer { shelf.resumeReads() }
+        let answers = (0...4_096).map { _ in cluster.call(.view, ended) }
+        #expect(answers[0].isOpen && answers[4_096].error == .notExecuted(.overloaded))
+        pass(seconds: 4)
+        #expect(answers[0].error == .notExecuted(.expired))
+        let last = cluster.call(.view, ended)
+        cluster.log(n1).depose(shard)
+        #expect(last.error == .notExecuted(.notHere))
+    }
+
+    @Test func `an evicted entity is told of the forced recovery of a shard that it depends on`() throws {
+        try evict()
+        cluster.recover(NodeID("n2"), incarnation: 9)
+        cluster.settleAfterLosses()
+        #expect(cluster.call(.view, ended).reply == .view([100], [1], decisions: 1))
+    }
+
+    @Test func `retention deletes an entity and its file, and keeps a younger one`() throws {
+        try evict()
+        cluster.world.stall(.seconds(990))
+        cluster.call(.add(100), other)
+        pass(seconds: 3)
+        #expect(numbers(of: ended) == [100])
+        for _ in 0..<12 {
+            pass(seconds: 1)
+            try shelf.flush()
+        }
+        #expect(numbers(of: ended) == [] && numbers(of: other) == [100])
+        #expect(list(IndexQuery(.ended)) == [other.key])
+        #expect(try shelf.flush().map(\.displayedParts) == [1..<2])
+    }
+}
