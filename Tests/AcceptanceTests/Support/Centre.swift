@@ -81,6 +81,10 @@ struct Centre: Sendable {
         }
     }
 
+    func metrics() async throws -> String {
+        String(decoding: try await client.send("GET", "/metrics").body, as: UTF8.self)
+    }
+
     /// Adds events to journeys, as an integration.
     /// - Returns: the results of the lines.
     func tell(_ lines: [String], key: String) async throws -> [JSON] {

@@ -192,6 +192,17 @@ final class ProcessCluster {
         }
     }
 
+    /// Finds the key of an evicted conversation in the log, where it follows entry number 0, the kind and the id.
+    func evictionKey(of conversation: String, in path: String) throws -> Data? {
+        let prefix = Data([0, 0, 0, 0, 4] + conversation.utf8)
+        for file in try files(in: path) {
+            for content in try StoredFile(folder.appending(path: file)).contents {
+                if let found = content.range(of: prefix) { return Data(content[found.upperBound...].prefix(16)) }
+            }
+        }
+        return nil
+    }
+
     /// Turns over the bits of one byte, in place.
     func damage(_ path: String, at place: Int) throws {
         let byte = try contents(of: path)[place]

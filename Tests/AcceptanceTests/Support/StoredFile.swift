@@ -17,9 +17,12 @@ struct StoredFile {
         isArchive = file.lastPathComponent.contains(".arc")
     }
 
+    var contents: [Data] {
+        compressed.map { Self.decompress(Array(bytes[$0.clamped(to: 0..<bytes.count)])) } + [bytes]
+    }
+
     func holds(anyOf sought: [Data]) -> Bool {
-        let contents = compressed.map { Self.decompress(Array(bytes[$0.clamped(to: 0..<bytes.count)])) } + [bytes]
-        return contents.contains { content in sought.contains { content.range(of: $0) != nil } }
+        contents.contains { content in sought.contains { content.range(of: $0) != nil } }
     }
 
     /// Where LZ4 blocks are; the last may reach beyond the end of an unfinished file.
