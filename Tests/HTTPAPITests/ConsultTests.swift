@@ -50,6 +50,21 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(5)))
+    func `the segment of a cancelled consult completes although its queue requires wrap-up`() async throws {
+        try await TestServer.run { server in
+            let centre = try await SampleCentre.ofTwo(server)
+            let id = try await Self.connected(centre)
+            _ = try await Self.act("consult", id, centre, ["agent": "zoe"])
+            #expect(try await centre.accept("zoe") == id)
+            _ = try await Self.act("consult/cancel", id, centre)
+            let body = try await Self.wait("the consult has ended", id, centre) {
+                $0["segments"]?.list?.last?["endedAt"] != nil
+            }
+            #expect(body["segments"]?.each("state") == ["connected", "completed"])
+        }
+    }
+
+    @Test(.timeLimit(.minutes(5)))
     func `a consult that is called off, or declined, leaves the customer with its agent`() async throws {
         try await TestServer.run { server in
             let centre = try await SampleCentre.ofTwo(server)

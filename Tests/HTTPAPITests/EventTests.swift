@@ -81,8 +81,13 @@ import Testing
                         "PUT", "/api/v1/agents/ana/presence", json: ["presence": .text(presence), "onQueue": false])
                     #expect(answer.status == 200)
                 }
-                let names = [try await events.next()?.name, try await events.next()?.name]
-                #expect(names == ["com.tandem.agent.presence.v1", "com.tandem.agent.presence.v1"])
+                var presences: [String?] = []
+                while presences.count < 2, let event = try await events.next() {
+                    if event.name == "com.tandem.agent.status.v1" { continue }
+                    #expect(event.name == "com.tandem.agent.presence.v1")
+                    presences.append(event.data["data"]?["presence"]?.text)
+                }
+                #expect(presences == ["busy", "away"])
             }
         }
     }

@@ -38,7 +38,9 @@ import Testing
     @Test func `every operation is refused to every role that it does not name`() async throws {
         try await TestServer.run { server in
             var probed = 0
-            for role in ["admin", "supervisor", "agent", "integration", "reporting", "compliance"] {
+            for role in [
+                "admin", "supervisor", "agent", "integration", "reporting", "compliance", "rulesAuthor", "channel",
+            ] {
                 let client = TestClient(server: server, token: try TestServer.token("x", [role]))
                 for route in APIRoutes.summaries where !route.roles.isEmpty && !route.roles.contains(role) {
                     let answer = try await client.send(route.method, route.template.replacing(/\{\w+\}/, with: "x"))
@@ -58,7 +60,9 @@ import Testing
             #expect(query.compactMap { $0["name"]?.text } == ["limit", "cursor", "sort", "from", "to", "filter"])
             let schema = try #require(query.last?["schema"])
             #expect(
-                schema["properties"]?.members?.map(\.name).sorted() == ["agent", "conversation", "customer", "who"])
+                schema["properties"]?.members?.map(\.name).sorted() == [
+                    "agent", "changes", "conversation", "customer", "division", "id", "kind", "who",
+                ])
             #expect(schema["dependentSchemas"]?["customer"]?["maxProperties"]?.integer == 1)
         }
     }

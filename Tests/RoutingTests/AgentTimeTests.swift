@@ -32,7 +32,7 @@ import Testing
         var agent = Bench.agent()
         agent.reserved(agent.work(after: .mandatory))
         let said = agent.give(.wrappedUp(Ticket("c1"), attempt: 1, code: "sold"))
-        #expect(said.notices.map(\.name) == ["offer.ended"] && agent.state.slots.isEmpty)
+        #expect(said.notices.map(\.name) == ["offer.ended", "agent.status"] && agent.state.slots.isEmpty)
     }
 
     @Test(arguments: [false, true])

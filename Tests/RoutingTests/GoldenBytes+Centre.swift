@@ -131,6 +131,8 @@ extension GoldenBytes {
           03
         centre command recovered
           0405000000
+        centre command attributedPut
+          0501017300000161016e0000
         centre reply done
           00
         centre reply stored

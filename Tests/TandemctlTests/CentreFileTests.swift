@@ -63,6 +63,7 @@ import OperatorCommands
                 "admin admin [\"admin\"] \(all)", "supervisor supervisor [\"supervisor\"] \(all)",
                 "integration integration [\"integration\"] \(all)", "reporting reporting [\"reporting\"] \(all)",
                 "compliance compliance [\"compliance\"] \(all)",
+                "rulesAuthor rulesAuthor [\"rulesAuthor\"] \(all)", "channel channel [\"channel\"] \(all)",
                 "supervisor:east supervisor:east [\"supervisor\"] [\"east\"]",
                 "supervisor:north supervisor:north [\"supervisor\"] [\"north\"]",
                 "supervisor:south supervisor:south [\"supervisor\"] [\"south\"]",

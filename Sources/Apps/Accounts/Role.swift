@@ -6,11 +6,12 @@ struct Role: ConfigurationKind {
     static let info = KindInfo(
         path: "roles", title: "Roles", singular: "role",
         description:
-            "Custom roles, in addition to the built-in ones: admin, supervisor, agent, integration, reporting and compliance.",
+            "Custom roles, in addition to the built-in ones: admin, supervisor, agent, integration, reporting, "
+            + "compliance and rulesAuthor.",
         read: .manageUsers, write: .manageUsers)
     static let rules = [
         "name": FieldRule(.text(1...100)),
-        "clusterRoles": FieldRule(note: "The role's rights in routing.", standard: [], count: 0...6, unique: ""),
+        "clusterRoles": FieldRule(note: "The role's rights in routing.", standard: [], count: 0...7, unique: ""),
         "permissions": FieldRule(
             .identifier, note: "The role's rights in the applications.", standard: [], count: 0...50, unique: "",
             references: "permissions"),

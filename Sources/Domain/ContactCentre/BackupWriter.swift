@@ -1,6 +1,6 @@
 public import Cluster
 internal import NodeLog
-internal import Primitives
+public import Primitives
 public import Routing
 
 /// Gives a cluster what a backup has. Nothing that is there already is changed.
@@ -16,8 +16,10 @@ public struct BackupWriter: Sendable {
     }
 
     private let system: TandemSystem
+    private let author: ChangeAuthor
 
-    public init(_ system: TandemSystem) { self.system = system }
+    /// - Parameter author: named in the audit of the restored configuration.
+    public init(_ system: TandemSystem, author: ChangeAuthor) { (self.system, self.author) = (system, author) }
 
     /// - Parameter keys: those of the record's holder; nil where it has none, or was forgotten since.
     /// - Throws: ``CallError`` when the shard does not answer.
@@ -28,7 +30,7 @@ public struct BackupWriter: Sendable {
         switch record.kind {
         case .document:
             guard let what = try? CentreChange.What(decoding: record.content) else { return Self.unreadable }
-            switch try await system.centre.perform(.put(what, expected: 0)) {
+            switch try await system.centre.perform(.put(what, expected: 0, by: author, in: system.node.format)) {
             case .stored: return .restored
             case .versionMismatch: return .known
             case .refused(let references):

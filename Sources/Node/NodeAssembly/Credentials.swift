@@ -45,7 +45,8 @@ public struct Credentials: Sendable {
     /// One token of each role for trying the API by hand, with the time at which they end.
     func developmentTokens(now: Instant) throws -> [(role: String, token: String)] {
         guard let developmentKey else { return [] }
-        return try ["admin", "supervisor", "integration", "reporting", "compliance"].map { role in
+        return try ["admin", "supervisor", "integration", "reporting", "compliance", "rulesAuthor", "channel"].map {
+            role in
             let claims = TokenClaims(
                 subject: role, roles: [role], divisions: ["*"], expires: now + .seconds(30 * 86_400))
             return (role, try developmentKey.sign(claims))

@@ -14,7 +14,7 @@ from support.receiver import Receiver
 from support.users import PASSWORD
 from support.visitor import message
 
-ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance"]
+ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance", "rulesAuthor"]
 
 # Stated here, and not read from the document, so that a right cannot grow unnoticed.
 ROLES_BY_PERMISSION = {

@@ -78,16 +78,32 @@ package enum AuditLog {
             """)[0].get("id")
     }
 
+    private static let filters: [Schema.Field] = [
+        .optional("kind", .identifier), .optional("id", .identifier), .optional("user", .text(1...255)),
+        .optional("from", .time, "At this time or later."), .optional("to", .time, "Before this time."),
+    ]
+
+    private static func time(_ name: String, in call: Call) throws -> Date? {
+        guard let text = call.query[name] else { return nil }
+        guard let time = try? TandemJSON.decode(Date.self, from: JSONValue.text(text).encoded),
+            (Date(timeIntervalSince1970: 0)...Date.distantFuture).contains(time)
+        else { throw Problem.malformed("The query parameter '\(name)' must be a time such as 2026-01-31T12:00:00Z.") }
+        return time
+    }
+
     static let route = Route(
         .get, "/configuration-changes", "List changes to the applications' configuration and users, newest first",
-        access: .permission(.readAudit), query: [.optional("kind", .identifier)] + Route.paging,
+        access: .permission(.readAudit), query: filters + Route.paging,
         output: .json(.list(named: "ConfigurationChangeList", of: change))
     ) { call, _ in
         let before = try call.descendingCursor()
-        let kind = call.query["kind"]
+        let (kind, id, user) = (call.query["kind"], call.query["id"], call.query["user"])
+        let (from, to) = (try time("from", in: call), try time("to", in: call))
         let rows = try await call.services.database.query(
             """
             SELECT * FROM configuration_changes WHERE id < \(before) AND (\(kind)::text IS NULL OR kind = \(kind))
+              AND (\(id)::text IS NULL OR document_id = \(id)) AND (\(user)::text IS NULL OR author = \(user))
+              AND (\(from)::timestamptz IS NULL OR time >= \(from)) AND (\(to)::timestamptz IS NULL OR time < \(to))
             ORDER BY id DESC LIMIT \(call.limit + 1)
             """)
         return try .page(rows, limit: call.limit) { row in

@@ -1,6 +1,6 @@
-/// The roles that the cluster knows. Each is also a built-in role of the applications.
+/// The cluster's roles that a user can have. Each is also a built-in role of the applications.
 package enum ClusterRole: String, Choice {
-    case admin, supervisor, agent, integration, reporting, compliance
+    case admin, supervisor, agent, integration, reporting, compliance, rulesAuthor
 }
 
 /// The right to use some of the applications' routes.

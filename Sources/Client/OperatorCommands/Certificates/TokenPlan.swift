@@ -28,7 +28,7 @@ package struct TokenPlan: Sendable, Equatable {
 
     private init(_ centre: [CentreFile.Entry], roleDivisions: [String]?) {
         let divisions = Set(centre.compactMap { $0.body["division"]?.text }).sorted()
-        var entries = ["admin", "supervisor", "integration", "reporting", "compliance"].map {
+        var entries = ["admin", "supervisor", "integration", "reporting", "compliance", "rulesAuthor", "channel"].map {
             Entry(name: $0, subject: $0, roles: [$0], divisions: roleDivisions ?? divisions)
         }
         for division in divisions {

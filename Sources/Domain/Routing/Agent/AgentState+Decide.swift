@@ -12,6 +12,7 @@ extension AgentState {
         }
         turn.soft.reservation.follow(turn.state.utilization, in: context)
         turn.announceIfChanged(since: self, reservation: soft.reservation)
+        turn.noticeStatus(changedFrom: self)
         soft = turn.soft
         context = turn.context
         return Decision(reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices)

@@ -56,6 +56,12 @@ extension CentreChange.What {
         }
     }
 
+    /// The two parts of ``name``. The id of a document that exists only once is its kind.
+    var subject: (kind: String, id: String) {
+        let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
+        return (parts[0], parts[parts.count - 1])
+    }
+
     public var isRemoval: Bool {
         switch self {
         case .skill(_, let document): document == nil
@@ -155,6 +161,15 @@ public enum CentreCommand: EntityCommand, Equatable {
     case changes(since: UInt64)
     case due
     case recovered(ShardID)
+    /// A `put` that names its author for the audit. Since format 24.
+    case attributedPut(CentreChange.What, expected: UInt64?, ChangeAuthor)
+
+    /// Returns the command that writes a document, with its author if the cluster's format can carry one.
+    public static func put(
+        _ what: CentreChange.What, expected: UInt64?, by author: ChangeAuthor, in format: FormatVersion
+    ) -> CentreCommand {
+        format >= .v24 ? .attributedPut(what, expected: expected, author) : .put(what, expected: expected)
+    }
 
     public typealias Reply = CentreReply
     public static var kind: EntityKind { .centre }
@@ -177,6 +192,12 @@ public enum CentreCommand: EntityCommand, Equatable {
         case .recovered(let shard):
             writer.write(UInt8(4))
             writer.write(shard.number)
+        case .attributedPut(let what, let expected, let author):
+            writer.require(.v24)
+            writer.write(UInt8(5))
+            writer.write(what)
+            writer.write(optional: expected)
+            writer.write(author)
         }
     }
 
@@ -186,6 +207,7 @@ public enum CentreCommand: EntityCommand, Equatable {
         case 2: self = .changes(since: try reader.read(UInt64.self))
         case 3: self = .due
         case 4: self = .recovered(ShardID(try reader.read(UInt32.self)))
+        case 5: self = .attributedPut(try reader.read(), expected: try reader.readOptionalNumber(), try reader.read())
         case let tag: throw .unknownTag("centre command", Int(tag))
         }
     }

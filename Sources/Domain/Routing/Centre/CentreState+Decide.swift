@@ -5,13 +5,17 @@ extension CentreState {
         _ command: CentreCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<CentreState> {
         switch command {
-        case .put(let what, let expected): put(what, expected: expected, at: context.now)
+        case .put(let what, let expected): put(what, expected: expected, by: nil, in: context)
+        case .attributedPut(let what, let expected, let author): put(what, expected: expected, by: author, in: context)
         case .changes(let since): Decision(changes(since: since))
         case .due, .recovered: Decision(.done)
         }
     }
 
-    private func put(_ what: CentreChange.What, expected: UInt64?, at now: Instant) -> Decision<CentreState> {
+    private func put(
+        _ what: CentreChange.What, expected: UInt64?, by author: ChangeAuthor?, in context: DecisionContext
+    ) -> Decision<CentreState> {
+        let now = context.now
         let current = currentVersion(of: what)
         if let expected, expected != current ?? 0 { return Decision(.versionMismatch(current: current ?? 0)) }
         let removes = what.isRemoval
@@ -22,13 +26,12 @@ extension CentreState {
         // Time keeps versions growing even when a forced recovery forgot the last one.
         let change = CentreChange(version: max(version + 1, UInt64(max(0, now.milliseconds))), what: what)
         let reply: CentreReply = removes ? .removed : .stored(version: change.version, created: current == nil)
-        return Decision(reply, events: [change], notices: [notice(change, at: now)])
-    }
-
-    private func notice(_ change: CentreChange, at now: Instant) -> Notice {
-        Notice(
-            "configuration.changed", of: EntityID(.centre, Self.key), at: now,
-            [.init("version", .number(Double(change.version)))])
+        var next = self
+        next.apply(change, at: now)
+        let entries = auditEntries(of: change, resultingIn: next, by: author)
+        return Decision(
+            reply, events: [change], after: next, notices: entries.map { $0.notice(at: now) },
+            archived: context.format >= .v24 ? entries.map { Archived(at: now, $0.encoded) } : [])
     }
 
     private func changes(since: UInt64) -> CentreReply {

@@ -16,6 +16,7 @@ public struct CentreState: Entity, Equatable {
     public static func freshSoft() -> Soft { Soft() }
     /// The one centre of a cluster.
     public static let key = "centre"
+    public static let id = EntityID(.centre, key)
     /// Bytes of changes in one answer, well below a frame; the follower asks on.
     public static let answerLimit = 1 << 20
     /// Bytes of what one queue is told, below what one step of a log takes.

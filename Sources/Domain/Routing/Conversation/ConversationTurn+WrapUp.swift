@@ -55,6 +55,7 @@ extension ConversationTurn {
         guard let segment = state.segments.first(where: { $0.id == id }) else { return }
         // Somebody gave one at the same moment, and the queue was told the other.
         if let given = segment.code { return tellCode(given, of: segment, insteadOf: code) }
+        guard code != nil || segment.owesCode else { return }
         log(.wrapUpSet(id, code: code, notes: "", byDefault: true))
     }
 

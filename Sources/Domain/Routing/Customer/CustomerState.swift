@@ -44,6 +44,12 @@ public struct CustomerState: Entity, Equatable {
     public func decide(
         _ command: CustomerCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<CustomerState> {
+        var decision = decide(command, in: context)
+        if context.format >= .v24 { decision.notices = notices(of: decision.events, at: context.now) }
+        return decision
+    }
+
+    private func decide(_ command: CustomerCommand, in context: DecisionContext) -> Decision<CustomerState> {
         switch command {
         case .view: return Decision(created == nil ? .unknown : .view(CustomerView(self)))
         case .met(let identifier):
@@ -109,12 +115,7 @@ public struct CustomerState: Entity, Equatable {
 
     /// What the journey hears of a change: which parts, never what they say, since it is not sealed.
     private func update(to next: CustomerProfile, _ known: [CustomerIdentifier], at now: Instant) -> [JourneyEvent] {
-        let parts = [
-            ("name", next.name != profile.name), ("segment", next.segment != profile.segment),
-            ("attributes", next.attributes != profile.attributes), ("consents", next.consents != profile.consents),
-            ("identifiers", Set(known) != Set(identifiers)),
-        ]
-        let changed = parts.filter(\.1).map(\.0).joined(separator: ",")
+        let changed = changedParts(next, known).joined(separator: ",")
         guard created != nil, !changed.isEmpty else { return [] }
         return [JourneyEvent(JourneyEvent.Kind.contactUpdateEvent.rawValue, at: now, [Attribute("changed", changed)])]
     }

@@ -185,6 +185,10 @@ struct QueueTurn {
         log(.closed(queued.ticket, closing))
         notice("queue.closed", queued.ticket)
         guard tellsConversation else { return }
+        if wasConnected, isCalledOff, let attempt = queued.attempt {
+            // The agent gets no after-contact work, so its segment must not wait for a code.
+            tell(queued.ticket.conversation, .wrapUpTimedOut(queued.ticket, attempt: attempt.number, code: nil))
+        }
         tell(
             queued.ticket.conversation,
             .withdrawn(

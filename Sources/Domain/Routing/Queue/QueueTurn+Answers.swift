@@ -40,7 +40,7 @@ extension QueueTurn {
             }
             tell(attempt.agent, .free(ticket, attempt: attempt.number, .off))
             log(.returned(ticket, .withdrawn, excludedUntil: nil))
-            notice("queue.returned", ticket, agent: attempt.agent, attempt: attempt.number)
+            noticeReturned(ticket, attempt, .withdrawn)
         }
         guard let waiting = state.tickets[ticket] else { return .gone }
         let cause: Receipt.Cause = approach == .taken ? .taken : .forced

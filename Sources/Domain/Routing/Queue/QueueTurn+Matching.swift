@@ -212,7 +212,7 @@ extension QueueTurn {
     mutating func putBack(_ ticket: Ticket, _ outcome: FinishedAttempt.Outcome, excludedUntil: Instant? = nil) {
         guard let queued = state.tickets[ticket] else { return }
         log(.returned(ticket, outcome, excludedUntil: excludedUntil))
-        notice("queue.returned", ticket, agent: queued.attempt?.agent, attempt: queued.attempt?.number)
+        noticeReturned(ticket, queued.attempt, outcome)
         if outcome.isRefusal, queued.exclusions.refusals + 1 == Exclusions.patience {
             notice("queue.refusedOften", ticket)
         }

@@ -24,6 +24,13 @@ extension QueueTurn {
         notice("queue.waiting", ticket, Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill)))
     }
 
+    mutating func noticeReturned(_ ticket: Ticket, _ attempt: QueuedTicket.Attempt?, _ outcome: FinishedAttempt.Outcome)
+    {
+        let name = outcome == .declined ? "declined" : outcome == .unanswered ? "unanswered" : "withdrawn"
+        notice(
+            "queue.returned", ticket, agent: attempt?.agent, attempt: attempt?.number, [.init("outcome", .text(name))])
+    }
+
     /// An agent is done with an interaction, after-contact work included.
     mutating func worked(_ work: HandledWork, _ ticket: Ticket, _ agent: AgentID) {
         log(.handled(work))

@@ -131,9 +131,13 @@ final class SimulatedCentre: @unchecked Sendable {
         for case .queue(let id, var queue?) in documents {
             for (factor, later) in [(5, 0), (30, 10_000)] as [(Int64, Int64)] {
                 queue.rank.secondsPerPriorityPoint = factor
-                let command = CentreCommand.put(.queue(id, queue), expected: nil)
+                let what = CentreChange.What.queue(id, queue)
                 world.after(.microseconds(middle + later)) { [self] in
                     guard isUnruly else { return }
+                    // The call can go through any node.
+                    let format = cluster.alive.map(\.format).min() ?? .oldest
+                    let author = ChangeAuthor(subject: "administrator", node: "any")
+                    let command = CentreCommand.put(what, expected: nil, by: author, in: format)
                     calls.call(command, on: EntityID(.centre, CentreState.key), key: nil) { _ in }
                 }
             }

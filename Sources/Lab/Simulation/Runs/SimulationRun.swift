@@ -250,7 +250,10 @@ public struct SimulationRun {
             if left.underWay != nil { cluster.noteUnsettled() }
         }
         if cluster.wipes == 0 {
-            let judges = registers.judges + (centre.settings.knowsCustomers ? source.judges : []) + correspondent.judges
+            let judges =
+                registers.judges + (centre.settings.knowsCustomers ? source.judges : []) + correspondent.judges + [
+                    operating.auditJudge
+                ]
             state.report(
                 left.differingFigures ?? left.underWay
                     ?? ArchiveChecker.firstViolation(

@@ -1,4 +1,5 @@
 internal import Cluster
+internal import NodeLog
 internal import Primitives
 
 /// An operator at work beside everything else: asks the registry what there is, hands out tokens and takes them back, says who
@@ -11,6 +12,9 @@ final class SimulatedOperator: @unchecked Sendable {
     private let cluster: SimulatedCluster
     private var dice: SeededRandom
     private var tokens = 0
+    private var requests = 0
+    /// The acknowledged requests that must be in the audit.
+    private var audited: Set<String> = []
     /// The newest order to remove what is old.
     private var purge: UInt64 = 1
     private var world: SimulatedWorld { cluster.world }
@@ -24,11 +28,41 @@ final class SimulatedOperator: @unchecked Sendable {
         world.after(.microseconds(dice.pick(100_000...2_000_000))) { [self] in
             guard world.now < end else { return }
             cluster.retireRemoved()
-            if let command = command(for: cluster.map) {
-                cluster.anyNode()?.ask(command) { [world] in world.note("the operator asks \(command): \($0)") }
-            }
+            if let command = command(for: cluster.map), let node = cluster.anyNode() { send(command, to: node) }
             if dice.chance(300), let node = cluster.anyNode() { purge(node) }
             open(until: end)
+        }
+    }
+
+    /// Checks that the audit has every acknowledged change, and none twice.
+    var auditJudge: ArchiveChecker.Judge {
+        .init(entity: EntityID(.cluster, ClusterState.key)) { [audited] entries in
+            let found = entries.compactMap { try? ClusterAuditEntry(decoding: $0.content).author?.request }
+            if Set(found).count < found.count { return "a change is audited twice" }
+            return audited.subtracting(found).min().map { "the audit lacks \($0)" }
+        }
+    }
+
+    /// Sends a command. Every other one names its author, and each list of the tokens also stands for a backup.
+    private func send(_ plain: ClusterCommand, to node: ClusterNode) {
+        requests += 1
+        let request = "request \(requests)"
+        let author = ChangeAuthor(subject: "operator", node: node.id.name, request: request)
+        let hasAuthor = requests.isMultiple(of: 2) && node.format >= .v24
+        var commands = [hasAuthor ? plain.attributed(to: author, in: node.map) : plain]
+        if plain == .tokens, node.format >= .v24 {
+            commands.append(.record(ClusterAuditEntry(author: author, kind: "backup", id: "backup", action: "read")))
+        }
+        for command in commands {
+            node.ask(command) { [self] result in
+                world.note("the operator asks \(command): \(result)")
+                guard case .success(.done) = result else { return }
+                switch command {
+                case .attributed(.raise, _): break  // The floor may have been that high already.
+                case .attributed, .record: audited.insert(request)
+                default: break
+                }
+            }
         }
     }
 

@@ -39,10 +39,7 @@ enum AgentBody {
     }
 
     static func status(_ live: AgentView?) -> String {
-        guard let live, live.onQueue else { return "offQueue" }
-        if live.notResponding { return "notResponding" }
-        if live.slots.contains(where: { $0.reservation == nil && $0.isInHand }) { return "interacting" }
-        return live.isInDirectCall ? "communicating" : "idle"
+        (live?.routingStatus ?? .offQueue).rawValue
     }
 
     /// An award that is not granted yet is nobody's business but the agent's.

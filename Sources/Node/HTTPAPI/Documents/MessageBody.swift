@@ -35,11 +35,12 @@ enum MessageBody {
     }
 
     private static func sender(_ named: String?, _ principal: Principal) throws(Problem) -> MessageContent.Sender {
-        let relays = !principal.roles.isDisjoint(with: [.admin, .integration])
+        let relays = !principal.roles.isDisjoint(with: [.admin, .integration, .channel])
         if named == nil, principal.roles == [.admin] { throw .invalid("/from", "must be said by an admin") }
-        let name = named ?? (principal.roles == [.integration] ? "customer" : "agent")
+        let name = named ?? (principal.roles.isSubset(of: [.integration, .channel]) ? "customer" : "agent")
+        if name == "agent", principal.roles == [.channel] { throw .forbidden("A channel does not write as an agent") }
         if name == "agent" { return .agent(AgentID(principal.subject)) }
-        guard relays else { throw .forbidden("Only an integration writes for the \(name)") }
+        guard relays else { throw .forbidden("Only an integration or a channel writes for the \(name)") }
         return name == "customer" ? .customer : .system
     }
 }

@@ -38,7 +38,7 @@ enum CloudEvent {
         ])
     }
 
-    private static func value(_ field: Notice.Field) -> JSONValue {
+    static func value(_ field: Notice.Field) -> JSONValue {
         switch field {
         case .text(let text): .text(text)
         case .number(let number): .number(number)

@@ -14,7 +14,7 @@ enum EventRoutes {
     static let routes = [
         Route(
             method: "GET", template: "\(Route.base)/events", summary: "Follow what happens (server-sent events)",
-            roles: Role.everyReaderAnd([.agent]),
+            roles: Role.everyReaderAnd([.agent, .channel]),
             query: [
                 .init(
                     name: "topics", schema: .text(1...8_192, EventTopic.listPattern),

@@ -26,6 +26,8 @@ struct EventSight: Sendable {
         let isOwn = notice.entity.kind == .agent && principal.agent?.key == notice.entity.key
         switch notice.audience {
         case .agentSession: return isOwn
+        // A session learns of its work through offers; its status would wake it once more for each conversation.
+        case .topic where isOwn && isOfOneAgent: return notice.name != "agent.status"
         case .topic: return isOwn || principal.sees(division: notice.division)
         }
     }

@@ -19,6 +19,7 @@ enum OpenAPIDocument {
                 "description": .text(about),
             ],
             "paths": .object(paths.map { .init($0.template, .object($0.operations)) }),
+            "x-event-types": EventCatalogue.openAPI,
             "components": [
                 "securitySchemes": ["token": ["type": "http", "scheme": "bearer", "bearerFormat": "JWT"]],
                 "parameters": [
@@ -204,6 +205,7 @@ extension Route {
         if ["POST", "PATCH", "DELETE"].contains(method) { statuses.insert(409) }
         if method == "PUT", template.hasSuffix("/customer") { statuses.insert(409) }
         if template == "\(Self.base)/feed" { statuses.formUnion([410, 422]) }
+        if template.hasSuffix("/audit") { statuses.insert(422) }
         if template.contains("/offers/") { statuses.insert(410) }
         if template.hasSuffix("/conversations") || !query.filter({ $0.name == "drainTo" }).isEmpty {
             statuses.insert(422)

@@ -19,7 +19,7 @@ enum AgentRoutes {
         Route(
             method: "PUT", template: "\(Route.base)/agents/{id}/direct-call",
             summary: "Say that an agent is in a call that no queue has sent, or no more",
-            roles: [.admin, .supervisor, .integration, .agent],
+            roles: [.admin, .supervisor, .integration, .agent, .channel],
             body: .json(.object("DirectCallInput", [.required("active", .flag)])),
             answers: [
                 .init(
@@ -29,19 +29,20 @@ enum AgentRoutes {
         Route(
             method: "GET", template: "\(Route.base)/agents/{id}/offers",
             summary: "List the offers that ring at an agent",
-            roles: [.agent],
+            roles: [.agent, .channel],
             answers: [
                 .init(
                     status: 200, note: "All of them.",
                     schema: .object("OfferList", [.required("items", .list(.offer)), .required("asOf", .time)]))
             ], handler: offers),
         Route(
-            method: "POST", template: "\(Route.base)/offers/{id}/accept", summary: "Take an offer", roles: [.agent],
+            method: "POST", template: "\(Route.base)/offers/{id}/accept", summary: "Take an offer",
+            roles: [.agent, .channel],
             body: .empty, answers: [.init(status: 200, note: "The work is this agent's.", schema: .accepted)],
             handler: accept),
         Route(
             method: "POST", template: "\(Route.base)/offers/{id}/decline", summary: "Decline an offer",
-            roles: [.agent], body: .empty,
+            roles: [.agent, .channel], body: .empty,
             answers: [.init(status: 204, note: "Declined; not offered to this agent again for 30 s.", schema: nil)],
             handler: decline),
     ]
@@ -101,6 +102,9 @@ enum AgentRoutes {
 
     private static func offers(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = AgentID(request.parameter("id"))
+        if request.principal.agent != id, request.principal.roles.contains(.channel) {
+            return try await voiceOffers(at: id, request, services)
+        }
         // Whoever holds an offer's id may accept it: they are shown to the agent alone.
         guard request.principal.agent == id else { throw Problem.forbidden("Offers are shown to their agent only") }
         _ = try await services.agent(id.key, for: request.principal)
@@ -126,7 +130,7 @@ enum AgentRoutes {
 
     private static func accept(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let offer = try await offer(request, services)
-        let agent = AgentID(request.principal.subject)
+        let agent = try await answerer(of: offer, request.principal, services)
         let ticket = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.queue(offer.queue).accept(offer, by: agent)
         }
@@ -142,7 +146,7 @@ enum AgentRoutes {
 
     private static func decline(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let offer = try await offer(request, services)
-        let agent = AgentID(request.principal.subject)
+        let agent = try await answerer(of: offer, request.principal, services)
         let isDeclined = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.queue(offer.queue).decline(offer, by: agent)
         }

@@ -3,26 +3,34 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Who has seen or changed what is kept of a customer, and what supervisors have done.
+/// The audit: access to customers' data, supervisors' interventions, and changes to configuration and cluster.
 enum AuditRoutes {
-    /// Interventions looked at for one page; the cursor goes on from there.
-    private static let scanLimit = 5_000
+    /// The most entries that one page examines; its cursor continues from there.
+    static let scanLimit = 5_000
 
     static let route = Route(
         method: "GET", template: "\(Route.base)/audit",
-        summary: "Read what supervisors have done, or who has asked for what is kept of a customer",
+        summary: "Read the audit of interventions, of access to a customer's data, or of changes",
         roles: CustomerRoutes.officers,
-        query: ArchiveList.page + [
+        query: ArchiveList.page + changeFilters + [
             .init(name: "customer", schema: .identifier, note: "Accesses to this one's data, also after an erasure."),
             .init(name: "conversation", schema: .identifier, note: "Interventions in this one, or this work item."),
             .init(name: "agent", schema: .identifier, note: "Interventions that concern this agent."),
-            .init(name: "who", schema: .text(1...255), note: "Interventions by this subject of a token."),
+            .init(name: "who", schema: .text(1...255), note: "Interventions or changes by this subject of a token."),
             .init(name: "from", schema: .time, note: "At this time or later."),
             .init(name: "to", schema: .time, note: "Before this time."),
         ],
         queryRule: .init(
-            names: ["customer", "conversation", "agent", "who"], note: "customer goes with none of the others.",
-            keywords: ["dependentSchemas": ["customer": ["maxProperties": 1]]]),
+            names: ["customer", "conversation", "agent", "who"] + changeFilters.map(\.name),
+            note: "customer goes with none of the others. changes goes with who, kind, id and division.",
+            keywords: [
+                "dependentSchemas": [
+                    "customer": ["maxProperties": 1],
+                    "changes": ["properties": ["conversation": false, "agent": false]],
+                    "kind": ["required": ["changes"]], "id": ["required": ["changes"]],
+                    "division": ["required": ["changes"]],
+                ]
+            ]),
         answers: [
             .init(
                 status: 200, note: "A page, the newest first; it may be short, and even empty, before the last one.",
@@ -30,6 +38,10 @@ enum AuditRoutes {
         ], handler: read)
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if let scope = request.query["changes"] { return try await changes(scope, request, services) }
+        if let filter = changeFilters.first(where: { request.query[$0.name] != nil }) {
+            throw Problem.malformedQuery(filter.name, "needs 'changes'")
+        }
         let began = services.now
         guard let text = request.query["customer"] else { return try await interventions(request, services) }
         if let other = ["conversation", "agent", "who"].first(where: { request.query[$0] != nil }) {

@@ -53,6 +53,7 @@ enum BackupRoutes {
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let place = try places.place(in: request.query) { try BackupPlace(decoding: $0) }
         if place == nil {
+            try await services.auditAttempt("backup", "read", by: request)
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }
         let (records, next) = try await BackupReader(services.system).page(after: place ?? .start)
@@ -64,6 +65,7 @@ enum BackupRoutes {
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let cursor = request.query["cursor"]
+        if cursor == nil { try await services.auditAttempt("backup", "keysRead", by: request) }
         // Before any key leaves: from now on erasures wait for the file.
         let last = cursor == nil ? try await services.system.erasures.perform(.readKeys).last : nil
         let (keys, next) = try await BackupReader(services.system).keys(after: cursor ?? "")
@@ -80,6 +82,8 @@ enum BackupRoutes {
 
     private static func wroteKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let last = UInt64(clamping: request.body["lastErasure"]?.integer ?? 0)
+        try await services.auditAttempt(
+            "backup", "keysConfirmed", [.init("lastErasure", .number(Double(last)))], by: request)
         guard try await services.system.erasures.perform(.wroteKeys(last)).last != nil else {
             throw Problem.conflict("These are not the newest keys that were read and written; read them again")
         }
@@ -112,7 +116,7 @@ enum BackupRoutes {
     }
 
     private static func restore(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let writer = BackupWriter(services.system)
+        let writer = BackupWriter(services.system, author: services.author(of: request))
         // Whoever restores has a file of keys, which may still have those who were forgotten here.
         let forgotten = Set(try await services.system.erasures.perform(.readKeys).erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
@@ -130,7 +134,10 @@ enum BackupRoutes {
             case .refused(let reason): throw Problem.invalid("/content", "cannot be restored: \(reason)")
             }
         }
-        return await batch.answer(try batch.lines(of: request), request)
+        let lines = try batch.lines(of: request)
+        try await services.auditAttempt(
+            "backup", "restoreRequested", [.init("records", .number(Double(lines.count)))], by: request)
+        return await batch.answer(lines, request)
     }
 
     private static func requireFormat(of record: JSONValue, _ services: APIServices) throws(Problem) {

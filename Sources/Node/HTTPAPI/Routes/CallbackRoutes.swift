@@ -12,7 +12,7 @@ enum CallbackRoutes {
     static let routes: [Route] = [
         Route(
             method: "POST", template: all, summary: "Agree a callback, now or at a time",
-            roles: [.admin, .integration, .supervisor], body: .json(.newCallback),
+            roles: [.admin, .integration, .supervisor, .channel], body: .json(.newCallback),
             answers: [
                 .init(
                     status: 200, note: "The source's name for it was known: the existing one.", schema: .conversation),
@@ -53,7 +53,7 @@ enum CallbackRoutes {
             ], handler: cancel),
         Route(
             method: "POST", template: "\(one)/attempts", summary: "Say how the call to the customer went",
-            roles: [.admin, .integration, .agent],
+            roles: [.admin, .integration, .agent, .channel],
             body: .json(.object("CallbackAttemptInput", [.required("outcome", Schema.choice(of: DialOutcome.self))])),
             answers: [
                 .init(
@@ -62,7 +62,7 @@ enum CallbackRoutes {
             ], handler: dialled),
         Route(
             method: "POST", template: "\(Route.base)/conversations/{id}/callback",
-            summary: "Turn waiting into a callback; it keeps its place", roles: [.admin, .integration],
+            summary: "Turn waiting into a callback; it keeps its place", roles: [.admin, .integration, .channel],
             body: .json(.object("CallbackConversionInput", [number, scheduledAt, timeZone])),
             answers: [.init(status: 200, note: "The customer may hang up.", schema: .conversation)], handler: convert),
     ]

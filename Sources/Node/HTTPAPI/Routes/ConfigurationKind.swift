@@ -31,16 +31,20 @@ struct ConfigurationKind: Sendable {
     var enrich: (@Sendable (JSONValue, String, APIServices) async throws -> JSONValue)?
     /// Roles that may read, beside those that read everything.
     var readers: [Role] = []
+    var writers: [Role] = [.admin]
+    /// Throws a 403 problem if a writer may not make this change or removal.
+    var authorize: @Sendable (CentreChange.What, CentreState, Principal) throws -> Void = { _, _, _ in }
     var removalQuery: [Route.QueryParameter] = []
     /// What it says that cannot be meant; the answer to a write tells it.
     var contradictions: @Sendable (CentreState, String) -> [Contradiction] = { _, _ in [] }
 
     var routes: [Route] {
         let one = "\(Route.base)/\(plural)/{id}"
-        let readers = Role.everyReaderAnd(readers)
+        let readers = [Role].configurationReaders + readers
         return [
             Route(
-                method: "GET", template: "\(Route.base)/\(plural)", summary: "List \(plural)", roles: .everyReader,
+                method: "GET", template: "\(Route.base)/\(plural)", summary: "List \(plural)",
+                roles: .configurationReaders,
                 query: Route.QueryParameter.page, answers: [.init(status: 200, note: "A page.", schema: .page(view))],
                 handler: list),
             Route(
@@ -49,14 +53,14 @@ struct ConfigurationKind: Sendable {
                 answers: [.init(status: 200, note: "The document as it is now.", schema: liveView ?? view)],
                 handler: read),
             Route(
-                method: "PUT", template: one, summary: "Create or replace one of the \(plural)", roles: [.admin],
+                method: "PUT", template: one, summary: "Create or replace one of the \(plural)", roles: writers,
                 body: .json(schema), isConditional: true,
                 answers: [
                     .init(status: 200, note: "Replaced, or unchanged.", schema: view),
                     .init(status: 201, note: "Created.", schema: view),
                 ], handler: write),
             Route(
-                method: "DELETE", template: one, summary: "Remove one of the \(plural)", roles: [.admin],
+                method: "DELETE", template: one, summary: "Remove one of the \(plural)", roles: writers,
                 query: removalQuery, isConditional: true,
                 answers: [.init(status: 204, note: "Removed.", schema: nil)], handler: remove),
         ]
@@ -104,14 +108,12 @@ struct ConfigurationKind: Sendable {
         var centre = try await services.centre()
         let what = try change(id, request.body, services)
         let expected = try request.expectedVersion(current: find(centre, id)?.version)
+        try authorize(what, centre, request.principal)
         try checkChange(what, centre)
-        let reply = try await services.ask(.put(what, expected: expected))
+        let reply = try await services.change(what, expected: expected, by: request)
         guard case .stored(let version, let created) = reply else { throw Problem(reply, missing: missing(id)) }
         centre.apply(CentreChange(version: version, what: what), at: services.now)
-        // What this node says, it does: its own copy hears of it a moment later.
-        for pause in APIServices.pauses where services.follower.current.version < version {
-            try await Task.sleep(for: pause)
-        }
+        try await services.awaitConfiguration(version: version)
         guard let entry = find(centre, id) else { throw Problem.failure() }
         let view = entry.view.warning(of: contradictions(centre, id))
         let answer = APIAnswer(created ? 201 : 200, view).tagged(version)
@@ -122,10 +124,11 @@ struct ConfigurationKind: Sendable {
         let id = request.parameter("id")
         let centre = try await services.centre()
         let entry = try entry(request, centre)
+        try authorize(removal(id), centre, request.principal)
         let expected = try request.expectedVersion(current: entry.version)
         let command = CentreCommand.put(removal(id), expected: expected)
         func carryOut() async throws {
-            try requireRemoved(try await services.ask(command), id)
+            try requireRemoved(try await services.change(removal(id), expected: expected, by: request), id)
         }
         // Only the route of queues takes this parameter.
         guard !removalQuery.isEmpty, let heir = request.query["drainTo"] else {

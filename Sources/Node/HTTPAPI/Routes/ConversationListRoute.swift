@@ -12,7 +12,7 @@ enum ConversationListRoute {
 
     static let route = Route(
         method: "GET", template: "\(Route.base)/conversations", summary: "List conversations",
-        roles: .everyReader,
+        roles: Role.everyReaderAnd([.compliance]),
         query: Route.QueryParameter.page + [
             .init(name: "queue", schema: .identifier, note: "In this queue."),
             .init(

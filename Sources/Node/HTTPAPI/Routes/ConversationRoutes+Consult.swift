@@ -21,7 +21,7 @@ extension ConversationRoutes {
         Route(
             method: "POST", template: "\(one)/connect-failed",
             summary: "Say that an agent has accepted but the customer could not be joined",
-            roles: [.admin, .integration, .agent], body: .empty,
+            roles: [.admin, .integration, .agent, .channel], body: .empty,
             answers: [.init(status: 200, note: "It waits again, at its place.", schema: .conversation)]
         ) { try await ask($0, $1) { try await $0.reportConnectFailure(by: $1) } },
     ]

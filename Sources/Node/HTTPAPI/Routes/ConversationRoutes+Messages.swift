@@ -13,11 +13,11 @@ extension ConversationRoutes {
     static let messages: [Route] = [
         Route(
             method: "POST", template: transcript, summary: "Write in a conversation that goes on",
-            roles: [.admin, .supervisor, .integration, .agent], body: .json(.newMessage),
+            roles: [.admin, .supervisor, .integration, .agent, .channel], body: .json(.newMessage),
             answers: [.init(status: 201, note: "Kept; committed before the answer.", schema: .message)], handler: post),
         Route(
             method: "GET", template: transcript, summary: "Read what was written, the newest first",
-            roles: [.admin, .supervisor, .integration, .compliance, .agent],
+            roles: [.admin, .supervisor, .integration, .compliance, .agent, .channel],
             query: ArchiveList.page + [
                 .init(name: "after", schema: .integer(0...Int64.max), note: "Only those with a higher number.")
             ],

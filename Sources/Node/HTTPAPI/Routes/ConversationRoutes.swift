@@ -11,7 +11,7 @@ enum ConversationRoutes {
         Route(
             method: "POST", template: "\(Route.base)/conversations",
             summary: "Put a conversation into a queue, or begin an outbound one",
-            roles: [.admin, .integration, .agent], body: .json(.newConversation),
+            roles: [.admin, .integration, .agent, .channel], body: .json(.newConversation),
             answers: [
                 .init(
                     status: 200, note: "The source's name for it was known: the existing one.", schema: .conversation),
@@ -19,14 +19,17 @@ enum ConversationRoutes {
             ]
         ) { try await create($0, $1, as: nil) },
         Route(
-            method: "GET", template: one, summary: "Read a conversation", roles: Role.everyReaderAnd([.agent]),
+            method: "GET", template: one, summary: "Read a conversation",
+            roles: Role.everyReaderAnd([.agent, .compliance, .channel]),
             answers: [.init(status: 200, note: "As it is now.", schema: .conversation)], handler: read),
         Route(
             method: "POST", template: "\(one)/abandon", summary: "The customer gives up waiting",
-            roles: [.admin, .integration], query: [interaction], body: .empty, answers: endAnswers, handler: abandon),
+            roles: [.admin, .integration, .channel], query: [interaction], body: .empty, answers: endAnswers,
+            handler: abandon),
         Route(
             method: "POST", template: "\(one)/end", summary: "End a conversation, connected or not",
-            roles: [.admin, .supervisor, .integration, .agent], query: [interaction], body: .empty, answers: endAnswers,
+            roles: [.admin, .supervisor, .integration, .agent, .channel], query: [interaction], body: .empty,
+            answers: endAnswers,
             handler: end),
         Route(
             method: "POST", template: "\(Route.base)/segments/{id}/wrap-up",

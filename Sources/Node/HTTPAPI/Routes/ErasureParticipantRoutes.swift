@@ -52,6 +52,10 @@ enum ErasureParticipantRoutes {
         guard request.principal.sees(division: Principal.allDivisions) else {
             throw Problem.forbidden("A participant needs a token for all divisions, because erasures span them")
         }
+        // Participants repeat their registration, which changes nothing.
+        if try await !services.system.erasures.perform(.pending).participants.contains(where: { $0.id == id }) {
+            try await services.auditAttempt("erasureParticipant", "registrationRequested", id: id, by: request)
+        }
         let reply = try await services.system.erasures.perform(.register(id, owner: owner))
         guard let participant = reply.participants.first else {
             throw Problem.conflict("There can be at most \(ErasureParticipant.limit) erasure participants")
@@ -62,6 +66,7 @@ enum ErasureParticipantRoutes {
 
     private static func unregister(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = try id(request, services)
+        try await services.auditAttempt("erasureParticipant", "removalRequested", id: id, by: request)
         guard let removed = try await services.system.erasures.perform(.unregister(id)).participants.first else {
             throw missing(id)
         }

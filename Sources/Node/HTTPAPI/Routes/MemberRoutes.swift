@@ -13,21 +13,22 @@ enum MemberRoutes {
 
     static let routes: [Route] = [
         Route(
-            method: "GET", template: list, summary: "List the members of a queue", roles: .everyReader,
+            method: "GET", template: list, summary: "List the members of a queue", roles: .configurationReaders,
             query: Route.QueryParameter.page, isConditional: true,
             answers: [.init(status: 200, note: "A page.", schema: .memberPage)], handler: read),
         Route(
-            method: "PUT", template: list, summary: "Set the whole list of members", roles: [.admin],
+            method: "PUT", template: list, summary: "Set the whole list of members", roles: [.admin, .supervisor],
             body: .json(.members), isConditional: true,
             answers: [.init(status: 200, note: "The list as it is now.", schema: .memberPage)], handler: write),
         Route(
-            method: "PUT", template: one, summary: "Make an agent a member", roles: [.admin], body: .json(.membership),
+            method: "PUT", template: one, summary: "Make an agent a member", roles: [.admin, .supervisor],
+            body: .json(.membership),
             answers: [
                 .init(status: 200, note: "It was one already.", schema: .membership),
                 .init(status: 201, note: "It is one now.", schema: .membership),
             ], handler: add),
         Route(
-            method: "DELETE", template: one, summary: "End a membership", roles: [.admin],
+            method: "DELETE", template: one, summary: "End a membership", roles: [.admin, .supervisor],
             answers: [.init(status: 204, note: "Ended.", schema: nil)], handler: remove),
     ]
 
@@ -39,7 +40,19 @@ enum MemberRoutes {
         return id
     }
 
-    private static func item(_ member: Membership) -> JSONValue {
+    /// A supervisor changes only its own queues, and adds or edits only agents that it can see.
+    private static func authorize(
+        _ members: [Membership], of id: QueueID, _ centre: CentreState, _ principal: Principal
+    ) throws(Problem) {
+        try principal.requireManaging("The queue '\(id)'", in: centre.queues[id]?.document.division ?? "")
+        let present = Set(centre.members[id]?.document ?? [])
+        for member in members where !present.contains(member) {
+            guard let division = centre.agents[member.agent]?.document.division else { continue }
+            guard principal.sees(division: division) else { throw .notFound("agent '\(member.agent)'") }
+        }
+    }
+
+    static func item(_ member: Membership) -> JSONValue {
         [
             "agent": .text(member.agent.key), "ring": .integer(Int64(member.ring)),
             "queueOrder": .integer(Int64(member.queueOrder)),
@@ -62,8 +75,9 @@ enum MemberRoutes {
         let id = try queue(request, centre)
         let items = request.body["items"]?.list ?? request.body.list ?? []
         let members = items.map { RuleReading.membership($0, of: AgentID($0["agent"]?.text ?? "")) }
+        try authorize(members, of: id, centre, request.principal)
         let expected = try request.expectedVersion(current: centre.members[id]?.version ?? 0)
-        let reply = try await services.ask(.put(.members(id, members), expected: expected))
+        let reply = try await services.change(.members(id, members), expected: expected, by: request)
         guard case .stored(let version, _) = reply else {
             let prefix = request.body.list == nil ? "/items" : ""
             throw Problem(reply, missing: .notFound("queue '\(id)'"), pointerPrefix: prefix)
@@ -116,8 +130,8 @@ enum MemberRoutes {
             let id = try queue(request, centre)
             let present = centre.members[id]
             let list = try edit(centre, present?.document ?? [])
-            let reply = try await services.ask(
-                .put(.members(id, list), expected: present?.version ?? 0))
+            try authorize(list, of: id, centre, request.principal)
+            let reply = try await services.change(.members(id, list), expected: present?.version ?? 0, by: request)
             switch reply {
             case .stored: return
             case .versionMismatch: continue

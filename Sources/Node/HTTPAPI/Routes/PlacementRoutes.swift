@@ -162,7 +162,7 @@ enum PlacementRoutes {
     ) async throws -> ClusterReply {
         let registry = try services.system.registry
         let reply = try await CallContext.$current.withValue(request.context(keyed: !command.isRead)) {
-            try await registry.perform(command)
+            try await registry.perform(command.attributed(to: services.author(of: request), in: services.node.map))
         }
         return try granted(reply)
     }

@@ -33,7 +33,8 @@ enum ServiceLineRoutes {
 
     static let evaluation = Route(
         method: "POST", template: "\(Route.base)/service-lines/{id}/evaluate",
-        summary: "Tell how a service line receives customers", roles: .everyReader, body: .json(.moment),
+        summary: "Tell how a service line receives customers", roles: [Role].configurationReaders + [.channel],
+        body: .json(.moment),
         answers: [.init(status: 200, note: "Now, or at the time that was asked about.", schema: .reception)],
         handler: evaluate)
 

@@ -29,7 +29,7 @@ enum StatisticsRoutes {
             answers: [.init(status: 200, note: "A line for each group.", schema: .statistics)], handler: statistics),
         Route(
             method: "GET", template: "\(Route.base)/queues/{id}/ewt", summary: "What a new interaction would wait",
-            roles: .everyReader,
+            roles: Role.everyReaderAnd([.channel]),
             query: [
                 .init(
                     name: "mediaType", schema: .choice(MediaType.allCases.map(\.description)), note: "Absent: voice."),

@@ -9,7 +9,7 @@ enum UtilizationRoutes {
 
     static let routes: [Route] = [
         Route(
-            method: "GET", template: path, summary: "Read the organization's utilization", roles: .everyReader,
+            method: "GET", template: path, summary: "Read the organization's utilization", roles: .configurationReaders,
             isConditional: true, answers: [.init(status: 200, note: "As it is now.", schema: .utilization)],
             handler: read),
         Route(
@@ -26,7 +26,7 @@ enum UtilizationRoutes {
     private static func write(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let rules = RuleReading.utilization(request.body)
         let expected = try request.expectedVersion(current: try await services.centre().utilization.version)
-        let reply = try await services.ask(.put(.utilization(rules), expected: expected))
+        let reply = try await services.change(.utilization(rules), expected: expected, by: request)
         guard case .stored(let version, _) = reply else { throw Problem(reply, missing: .failure()) }
         return APIAnswer(200, UtilizationBody.view(rules)).tagged(version)
     }

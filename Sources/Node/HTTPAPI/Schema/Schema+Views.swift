@@ -47,7 +47,7 @@ extension Schema {
             .optional("groups", .list(.identifier)),
         ], to: agent, as: "AgentSummary")
 
-    static let routingStatus = Schema.choice(["offQueue", "idle", "interacting", "communicating", "notResponding"])
+    static let routingStatus = Schema.choice(RoutingStatus.allCases.map(\.rawValue))
 
     package static let liveAgentView = adding(
         [
@@ -271,6 +271,9 @@ extension Schema {
             .optional("conversation", anyText), .optional("agent", anyText), .optional("reason", anyText),
             .optional("outcome", .choice(["asked", "done", "refused", "unknown"]), "An intervention is noted twice."),
             .optional("asked", audited), .optional("before", audited), .optional("after", audited),
+            .optional("address", anyText, "The IP address from which a change was requested."),
+            .optional("request", anyText, "The method and path that made a change."),
+            .optional("change", AuditedChangeBody.schema),
         ])
 
     private static let audited = Schema.object(

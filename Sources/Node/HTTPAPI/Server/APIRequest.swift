@@ -27,6 +27,7 @@ struct APIRequest: Sendable {
     /// What a long answer needs of the request's connection.
     struct Connection: Sendable {
         let requestBody: RequestBody
+        let peerAddress: @Sendable () -> String?
         let close: @Sendable () -> Void
         /// Calls back when the connection is closed; at once when it is already.
         let onClose: @Sendable (@escaping @Sendable () -> Void) -> Void

@@ -137,7 +137,8 @@ struct APIResponder {
             ifNoneMatch: headers[.ifNoneMatch], lastEventID: headers.value(Self.lastEventField),
             trace: trace.ofCalls,
             connection: .init(
-                requestBody: request.body, close: { channel.close(promise: nil) },
+                requestBody: request.body, peerAddress: { channel.remoteAddress?.ipAddress },
+                close: { channel.close(promise: nil) },
                 onClose: { done in channel.closeFuture.whenComplete { _ in done() } }))
         let position = headers.value(Self.positionField)
         guard trace.isSampled else {

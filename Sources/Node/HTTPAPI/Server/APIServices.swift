@@ -39,8 +39,6 @@ struct APIServices: Sendable {
     /// How often and after which pauses a word that is still on its way to an entity is waited for.
     static let pauses: [Duration] = UseCaseContext.pollPauses.map { .microseconds($0.microseconds) }
 
-    func ask(_ command: CentreCommand) async throws -> CentreReply { try await system.centre.perform(command) }
-
     /// The configuration as the centre has it now.
     func centre() async throws -> CentreState { try await configuration.read() }
 

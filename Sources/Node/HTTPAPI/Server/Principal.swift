@@ -37,6 +37,14 @@ struct Principal: Sendable {
     /// What has no division belongs to everybody.
     func sees(division: String) -> Bool { division.isEmpty || divisions?.contains(division) ?? true }
 
+    /// Whether the principal may change what belongs to a division. Something without one takes all divisions.
+    func manages(division: String) -> Bool { divisions.map { !division.isEmpty && $0.contains(division) } ?? true }
+
+    /// Throws a 403 problem unless the principal manages the division of `thing`.
+    func requireManaging(_ thing: String, in division: String) throws(Problem) {
+        guard manages(division: division) else { throw .forbidden("\(thing) is not in one of your divisions") }
+    }
+
     /// Makes sure that an agent's own token stays with that agent.
     func limit(to agent: AgentID) throws(Problem) {
         guard isOnlyAgent, self.agent != agent else { return }

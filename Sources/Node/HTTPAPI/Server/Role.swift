@@ -1,19 +1,24 @@
-/// What a token's bearer may be. Other role names in a token mean nothing to this version.
+/// The roles of a token (docs/administrator/roles.md). Other names in a token are ignored.
 enum Role: String, Sendable, CaseIterable {
-    /// Everything, in all divisions; alone writes configuration.
+    /// Changes the configuration and the cluster, in all divisions.
     case admin
-    /// Reads everything in its divisions, sets presence, ends conversations.
+    /// Intervenes in conversations, and changes queue members and emergency states, in its divisions.
     case supervisor
     /// The agent whose id is the token's subject: own presence, offers and conversations.
     case agent
-    /// Creates, reads, ends and abandons conversations; reads configuration.
+    /// Creates and changes conversations, work items and customers; reads configuration.
     case integration
-    /// Reads.
+    /// Reads configuration, conversations and statistics.
     case reporting
-    /// Tells customers what is kept of them, and has them forgotten.
+    /// Reads the audit, conversations and configuration; exports and erases customers.
     case compliance
+    /// Writes treatments and reads the configuration that they refer to.
+    case rulesAuthor
+    /// A gateway to customers: starts conversations, posts as the customer and answers voice offers for agents.
+    case channel
 }
 
 extension [Role] {
     static let everyReader: [Role] = [.admin, .supervisor, .integration, .reporting]
+    static let configurationReaders: [Role] = everyReader + [.compliance, .rulesAuthor]
 }

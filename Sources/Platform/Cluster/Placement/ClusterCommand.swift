@@ -39,6 +39,10 @@ public enum ClusterCommand: EntityCommand, Equatable {
     /// One with its steps.
     case operation(UInt64)
     case due
+    /// A change with its author, for the audit. It cannot be nested. Since format 24.
+    indirect case attributed(ClusterCommand, ChangeAuthor)
+    /// Audits an action that is carried out elsewhere, such as a backup. Since format 24.
+    case record(ClusterAuditEntry)
 
     public typealias Reply = ClusterReply
     public static var kind: EntityKind { .cluster }
@@ -196,6 +200,15 @@ extension ClusterCommand {
         case .operation(let number):
             writer.write(UInt8(20))
             writer.write(number)
+        case .attributed(let command, let author):
+            writer.require(.v24)
+            writer.write(UInt8(21))
+            writer.write(command)
+            writer.write(author)
+        case .record(let entry):
+            writer.require(.v24)
+            writer.write(UInt8(22))
+            writer.write(entry)
         }
     }
 
@@ -206,6 +219,13 @@ extension ClusterCommand {
 
     public init(from reader: inout ByteReader) throws(WireError) {
         switch try reader.read(UInt8.self) {
+        case 21: self = .attributed(try Self(tag: try reader.read(UInt8.self), from: &reader), try reader.read())
+        case let tag: self = try Self(tag: tag, from: &reader)
+        }
+    }
+
+    private init(tag: UInt8, from reader: inout ByteReader) throws(WireError) {
+        switch tag {
         case 1: self = .found(try reader.read())
         case 2: self = .map(since: try reader.read(UInt64.self))
         case 3: self = .announce(try reader.readNode(), try reader.read())
@@ -235,7 +255,8 @@ extension ClusterCommand {
         case 18: self = .tokens
         case 19: self = .raise(floor: try reader.read(UInt32.self))
         case 20: self = .operation(try reader.read(UInt64.self))
-        case let tag: throw .unknownTag("cluster command", Int(tag))
+        case 22: self = .record(try reader.read())
+        default: throw .unknownTag("cluster command", Int(tag))
         }
     }
 }

@@ -9,7 +9,12 @@ extension ClusterState {
     ) -> Decision<ClusterState> {
         var turn = RegistryTurn(self, at: context.now, planted: context.planted)
         let reply = turn.take(command)
-        return Decision(reply, events: turn.events, notices: turn.notices)
+        var decision = Decision<ClusterState>(reply, events: turn.events, notices: turn.notices)
+        let floor = turn.state.map?.floor ?? context.format.floor
+        if floor >= FormatVersion.v24.floor, let entry = turn.auditEntry(of: command, reply: reply, since: self) {
+            decision.archived = [Archived(at: context.now, entry.encoded)]
+        }
+        return decision
     }
 }
 
@@ -41,9 +46,11 @@ struct RegistryTurn {
             if state.map == nil { log(.founded(founded)) }
             return .done
         }
+        if case .record = command { return .done }
         guard let map = state.map else { return .refused(.notFounded) }
         switch command {
-        case .found: return .done
+        case .found, .record: return .done
+        case .attributed(let command, _): return take(command)
         case .map(let epoch): return .map(map.epoch > epoch ? map : nil)
         case .operations: return .operations(state.operations.reversed().map(\.summary))
         case .operation(let number): return show(number)

@@ -1,0 +1,46 @@
+internal import Primitives
+
+/// What an agent is doing, as routing sees it.
+public enum RoutingStatus: String, Sendable, CaseIterable {
+    case offQueue, idle, interacting, communicating, notResponding
+
+    fileprivate init(onQueue: Bool, notResponding: Bool, isInDirectCall: Bool, slots: [AgentSlot]) {
+        if !onQueue {
+            self = .offQueue
+        } else if notResponding {
+            self = .notResponding
+        } else if slots.contains(where: { $0.reservation == nil && $0.isInHand }) {
+            self = .interacting
+        } else {
+            self = isInDirectCall ? .communicating : .idle
+        }
+    }
+}
+
+extension AgentView {
+    public var routingStatus: RoutingStatus {
+        RoutingStatus(onQueue: onQueue, notResponding: notResponding, isInDirectCall: isInDirectCall, slots: slots)
+    }
+}
+
+extension AgentState {
+    fileprivate var routingStatus: RoutingStatus {
+        RoutingStatus(onQueue: onQueue, notResponding: notResponding, isInDirectCall: isInDirectCall, slots: slots)
+    }
+}
+
+extension AgentTurn {
+    /// Publishes the agent's whole status if this decision changed it. Such a decision is logged anyway, so this adds no commit.
+    mutating func noticeStatus(changedFrom old: AgentState) {
+        guard !events.isEmpty, context.format >= .v24 else { return }
+        let status = state.routingStatus
+        guard status != old.routingStatus || state.presence != old.presence else { return }
+        notices.append(
+            Notice(
+                "agent.status", of: state.id.entity, division: state.settings.division, at: context.now,
+                [
+                    .init("presence", .text(state.presence.description)), .init("onQueue", .flag(state.onQueue)),
+                    .init("routingStatus", .text(status.rawValue)),
+                ]))
+    }
+}

@@ -1,0 +1,108 @@
+internal import JSONDocuments
+
+/// The types of published events, for the OpenAPI document. A test compares them with the source and with
+/// docs/integrator/event-types.md.
+enum EventCatalogue {
+    /// The fields of `data` are separated by spaces, and optional ones end in `?`.
+    private static let types: [(name: String, fields: String, meaning: String)] = [
+        (
+            "configuration.changed", "kind id action version previousDivision?",
+            "A document was created, updated or deleted."
+        ),
+        ("cluster.changed", "epoch", "The nodes or the placement of shards changed."),
+        ("customer.created", "", "A customer was created, first seen in a conversation, or restored."),
+        ("customer.updated", "changed", "The name, segment, attributes, consents or identifiers changed."),
+        ("customer.merged", "primary", "The customer was merged into the primary customer."),
+        ("customer.unmerged", "primary", "The customer was separated from the primary customer."),
+        ("customer.erased", "", "The customer was erased."),
+        ("agent.status", "presence onQueue routingStatus", "The presence or routing status changed."),
+        ("agent.presence", "presence onQueue", "The agent changed presence, or went on or off queue."),
+        (
+            "offer.alerting", "offerId conversation queue mediaType alertUntil role? customer? agentMessage? degraded?",
+            "An offer rings."
+        ),
+        ("offer.ended", "offerId outcome", "The offer was accepted, declined, unanswered or withdrawn."),
+        ("queue.waiting", "conversation mediaType skills?", "An interaction started to wait."),
+        ("queue.scheduled", "conversation", "A callback waits for its time."),
+        ("queue.changed", "conversation", "The routing of a waiting interaction changed."),
+        ("queue.offered", "conversation agent attempt", "The queue chose an agent."),
+        ("queue.alerting", "conversation agent attempt", "The offer rings at the agent."),
+        ("queue.returned", "conversation agent? attempt? outcome", "The offer was declined, unanswered or withdrawn."),
+        ("queue.refusedOften", "conversation", "Five offers were declined or unanswered."),
+        ("queue.connected", "conversation agent attempt approach?", "An agent took the interaction."),
+        ("queue.flowedOut", "conversation", "The interaction overflowed."),
+        ("queue.closed", "conversation", "The interaction left the queue, served or not."),
+        (
+            "queue.handled",
+            "conversation agent mediaType skills? code? talkSeconds holdSeconds afterContactWorkSeconds",
+            "The agent finished, including after-contact work."
+        ),
+        (
+            "queue.coded", "mediaType code? insteadOf? talkSeconds holdSeconds afterContactWorkSeconds",
+            "A wrap-up code was given later, or replaced."
+        ),
+        ("conversation.waiting", "queue", "The conversation entered a queue."),
+        ("conversation.classificationDegraded", "", "Routing began without the customer's context."),
+        ("conversation.customerAmbiguous", "", "Several customers match."),
+        ("conversation.assigned", "agent", "The conversation was directed to an agent."),
+        ("conversation.connected", "queue agent segment", "An agent became the owner."),
+        ("conversation.connectFailed", "agent", "The accepted call could not be connected."),
+        ("conversation.agentLost", "agent", "The owner did not reconnect in time."),
+        ("conversation.held", "agent", "The customer was put on hold."),
+        ("conversation.parked", "agent", "The conversation was parked."),
+        ("conversation.resumed", "agent", "The hold or parking ended."),
+        ("conversation.transferred", "queue? agent? external?", "The conversation was transferred."),
+        ("conversation.consulting", "queue agent segment", "An agent accepted a consult."),
+        ("conversation.consultEnded", "", "The consult ended."),
+        ("conversation.joined", "agent queue? segment?", "An agent joined the conference."),
+        ("conversation.left", "", "A participant left the conference."),
+        ("conversation.monitorBegan", "agent", "A supervisor started to monitor."),
+        ("conversation.monitorEnded", "agent", "The supervisor stopped monitoring."),
+        ("conversation.coachBegan", "agent", "A supervisor started to coach."),
+        ("conversation.coachEnded", "agent", "The supervisor stopped coaching."),
+        ("conversation.messagePosted", "number from agent?", "A message was stored."),
+        ("conversation.messageAsked", "queue", "The customer is to be asked to leave a message."),
+        ("conversation.interactionAdded", "interaction agent", "A second medium was added."),
+        ("conversation.callbackAgreed", "", "Waiting became a callback."),
+        ("conversation.dialing", "queue agent segment", "An agent is calling the customer back."),
+        ("conversation.notReached", "agent outcome", "The callback attempt failed."),
+        ("conversation.wrappedUp", "segment code", "A segment got its wrap-up code."),
+        ("conversation.ended", "endReason", "The conversation ended."),
+        ("conversation.reopened", "", "The customer wrote again in the thread."),
+        ("conversation.erased", "", "The conversation's personal data was erased."),
+        ("erasure.conversationErased", "conversation", "An erasure covered this conversation."),
+        ("erasure.purged", "erasure customers", "The cluster has removed the customers from its disks."),
+    ]
+
+    /// The description and the JSON Schema of `data`, by CloudEvents type.
+    static var openAPI: JSONValue {
+        .object(
+            types.map { name, fields, meaning in
+                let names = fields.split(separator: " ").map(String.init)
+                let properties = names.map { $0.filter(\.isLetter) }.map {
+                    JSONValue.Member($0, schema(of: $0).openAPI)
+                }
+                let required = names.filter { !$0.hasSuffix("?") }.map(JSONValue.text)
+                let data: JSONValue = [
+                    "type": "object", "properties": .object(properties), "required": .list(required),
+                ]
+                return .init("com.tandem.\(name).v1", ["description": .text(meaning), "data": data])
+            })
+    }
+
+    /// A field has the same type in every event.
+    private static func schema(of field: String) -> Schema {
+        switch field {
+        case "version", "epoch", "attempt", "number": .count
+        case "talkSeconds", "holdSeconds", "afterContactWorkSeconds": .anyNumber
+        case "onQueue", "degraded", "external": .flag
+        case "changed", "skills", "customers": .list(.anyText)
+        case "alertUntil": .time
+        case "customer": .anything
+        case "routingStatus": .routingStatus
+        case "kind": .choice(AuditedChangeBody.configurationKinds)
+        case "action": .choice(["created", "updated", "deleted"])
+        default: .anyText
+        }
+    }
+}

@@ -1,0 +1,145 @@
+import Cluster
+import HTTPAPI
+import JSONDocuments
+import Primitives
+import Testing
+
+/// Calls every route that changes the configuration or the cluster, and looks for its audit entry.
+@Suite(.timeLimit(.minutes(5))) struct AuditCoverageTests {
+    /// Routes below these paths change neither. Any other route that is not a GET needs a call in the test.
+    private static let runtimePaths = [
+        "/conversations", "/workitems", "/callbacks", "/customers", "/journey-events", "/offers", "/segments",
+        "/agents/{id}/presence", "/agents/{id}/heartbeat", "/agents/{id}/direct-call", "/service-lines/{id}/evaluate",
+        "/erasure-participants/{id}/confirm",
+    ]
+
+    private static let documents: [(path: String, kind: String, body: JSONValue)] = [
+        ("skills", "skill", ["name": "X"]), ("queues", "queue", ["name": "X"]), ("agents", "agent", ["name": "X"]),
+        ("groups", "group", ["name": "X", "members": []]), ("wrap-up-codes", "wrapUpCode", ["name": "X"]),
+        ("treatments", "treatment", ["name": "X"]), ("event-types", "eventType", ["purpose": "X"]),
+        (
+            "schedules", "schedule",
+            ["name": "X", "timeZone": "UTC", "openings": [["start": "2026-01-05T08:00", "end": "2026-01-05T17:00"]]]
+        ),
+        (
+            "service-lines", "serviceLine",
+            ["name": "X", "queue": "x", "emergency": ["active": false, "action": ["kind": "end"]]]
+        ),
+    ]
+
+    private struct Walk {
+        let server: TestServer
+        var covered: Set<String> = []
+
+        /// Calls a route with `id` in its path, and expects exactly these new entries.
+        @discardableResult
+        mutating func call(
+            _ method: String, _ template: String, _ body: JSONValue? = nil, id: String = "x", logs expected: String...
+        ) async throws -> TestAnswer {
+            let (who, path) = ("caller-\(covered.count)", "/api/v1" + template.replacing(/\{\w+\}/, with: id))
+            let client = TestClient(server: server, token: try TestServer.token(who, ["admin"]))
+            let type = template == "/cluster/backups" ? "application/x-ndjson" : "application/json"
+            let response = try await client.send(method, path, body?.encoded, headers: [("Content-Type", type)])
+            try #require(response.status < 300, "\(method) \(path): \(response)")
+            let page = try await client.expect(200, "GET /audit?changes=all&who=\(who)")
+            #expect(Schema.page(.auditEntry).problems(of: page) == [])
+            #expect(page["items"]?.each("what").sorted() == expected.sorted(), "\(method) \(path)")
+            for entry in page["items"]?.list ?? [] {
+                #expect(entry["request"]?.text == "\(method) \(path)")
+                #expect(entry["node"] == "n1" && entry["address"] == "127.0.0.1")
+                let isBare = method == "GET" || entry["change"]?["kind"] == "erasureParticipant"
+                #expect(isBare || entry["change"]?["before"] != nil || entry["change"]?["after"] != nil)
+            }
+            covered.insert("\(method) /api/v1\(template)")
+            return response
+        }
+
+        /// Registers a node that never runs.
+        func join(_ name: String) async throws {
+            let digest = [UInt8](repeating: 7, count: JoinToken.digestSize)
+            let registry = try server.system.registry
+            _ = try await registry.perform(
+                .admit(JoinToken(id: name, digest: digest, node: nil, expires: .distantFuture)))
+            _ = try await registry.perform(.join(NodeID(name), NodeProfile(disk: 1), digest: digest))
+        }
+    }
+
+    @Test func `every route that changes the configuration or the cluster is audited`() async throws {
+        try await TestServer.run(placing: { $0 = ShardMap(shardCount: 8, nodes: $0.nodes, format: .v23) }) { server in
+            var walk = Walk(server: server)
+            try await Self.raiseFloor(&walk)
+            try await Self.changeConfiguration(&walk)
+            try await Self.changeCluster(&walk)
+            let uncovered = APIRoutes.summaries.filter { route in
+                route.method != "GET" && !walk.covered.contains("\(route.method) \(route.template)")
+                    && !Self.runtimePaths.contains { route.template.hasPrefix("/api/v1\($0)") }
+            }
+            #expect(uncovered == [])
+        }
+    }
+
+    /// Below the floor, changes work and leave no entry.
+    private static func raiseFloor(_ walk: inout Walk) async throws {
+        let admin = try walk.server.client("admin")
+        let floor = "/api/v1/cluster/version-floor"
+        _ = try await SampleCentre.wait("the node has announced itself", admin, floor) {
+            $0["highestPossible"]?.integer ?? 0 >= 2
+        }
+        try await admin.expect(201, "PUT /skills/early", ["name": "Early"])
+        try await admin.expect(201, "POST /cluster/join-tokens", [:])
+        try await admin.expect(200, "GET /cluster/backups")
+        try await admin.expect(422, "GET /audit?changes=all")
+        try await admin.expect(204, "POST /cluster/version-floor", ["floor": 2])
+        _ = try await SampleCentre.wait("the floor has risen", admin, floor) { $0["floor"] == 2 }
+        let entries = try await admin.expect(200, "GET /audit?changes=all")["items"]
+        #expect(entries?.each("what") == ["cluster.floorRaised"] && entries?.each("who") == ["admin"])
+        walk.covered.insert("POST \(floor)")
+    }
+
+    private static func changeConfiguration(_ walk: inout Walk) async throws {
+        for (path, kind, body) in documents {
+            try await walk.call("PUT", "/\(path)/{id}", body, logs: "\(kind).created")
+        }
+        try await walk.call("PUT", "/queues/{id}/members", ["items": [["agent": "x"]]], logs: "members.updated")
+        try await walk.call("PUT", "/queues/{id}/members/{agentId}", ["ring": 2], logs: "members.updated")
+        try await walk.call("DELETE", "/queues/{id}/members/{agentId}", logs: "members.updated")
+        try await walk.call("PUT", "/utilization", ["countsDirectCalls": true], logs: "utilization.updated")
+        try await walk.call("PUT", "/service-lines/{id}/emergency", ["active": true], logs: "serviceLine.updated")
+
+        let backup = try await walk.call("GET", "/cluster/backups", logs: "backup.read").body
+        let keys = try await walk.call("GET", "/cluster/backups/keys", logs: "backup.keysRead").body
+        let written = JSONValue.fields(["lastErasure": keys["lastErasure"]])
+        try await walk.call("POST", "/cluster/backups/keys/written", written, logs: "backup.keysConfirmed")
+
+        for (path, kind, _) in documents.reversed() where kind != "queue" {
+            try await walk.call("DELETE", "/\(path)/{id}", logs: "\(kind).deleted")
+        }
+        try await walk.call("DELETE", "/queues/{id}", logs: "queue.deleted", "members.deleted")
+        let skill = try #require(backup["items"]?.list?.first { $0["id"] == "skill/x" })
+        try await walk.call("POST", "/cluster/backups", skill, logs: "backup.restoreRequested", "skill.created")
+    }
+
+    private static func changeCluster(_ walk: inout Walk) async throws {
+        let admin = try walk.server.client("admin")
+        let token = try await walk.call("POST", "/cluster/join-tokens", [:], logs: "joinToken.created")
+        try await walk.call("DELETE", "/cluster/join-tokens/{id}", id: token.text("id"), logs: "joinToken.revoked")
+        let created = try await admin.expect(200, "GET /audit?changes=cluster&kind=joinToken")["items"]?.list?.last
+        #expect(created?["change"]?["after"]?.members?.map(\.name) == ["expiresAt"], "neither secret nor digest")
+        try await walk.call("POST", "/cluster/rebalance", [:], logs: "cluster.rebalanceStarted")
+        try await walk.call(
+            "POST", "/cluster/shards/{n}/transfer-leader", ["to": "n1"], id: "0", logs: "shard.leaderChosen")
+        try await walk.call("PUT", "/erasure-participants/{id}", logs: "erasureParticipant.registrationRequested")
+        try await walk.call("DELETE", "/erasure-participants/{id}", logs: "erasureParticipant.removalRequested")
+        try await walk.join("n2")
+        let joined = try await admin.expect(200, "GET /audit?changes=cluster&who=node:n2")
+        #expect(joined["items"]?.each("what") == ["node.joined"])
+        try await walk.call("POST", "/cluster/nodes/{id}/drain", id: "n2", logs: "node.drainStarted")
+        try await walk.call("POST", "/cluster/nodes/{id}/undrain", id: "n2", logs: "node.undrained")
+        try await walk.call("POST", "/cluster/nodes/{id}/replace", id: "n2", logs: "node.replacementStarted")
+        try await walk.call("POST", "/cluster/nodes/{id}/remove", id: "n2", logs: "node.removed")
+        try await walk.join("n3")
+        let move = try await walk.call(
+            "POST", "/cluster/shards/{n}/move", ["from": "n1", "to": "n3"], id: "0", logs: "shard.moveStarted")
+        try await walk.call("POST", "/cluster/operations/{id}/cancel", id: move.text("id"), logs: "operation.cancelled")
+    }
+}
