@@ -11,7 +11,7 @@ class Options:
         self._values: dict[str, str | None] = {}
         self._known: list[str] = []
         for word in filter(None, split(statement.annotations.get(kind, ""), " ")):
-            name, _, value = word.partition("=")
+            name, _, value = (word, "", "") if word.startswith(".") else word.partition("=")
             if name in self._values:
                 raise self.error(f"the option `{name}` is given twice")
             self._values[name] = value or None
@@ -31,6 +31,13 @@ class Options:
         if name in self._values and self._values[name] is None:
             raise self.error(f"the option `{name}` needs a value")
         return self._values.pop(name, None)
+
+    def expression(self) -> str | None:
+        """Returns the unnamed option, a Swift expression that starts with a dot."""
+        found = next((name for name in self._values if name.startswith(".")), None)
+        if found:
+            del self._values[found]
+        return found
 
     def number(self, name: str) -> int | None:
         value = self.text(name)

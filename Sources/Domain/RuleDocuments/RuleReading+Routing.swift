@@ -6,8 +6,10 @@ package import Routing
 /// caller's question.
 extension RuleReading {
     /// - Parameter note: is told what does not go together, with a pointer from the place of `value`.
-    package static func routing(_ value: JSONValue?, note: (String, String) -> Void) -> RoutingRules {
-        var rules = RoutingRules()
+    package static func routing(
+        _ value: JSONValue?, over base: RoutingRules, note: (String, String) -> Void
+    ) -> RoutingRules {
+        var rules = base
         guard let value else { return rules }
         let stages = value["stages"]
         rules.lastAgent = stages?["lastAgent"].map { $0["waitSeconds"].flatMap(span) ?? .seconds(30) }

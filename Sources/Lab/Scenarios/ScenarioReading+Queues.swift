@@ -7,13 +7,15 @@ internal import RuleDocuments
 extension ScenarioReading {
     mutating func queue(_ value: JSONValue, _ pointer: String) -> Scenario.Queue {
         var queue = Scenario.Queue(QueueID(value["id"]?.text ?? ""))
-        queue.rank = RuleReading.rank(value)
-        queue.offers = RuleReading.offers(value)
-        let after = value["afterContactWork"]
-        if after?["fixed"]?.flag == true, after?["kind"]?.text != "mandatoryTimed" {
-            note("\(pointer)/afterContactWork/fixed", "goes with mandatoryTimed only")
+        var found: [FieldProblem] = []
+        queue.rank = RankRules.json.read(value, &found)
+        queue.offers = OfferRules.json.read(value, &found)
+        queue.routing = RoutingRules.json.read(value, &found)
+        queue.callback = CallbackRules.json.read(value["callback"] ?? .null, at: "/callback", &found)
+        // Unlike the API, a scenario may leave out the seconds of timed after-contact work.
+        for problem in found where problem.pointer != "/afterContactWork/seconds" {
+            note(pointer + problem.pointer, problem.detail)
         }
-        queue.callback = RuleReading.callback(value["callback"])
         queue.assumedHandle = RuleReading.perMedia(value["assumedHandleSeconds"], RuleReading.span)
         queue.serviceLevel = RuleReading.perMedia(value["serviceLevel"]) { $0["seconds"].flatMap(RuleReading.span) }
         queue.members = members(value["members"], "\(pointer)/members")
@@ -21,8 +23,7 @@ extension ScenarioReading {
         if queue.overflow?.action == .callback, !queue.callback.isEnabled {
             note("\(pointer)/overflow/action", "needs callback.enabled")
         }
-        queue.routing = routing(value["routing"], "\(pointer)/routing")
-        RuleReading.evaluation(value, into: &queue.routing)
+        queue.routing = routing(value["routing"], over: queue.routing, "\(pointer)/routing")
         return queue
     }
 
@@ -46,9 +47,9 @@ extension ScenarioReading {
         return overflow
     }
 
-    private mutating func routing(_ value: JSONValue?, _ pointer: String) -> RoutingRules {
+    private mutating func routing(_ value: JSONValue?, over base: RoutingRules, _ pointer: String) -> RoutingRules {
         var notes: [(String, String)] = []
-        let rules = RuleReading.routing(value) { notes.append(($0, $1)) }
+        let rules = RuleReading.routing(value, over: base) { notes.append(($0, $1)) }
         for (place, detail) in notes { note(pointer + place, detail) }
         _ = queueID(value?["stages"]?["direct"]?["backupQueue"], "\(pointer)/stages/direct/backupQueue")
         switch rules.method {

@@ -1,18 +1,20 @@
 public import Primitives
 
 /// What the centre's configuration says of one agent, with the queues that it is a member of.
+// api: name=Agent
 public struct AgentSettings: Sendable, Equatable, WireValue {  // wire: since=23
     /// The configuration version that last touched this agent; 0 while it is not configured.
     public var version: UInt64
-    public var name: String
-    public var division: String
+    public var name: String  // api: .name required
+    public var division: String  // api: .identifier omitDefault
+    // api: .heldSkills
     public var skills: [HeldSkill]  // wire: limit=500
-    /// Over those of the organization.
-    public var utilization: UtilizationRules
-    /// How long connected work waits for an agent who is lost.
-    public var reconnect: Span
-    /// The integration that acts for it, so that it needs no session.
-    public var managedBy: String?
+    /// Over the organization's.
+    public var utilization: UtilizationRules  // api: .utilization
+    /// How long connected work waits for the agent when its connection is lost.
+    public var reconnect: Span  // api: .wholeSeconds(0...86_400) name=reconnectSeconds
+    /// The integration that acts for it: it needs no open event stream.
+    public var managedBy: String?  // api: .identifier
     public var queues: [QueueID]  // wire: limit=100_000
 
     public init(

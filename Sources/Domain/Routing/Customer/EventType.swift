@@ -1,12 +1,15 @@
 public import Primitives
 
 /// Why events of a type are kept, and for how long (GDPR, article 5).
+// api: blank=.init(purpose: "")
 public struct EventType: Sendable, Equatable, WireValue {  // wire: since=23
     /// Days that anything is kept for at most.
     public static let longest = 3_650
 
-    public var purpose: String
-    /// Since it happened; nil: as long as the journey.
+    /// Why such events are kept.
+    public var purpose: String  // api: .text(1...500) required
+    /// Since they happened; absent: as long as the journey.
+    // api: .integer(1...UInt16(longest))
     public var keepDays: UInt16?  // wire: as=UInt64
 
     public init(purpose: String, keepDays: UInt16? = nil) { (self.purpose, self.keepDays) = (purpose, keepDays) }

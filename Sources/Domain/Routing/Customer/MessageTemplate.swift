@@ -40,7 +40,7 @@ public struct MessageTemplate: Sendable, Equatable, WireValue {
     private static let (longestValue, longestValues) = (500, 32_768)
 
     public let source: String
-    public let format: Format
+    public var format: Format
 
     public init(_ source: String, _ format: Format = .text) throws(Failure) {
         (self.source, self.format) = (source, format)

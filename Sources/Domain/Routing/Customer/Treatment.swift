@@ -3,31 +3,38 @@ public import Primitives
 /// How interactions of customers of whom something is known are treated (CE05, BL2 and BL3).
 ///
 /// The first one in order that fits is applied, and no other. Decision tables will be able to stand in its place (CE46).
+// api: blank=.init(name: "")
 public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
     public static let conditionLimit = 20
     public static let queueLimit = 500
 
-    public var name: String
-    /// The lowest is asked first; among equals, by id.
+    public var name: String  // api: .name required
+    /// The lowest that fits is applied, and no other; among equals, the first by id.
+    // api: .integer(-1_000_000...1_000_000)
     public var order: Int32 = 0  // wire: as=signed
-    /// Empty: all in which customers come.
-    public var media: MediaSet = []
-    /// Empty: all.
+    /// Absent: all.
+    public var media: MediaSet = []  // api: .mediaSet name=mediaTypes omitDefault
+    /// Absent: all.
+    // api: .set(.queue, 1...queueLimit) omitDefault
     public var queues: [QueueID] = []  // wire: limit=Self.queueLimit
-    /// All of them have to hold; none: it is for everybody, known or not.
+    /// All have to hold; none: it is for everybody, known or not.
+    // api: .list(.condition, 0...conditionLimit)
     public var conditions: [Condition] = []  // wire: limit=Self.conditionLimit
     /// Added to the interaction's own.
+    // api: .priority
     public var priority: Int32 = 0  // wire: as=signed
-    /// Asked for beside those of the interaction.
+    /// Beside those of the interaction.
+    // api: .requestedSkills
     public var skills: [SkillRequest] = []  // wire: limit=RoutingRequest.skillLimit
     /// Who is waited for first, unless the interaction names somebody.
-    public var agent: AgentID?
-    /// What the customer is told.
-    public var message: MessageTemplate?
-    /// What is answered at once to what was written; nil: ``message``.
-    public var acknowledgement: MessageTemplate?
-    /// Why, for the agent's screen.
-    public var agentMessage: String?
+    public var agent: AgentID?  // api: .agent
+    /// What the customer is told, with {{name|customer}}, {{segment}}, {{queue}} and {{attributes.NAME}}; behind |
+    /// stands what is written where it is not known.
+    public var message: MessageTemplate?  // api: .template name=messageTemplate
+    /// What answers an email or a text message instead of messageTemplate.
+    public var acknowledgement: MessageTemplate?  // api: .template then=.messageFormat
+    /// Why, for the agent who is offered the interaction.
+    public var agentMessage: String?  // api: .text(1...500) then=.reserved("table")
 
     public init(name: String) { self.name = name }
 

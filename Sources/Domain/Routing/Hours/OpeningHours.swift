@@ -1,6 +1,7 @@
 public import Primitives
 
 /// When something is open, by the wall clocks of a zone (routing-semantics 11).
+// api: blank=.init(zone: "", openings: [])
 public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
     /// A span of time, once or again and again.
     public struct Opening: Sendable, Hashable {
@@ -14,8 +15,9 @@ public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
         }
     }
 
-    /// The IANA name.
-    public var zone: String
+    /// An IANA name, such as Europe/Zurich.
+    public var zone: String  // api: .text(1...64) name=timeZone required
+    // api: .list(.opening, 1...ScheduleDocument.openingLimit) required
     public var openings: [Opening]  // wire: limit=ScheduleDocument.openingLimit
 
     public init(zone: String, openings: [Opening]) { (self.zone, self.openings) = (zone, openings) }

@@ -1,9 +1,10 @@
 public import Primitives
 
 /// Opening hours with a name, as the centre keeps them.
+// api: name=Schedule blank=.init(name: "", hours: OpeningHours(zone: "", openings: []))
 public struct ScheduleDocument: Sendable, Equatable, WireValue {  // wire: since=23
-    public var name: String
-    public var hours: OpeningHours
+    public var name: String  // api: .name required
+    public var hours: OpeningHours  // api: inline
 
     /// Openings of one schedule.
     public static let openingLimit = 100
@@ -13,6 +14,7 @@ public struct ScheduleDocument: Sendable, Equatable, WireValue {  // wire: since
 
 /// Where customers come in: numbers and addresses, the queue behind them, and what happens instead while it is closed
 /// (routing-semantics 11).
+// api: blank=.init(name: "", queue: QueueID("")) validated
 public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
     /// What becomes of a customer who is not let in.
     public enum Action: Sendable, Equatable, WireValue {  // wire: since=23
@@ -36,27 +38,36 @@ public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
         }
     }
 
+    // api: blank=.init(isActive: false, action: .end)
     public struct Emergency: Sendable, Equatable, WireValue {  // wire: since=23
-        public var isActive: Bool
-        public var action: Action
+        public var isActive: Bool  // api: .flag name=active required
+        public var action: Action  // api: .action required
 
         public init(isActive: Bool, action: Action) { (self.isActive, self.action) = (isActive, action) }
     }
 
-    public var name: String
-    public var queue: QueueID
-    public var division = ""
+    public var name: String  // api: .name required
+    public var queue: QueueID  // api: .queue required after=closedAction
+    public var division = ""  // api: .identifier omitDefault
+    /// Numbers and addresses at which customers come in; each belongs to one line.
+    // api: .set(.text(1...320), 0...addressLimit)
     public var addresses: [String] = []  // wire: limit=Self.addressLimit
-    /// nil: always open.
-    public var schedule: String?
-    /// By the clock of the schedule's zone; the first that applies counts.
+    /// Absent: always open.
+    public var schedule: String?  // api: .identifier
+    /// By the clock of the schedule's zone; they come before the usual hours, and the first that applies counts.
+    // api: .list(.specialDay, 0...specialDayLimit)
     public var specialDays: [SpecialDay] = []  // wire: limit=Self.specialDayLimit
-    public var emergency: Emergency?
-    public var closedAction = Action.end
+    /// Comes before all others.
+    public var emergency: Emergency?  // api: .object(Emergency.json)
+    /// Absent: end.
+    public var closedAction = Action.end  // api: .action
+    // api: .requestedSkills
     public var skills: [SkillRequest] = []  // wire: limit=RoutingRequest.skillLimit
-    public var language: String?
+    public var language: String?  // api: .identifier
+    // api: .priority then=.reserved("table")
     public var priority: Int32 = 0  // wire: as=signed
-    /// What callers choose first; empty: nothing.
+    /// What callers choose by keys; at most four levels of nine options.
+    // api: .menu
     public var menu: [MenuOption] = []  // wire: limit=MenuOption.optionLimit
 
     public static let addressLimit = 1_000

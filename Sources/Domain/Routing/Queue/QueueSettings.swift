@@ -1,27 +1,35 @@
 public import Primitives
 
 /// What the centre's configuration says of one queue, with its members.
+// api: name=Queue validated
 public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     /// The configuration version that last touched this queue; an older one never replaces a newer.
     public var version: UInt64
-    public var name: String
-    public var division: String
+    public var name: String  // api: .name required
+    public var division: String  // api: .identifier omitDefault
+    /// In which customers come; whether it calls back is said by callback.
+    // api: .set(.media(MediaType.routed), 1...7) name=mediaTypes
     public var media: [MediaType]  // wire: limit=16
-    public var rank: RankRules
-    public var routing: RoutingRules
-    public var offers: OfferRules
+    public var rank: RankRules  // api: inline
+    public var routing: RoutingRules  // api: inline then=.routing
+    public var offers: OfferRules  // api: inline
+    // api: .set(.text(1...64), 0...200)
     public var wrapUpCodes: [String]  // wire: limit=1_000
-    public var defaultWrapUpCode: String?
+    /// One of wrapUpCodes.
+    public var defaultWrapUpCode: String?  // api: .text(1...64)
+    // api: .serviceLevels after=threading
     public var serviceLevel: [ServiceLevel]  // wire: limit=16
-    /// What leaves the queue unserved; nil: nothing.
-    public var overflow: Overflow?
-    public var callback = CallbackRules()
+    /// What leaves the queue unserved.
+    public var overflow: Overflow?  // api: .overflow then=.whenClosing
+    /// Whether, and how, customers are called back.
+    public var callback = CallbackRules()  // api: .object(CallbackRules.json) omitDefault
     /// Those of the schedule that ``callback`` names.
     public var callableHours: CallableHours?
-    /// How long an interaction of a medium occupies an agent, until enough were seen.
+    /// How long one occupies an agent, for expected waits, until five were seen in half an hour.
+    // api: .perMedia("AssumedHandleSeconds", .seconds(1...86_400)) name=assumedHandleSeconds omitDefault
     public var assumedHandle: [MediaType: Span] = [:]
-    /// How long after its end a conversation goes on, where the queue says so.
-    public var threading: [MediaType: Span] = [:]
+    /// How long after its end a conversation with a threadKey goes on when its customer writes again.
+    public var threading: [MediaType: Span] = [:]  // api: .threadingHours name=threadingHours omitDefault
     public var members: [Membership]  // wire: limit=Self.memberLimit
     /// Those that the rules name.
     public var groups: [AgentGroup]  // wire: limit=Self.groupLimit

@@ -9,19 +9,25 @@ public enum DialMode: String, Sendable, CaseIterable, WireValue {  // wire: sinc
 }
 
 /// Callbacks of a queue (routing-semantics 8).
+// api: shared
 public struct CallbackRules: Sendable, Equatable, WireValue {  // wire: since=23
-    public var isEnabled = false
-    /// Added to the priority of an interaction that becomes a callback.
+    public var isEnabled = false  // api: .flag name=enabled required
+    /// Added when waiting turns into a callback.
+    // api: .priority
     public var priorityBoost: Int32 = 0  // wire: as=signed
-    /// Between a failed attempt and the next.
-    public var gap = Span.seconds(300)
-    /// Attempts before the callback is exhausted.
+    /// Between a call in vain and the next.
+    public var gap = Span.seconds(300)  // api: .seconds(1...604_800) name=gapSeconds
+    /// Calls in vain before it ends as exhausted.
+    // api: .integer(1...100)
     public var attempts = 3  // wire: as=varint64
-    public var dialMode = DialMode.agentFirst
-    /// What a number begins with that may be called; empty: anything.
+    /// Who dials once an agent has accepted: the centre at once, or the agent after a look at what is known.
+    public var dialMode = DialMode.agentFirst  // api: .choice
+    /// What a number begins with, as +49, that may be called; absent, any is called back, and no call is transferred
+    /// outside.
+    // api: .set(.text(1...16), 0...prefixLimit) name=allowedNumbers omitDefault after=schedule
     public var prefixes: [String] = []  // wire: limit=Self.prefixLimit
-    /// The schedule in whose hours customers are called; nil: at any time.
-    public var schedule: String?
+    /// The schedule in whose hours customers are called; absent, at any time.
+    public var schedule: String?  // api: .identifier name=hours
 
     public static let prefixLimit = 1_000
 

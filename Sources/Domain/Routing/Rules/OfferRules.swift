@@ -22,14 +22,18 @@ public enum OnAgentLost: String, Sendable, CaseIterable, WireValue {  // wire: s
 }
 
 /// How offers of a queue ring and end (routing-semantics 5).
+// api: shared
 public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
-    /// How long an offer rings, where the queue says so.
+    /// How long an offer rings.
+    // api: .perMedia("AlertSeconds", .wholeSeconds(1...900)) name=alertSeconds
     public var alert: [MediaType: Span] = [:]
-    public var autoAnswer = false
-    public var declineAction = DeclineAction.stayAvailable
-    public var declineReturn = DeclineReturn.rank
-    public var afterContactWork = AfterContactWork.none
-    public var onAgentLost = OnAgentLost.requeue
+    /// An offer is connected as soon as it rings.
+    public var autoAnswer = false  // api: .flag
+    public var declineAction = DeclineAction.stayAvailable  // api: .choice
+    public var declineReturn = DeclineReturn.rank  // api: .choice
+    public var afterContactWork = AfterContactWork.none  // api: .afterContactWork default="none" after=onAgentLost
+    /// What becomes of a customer whose agent is away for longer than its reconnectSeconds.
+    public var onAgentLost = OnAgentLost.requeue  // api: .choice
 
     public init() {}
 

@@ -9,12 +9,13 @@ public enum Ordering: String, Sendable, CaseIterable, WireValue {  // wire: sinc
 }
 
 /// How a queue ranks what waits (routing-semantics 1).
+// api: shared
 public struct RankRules: Sendable, Equatable, WireValue {  // wire: since=23 validated
-    public var ordering = Ordering.priorityAndAge
+    public var ordering = Ordering.priorityAndAge  // api: .choice
     /// What one point of priority is worth, 0 to 86,400 s.
-    public var secondsPerPriorityPoint: Int64 = 60
-    /// Added to the interaction's own priority.
-    public var basePriority: [MediaType: Int32] = [:]
+    public var secondsPerPriorityPoint: Int64 = 60  // api: .integer(0...86_400) undescribed
+    /// Added to the priority of each interaction.
+    public var basePriority: [MediaType: Int32] = [:]  // api: .perMedia("BasePriorities", .priority)
 
     public init() {}
 

@@ -20,11 +20,13 @@ public enum IdleClock: String, Sendable, CaseIterable, WireValue {  // wire: sin
 }
 
 /// How a queue's interactions find their agents, stage by stage (routing-semantics 3 and 4).
+// api: shared
 public struct RoutingRules: Sendable, Equatable, WireValue {  // wire: since=23
-    public var evaluation = Evaluation.allSkills
-    /// `bestAvailableSkills` looks at so many of the longest idle; nil at all.
+    public var evaluation = Evaluation.allSkills  // api: .choice
+    /// With bestAvailableSkills: it looks at so many of the longest idle; absent, at all.
+    // api: .integer(1...20_000)
     public var candidateWindow: Int?  // wire: codec=NilAsZero
-    public var idleClock = IdleClock.any
+    public var idleClock = IdleClock.any  // api: .choice
     /// How long the agent of the previous exchange is waited for; nil where the queue has no such stage.
     public var lastAgent: Span?
     public var direct = DirectStage()

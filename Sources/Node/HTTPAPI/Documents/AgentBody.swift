@@ -3,26 +3,13 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// An agent in JSON: its configuration, and what its own shard adds. Bodies have passed ``Schema/agent`` before.
+/// An agent in JSON: its configuration, and what its own shard adds.
 enum AgentBody {
     static func view(_ settings: AgentSettings, id: String, queues: [QueueID], groups: [String]) -> JSONValue {
-        .fields([
-            "id": .text(id), "name": .text(settings.name),
-            "division": settings.division.isEmpty ? nil : .text(settings.division),
-            "skills": .list(
-                settings.skills.map { ["skill": .text($0.skill), "proficiency": .number(Double($0.level) / 10)] }),
-            "utilization": UtilizationBody.view(settings.utilization),
-            "reconnectSeconds": .integer(settings.reconnect.microseconds / 1_000_000),
-            "managedBy": settings.managedBy.map { .text($0) },
-            "queues": .list(queues.map { .text($0.key) }), "groups": .list(groups.map { .text($0) }),
-        ])
-    }
-
-    static func settings(_ body: JSONValue) -> AgentSettings {
-        AgentSettings(
-            name: body["name"]?.text ?? "", division: body["division"]?.text ?? "",
-            skills: RuleReading.held(body["skills"]), utilization: RuleReading.utilization(body["utilization"]),
-            reconnect: .seconds(body["reconnectSeconds"]?.integer ?? 120), managedBy: body["managedBy"]?.text)
+        let memberships: [JSONValue.Member] = [
+            .init("queues", .list(queues.map { .text($0.key) })), .init("groups", .list(groups.map { .text($0) })),
+        ]
+        return .object((AgentSettings.json.view(settings, id: id).members ?? []) + memberships)
     }
 
     /// - Parameter live: nil while the agent's shard has not heard of the configuration.

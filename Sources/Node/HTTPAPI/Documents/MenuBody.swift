@@ -1,6 +1,5 @@
 internal import JSONDocuments
 import Routing
-import RuleDocuments
 
 /// Menus of a service line in JSON, and what a caller has chosen.
 enum MenuBody {
@@ -31,8 +30,7 @@ enum MenuBody {
             for name in ["queue", "skills", "priority"] where !behind.isEmpty && item[name] != nil {
                 problems.append(FieldProblem("\(place)/\(name)", "belongs to a final choice, which has no menu"))
             }
-            let skills = (item["skills"]?.list ?? []).map(RuleReading.request)
-            ServiceLineBody.check(skills, "\(place)/skills", &problems)
+            let skills = ServiceLineBody.skills(item["skills"], "\(place)/skills", &problems)
             return MenuOption(
                 UInt8(clamping: item["digit"]?.integer ?? 0), item["name"]?.text ?? "",
                 queue: item["queue"]?.text.map { QueueID($0) }, skills: skills,

@@ -1,18 +1,10 @@
 internal import JSONDocuments
 import Primitives
 import Routing
+import RuleDocuments
 
 /// Opening hours in JSON: spans by the wall clock of a zone, once or again and again.
-struct ScheduleBody {
-    private(set) var problems: [FieldProblem] = []
-
-    static func view(_ document: ScheduleDocument, id: String) -> JSONValue {
-        [
-            "id": .text(id), "name": .text(document.name), "timeZone": .text(document.hours.zone),
-            "openings": .list(document.hours.openings.map { .object(span($0)) }),
-        ]
-    }
-
+enum ScheduleBody {
     static func span(_ opening: OpeningHours.Opening) -> [JSONValue.Member] {
         JSONValue.fields([
             "start": .text(Timestamp.text(opening.start)), "end": .text(Timestamp.text(opening.end)),
@@ -20,23 +12,17 @@ struct ScheduleBody {
         ]).members ?? []
     }
 
-    /// - Parameter zones: what is known of a zone by its name.
-    /// - Throws: a 422 problem with every field that makes no sense.
-    static func document(_ body: JSONValue, _ zones: (String) -> ZoneOffsets?) throws(Problem) -> ScheduleDocument {
-        var reading = ScheduleBody()
-        let zone = body["timeZone"]?.text ?? ""
-        if zones(zone) == nil { reading.note("/timeZone", "is no IANA time zone, such as Europe/Zurich") }
-        let openings = (body["openings"]?.list ?? []).enumerated().compactMap { reading.span($1, "/openings/\($0)") }
-        guard reading.problems.isEmpty else { throw .invalid(reading.problems) }
-        return ScheduleDocument(name: body["name"]?.text ?? "", hours: OpeningHours(zone: zone, openings: openings))
+    static func checkZone(_ body: JSONValue, _ services: APIServices) -> [FieldProblem] {
+        guard services.zones(body["timeZone"]?.text ?? "") == nil else { return [] }
+        return [FieldProblem("/timeZone", "is no IANA time zone, such as Europe/Zurich")]
     }
-
-    private mutating func note(_ pointer: String, _ detail: String) { problems.append(FieldProblem(pointer, detail)) }
 
     /// How long one may last, in days: what recurs, and what does not.
     private static let longest: (again: Int64, once: Int64) = (31, 366)
 
-    mutating func span(_ item: JSONValue, _ pointer: String) -> OpeningHours.Opening? {
+    static func opening(_ item: JSONValue, _ pointer: String, _ problems: inout [FieldProblem]) -> OpeningHours.Opening?
+    {
+        func note(_ pointer: String, _ detail: String) { problems.append(FieldProblem(pointer, detail)) }
         let format = "must be a time by the wall clock, as 2026-01-31T08:00"
         let start = item["start"]?.text.flatMap(Timestamp.civil)
         let end = item["end"]?.text.flatMap(Timestamp.civil)
@@ -55,4 +41,8 @@ struct ScheduleBody {
         if let rule, !rule.happens(from: start) { note("\(pointer)/recurrence", "never comes true") }
         return OpeningHours.Opening(start: start, end: end, recurrence: rule)
     }
+}
+
+extension JSONCodec<OpeningHours.Opening> {
+    static var opening: Self { Self(.opening, checking: ScheduleBody.opening) { .object(ScheduleBody.span($0)) } }
 }

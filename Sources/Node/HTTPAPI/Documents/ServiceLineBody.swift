@@ -3,25 +3,8 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// A service line in JSON, and how it receives customers.
+/// The actions and skills of a service line in JSON, and the result of evaluating its hours.
 enum ServiceLineBody {
-    static func view(_ line: ServiceLine, id: String) -> JSONValue {
-        .fields([
-            "id": .text(id), "name": .text(line.name), "division": line.division.isEmpty ? nil : .text(line.division),
-            "addresses": .list(line.addresses.map { .text($0) }), "schedule": line.schedule.map { .text($0) },
-            "specialDays": .list(
-                line.specialDays.map { day in
-                    .object(
-                        [.init("name", .text(day.name))] + ScheduleBody.span(day.span)
-                            + [.init("action", action(day.action))])
-                }),
-            "emergency": line.emergency.map { ["active": .flag($0.isActive), "action": action($0.action)] },
-            "closedAction": action(line.closedAction), "queue": .text(line.queue.key),
-            "skills": .list(line.skills.map(ConversationBody.skill)), "language": line.language.map { .text($0) },
-            "priority": .integer(Int64(line.priority)), "menu": MenuBody.view(line.menu),
-        ])
-    }
-
     static func action(_ action: ServiceLine.Action) -> JSONValue {
         switch action {
         case .end: ["kind": "end"]
@@ -32,62 +15,33 @@ enum ServiceLineBody {
         }
     }
 
-    /// - Throws: a 422 problem with every field that makes no sense.
-    static func line(_ body: JSONValue) throws(Problem) -> ServiceLine {
-        var days = ScheduleBody()
-        var problems: [FieldProblem] = []
-        func action(_ value: JSONValue?, _ pointer: String) -> ServiceLine.Action {
-            let (queue, number) = (value?["queue"]?.text, value?["number"]?.text)
-            let fields = ["text": value?["text"], "queue": value?["queue"], "number": value?["number"]]
-            let kind = value?["kind"]?.text ?? "end"
-            let belonging = kind == "message" ? ["text"] : kind == "transfer" ? ["queue", "number"] : []
-            for name in ["text", "queue", "number"] where fields[name] as? JSONValue != nil && !belonging.contains(name)
-            {
-                problems.append(FieldProblem("\(pointer)/\(name)", "does not belong to the kind \(kind)"))
-            }
-            if kind == "transfer", (queue == nil) == (number == nil) {
-                problems.append(FieldProblem(pointer, "a transfer needs a queue or a number, and not both"))
-            }
-            return switch kind {
-            case "message": .message(value?["text"]?.text ?? "")
-            case "callback": .callback
-            case "transfer": queue.map { .queue(QueueID($0)) } ?? .number(number ?? "")
-            default: .end
-            }
+    static func action(_ value: JSONValue?, _ pointer: String, _ problems: inout [FieldProblem]) -> ServiceLine.Action {
+        let (queue, number) = (value?["queue"]?.text, value?["number"]?.text)
+        let fields = ["text": value?["text"], "queue": value?["queue"], "number": value?["number"]]
+        let kind = value?["kind"]?.text ?? "end"
+        let belonging = kind == "message" ? ["text"] : kind == "transfer" ? ["queue", "number"] : []
+        for name in ["text", "queue", "number"] where fields[name] as? JSONValue != nil && !belonging.contains(name) {
+            problems.append(FieldProblem("\(pointer)/\(name)", "does not belong to the kind \(kind)"))
         }
-        var line = ServiceLine(name: body["name"]?.text ?? "", queue: QueueID(body["queue"]?.text ?? ""))
-        line.division = body["division"]?.text ?? ""
-        line.addresses = RuleReading.names(body["addresses"])
-        line.schedule = body["schedule"]?.text
-        line.specialDays = (body["specialDays"]?.list ?? []).enumerated().compactMap { index, item in
-            let pointer = "/specialDays/\(index)"
-            let action = action(item["action"], "\(pointer)/action")
-            return days.span(item, pointer).map { .init(name: item["name"]?.text ?? "", span: $0, action: action) }
+        if kind == "transfer", (queue == nil) == (number == nil) {
+            problems.append(FieldProblem(pointer, "a transfer needs a queue or a number, and not both"))
         }
-        if let emergency = body["emergency"] {
-            line.emergency = .init(
-                isActive: emergency["active"]?.flag ?? false, action: action(emergency["action"], "/emergency/action"))
+        return switch kind {
+        case "message": .message(value?["text"]?.text ?? "")
+        case "callback": .callback
+        case "transfer": queue.map { .queue(QueueID($0)) } ?? .number(number ?? "")
+        default: .end
         }
-        line.closedAction = action(body["closedAction"], "/closedAction")
-        line.skills = (body["skills"]?.list ?? []).map(RuleReading.request)
-        line.language = body["language"]?.text
-        line.priority = Int32(clamping: body["priority"]?.integer ?? 0)
-        check(line.skills, "/skills", &problems)
-        line.menu = MenuBody.options(body["menu"], "/menu", &problems)
-        problems += days.problems
-        if line.schedule == nil, !line.specialDays.isEmpty {
-            problems.append(FieldProblem("/specialDays", "need a schedule, whose time zone they follow"))
-        }
-        guard problems.isEmpty else { throw .invalid(problems) }
-        return line
     }
 
-    static func check(_ skills: [SkillRequest], _ pointer: String, _ problems: inout [FieldProblem]) {
+    static func skills(_ value: JSONValue?, _ pointer: String, _ problems: inout [FieldProblem]) -> [SkillRequest] {
+        let skills = (value?.list ?? []).map(RuleReading.request)
         for (index, asked) in skills.enumerated() {
             guard let minimum = asked.minimum, let maximum = asked.maximum, minimum > maximum else { continue }
             problems.append(
                 FieldProblem("\(pointer)/\(index)/maximumProficiency", "must not be below minimumProficiency"))
         }
+        return skills
     }
 
     static func reception(_ reception: Reception, of line: ServiceLine, at time: Instant) -> JSONValue {
@@ -99,4 +53,36 @@ enum ServiceLineBody {
             "priority": .integer(Int64(line.priority)),
         ])
     }
+}
+
+extension ServiceLine {
+    /// Violations of the rules that involve several fields.
+    var problems: [FieldProblem] {
+        guard schedule == nil, !specialDays.isEmpty else { return [] }
+        return [FieldProblem("/specialDays", "need a schedule, whose time zone they follow")]
+    }
+}
+
+extension JSONCodec<ServiceLine.Action> {
+    static var action: Self { Self(.lineAction, checking: ServiceLineBody.action, write: ServiceLineBody.action) }
+}
+
+extension JSONCodec<ServiceLine.SpecialDay> {
+    static var specialDay: Self {
+        Self(
+            .specialDay,
+            checking: { json, pointer, problems in
+                let action = ServiceLineBody.action(json["action"], "\(pointer)/action", &problems)
+                guard let span = ScheduleBody.opening(json, pointer, &problems) else { return nil }
+                return ServiceLine.SpecialDay(name: json["name"]?.text ?? "", span: span, action: action)
+            },
+            write: { day in
+                let action = JSONValue.Member("action", ServiceLineBody.action(day.action))
+                return .object([JSONValue.Member("name", .text(day.name))] + ScheduleBody.span(day.span) + [action])
+            })
+    }
+}
+
+extension JSONCodec<[MenuOption]> {
+    static var menu: Self { Self(.menu(), checking: { MenuBody.options($0, $1, &$2) }, write: MenuBody.view) }
 }

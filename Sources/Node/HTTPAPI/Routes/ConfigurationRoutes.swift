@@ -3,19 +3,13 @@ import ContactCentre
 internal import JSONDocuments
 import Primitives
 import Routing
+import RuleDocuments
 
 /// Skills, queues, wrap-up codes, agents and their groups.
 enum ConfigurationRoutes {
     static let skills = ConfigurationKind(
-        plural: "skills", singular: "skill", schema: .skill, view: .skillView,
-        ids: { $0.skills.keys.sorted() },
-        find: { centre, id in
-            centre.skills[id].map {
-                .init(version: $0.version, division: "", view: SkillBody.view($0.document, id: id))
-            }
-        },
-        change: { id, body, _ throws(Problem) in .skill(id, SkillBody.document(body)) },
-        removal: { .skill($0, nil) })
+        plural: "skills", singular: "skill", SkillDocument.json, view: .skillView,
+        documents: { $0.skills }, change: { .skill($0, $1) })
 
     static let queues = ConfigurationKind(
         plural: "queues", singular: "queue", schema: .queue, view: .queueView,
@@ -23,10 +17,13 @@ enum ConfigurationRoutes {
         find: { centre, id in
             centre.queues[QueueID(id)].map {
                 .init(
-                    version: $0.version, division: $0.document.division, view: QueueBody.view($0.document, id: id))
+                    version: $0.version, division: $0.document.division,
+                    view: QueueSettings.json.view($0.document, id: id))
             }
         },
-        change: { id, body, _ throws(Problem) in .queue(QueueID(id), try QueueBody.settings(body)) },
+        change: { id, body, services throws(Problem) in
+            .queue(QueueID(id), try QueueSettings.json.document(body, services))
+        },
         removal: { .queue(QueueID($0), nil) },
         checkChange: checkCodes,
         checkRemoval: { try await QueueRemoval.check(QueueID($0), in: $1, $2.system) },
@@ -50,35 +47,22 @@ enum ConfigurationRoutes {
                         groups: centre.groups(of: AgentID(id))))
             }
         },
-        change: { id, body, _ throws(Problem) in
-            guard let groups = body["groups"]?.list else { return .agent(AgentID(id), AgentBody.settings(body)) }
-            return .agentInGroups(AgentID(id), AgentBody.settings(body), groups.compactMap(\.text))
+        change: { id, body, services throws(Problem) in
+            let settings = try AgentSettings.json.document(body, services)
+            guard let groups = body["groups"]?.list else { return .agent(AgentID(id), settings) }
+            return .agentInGroups(AgentID(id), settings, groups.compactMap(\.text))
         },
         removal: { .agent(AgentID($0), nil) },
         enrich: { view, id, services in AgentBody.adding(try await services.live(AgentID(id)), to: view) },
         readers: [.agent])
 
     static let groups = ConfigurationKind(
-        plural: "groups", singular: "group", schema: .group, view: .groupView,
-        ids: { $0.groups.keys.sorted() },
-        find: { centre, id in
-            centre.groups[id].map {
-                .init(version: $0.version, division: "", view: GroupBody.view($0.document, id: id))
-            }
-        },
-        change: { id, body, _ throws(Problem) in .group(id, GroupBody.document(body)) },
-        removal: { .group($0, nil) })
+        plural: "groups", singular: "group", GroupDocument.json,
+        documents: { $0.groups }, change: { .group($0, $1) })
 
     static let wrapUpCodes = ConfigurationKind(
-        plural: "wrap-up-codes", singular: "wrap-up code", schema: .wrapUpCode, view: .wrapUpCodeView,
-        ids: { $0.wrapUpCodes.keys.sorted() },
-        find: { centre, id in
-            centre.wrapUpCodes[id].map {
-                .init(version: $0.version, division: "", view: ["id": .text(id), "name": .text($0.document.name)])
-            }
-        },
-        change: { id, body, _ throws(Problem) in .wrapUpCode(id, WrapUpCode(name: body["name"]?.text ?? "")) },
-        removal: { .wrapUpCode($0, nil) })
+        plural: "wrap-up-codes", singular: "wrap-up code", WrapUpCode.json,
+        documents: { $0.wrapUpCodes }, change: { .wrapUpCode($0, $1) })
 
     /// Once a centre defines codes, a queue gains no others; it keeps those that it has.
     private static func checkCodes(_ what: CentreChange.What, _ centre: CentreState) throws {

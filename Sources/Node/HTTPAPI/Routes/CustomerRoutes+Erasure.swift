@@ -4,6 +4,7 @@ internal import JSONDocuments
 import Logging
 import Primitives
 import Routing
+import RuleDocuments
 
 /// What the law asks: to tell a customer everything, and to forget it (GDPR, articles 15 and 17).
 extension CustomerRoutes {
@@ -127,7 +128,7 @@ extension CustomerRoutes {
         }
         if try await accesses.next() != nil { isWhole = false }
         let purposes = types.sorted().compactMap { type in
-            centre.eventTypes[type].map { EventTypeRoutes.view($0.document, id: type) }
+            centre.eventTypes[type].map { EventType.json.view($0.document, id: type) }
         }
         services.logger.notice(
             "everything of a customer was told",

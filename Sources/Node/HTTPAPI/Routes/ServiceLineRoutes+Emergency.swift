@@ -1,5 +1,6 @@
 internal import JSONDocuments
 import Routing
+import RuleDocuments
 
 /// The emergency switch, which is the only part of a service line that a supervisor may change.
 extension ServiceLineRoutes {
@@ -30,7 +31,7 @@ extension ServiceLineRoutes {
             switch try await services.change(.serviceLine(id, line), expected: expected, by: request) {
             case .stored(let version, _):
                 try await services.awaitConfiguration(version: version)
-                return APIAnswer(200, ServiceLineBody.view(line, id: id)).tagged(version)
+                return APIAnswer(200, ServiceLine.json.view(line, id: id)).tagged(version)
             case .versionMismatch: continue
             case let reply: throw Problem(reply, missing: missing)
             }

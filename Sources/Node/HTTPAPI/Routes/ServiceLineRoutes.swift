@@ -2,34 +2,18 @@ import Cluster
 internal import JSONDocuments
 import Primitives
 import Routing
+import RuleDocuments
 
 /// Schedules, and the lines at which customers come in.
 enum ServiceLineRoutes {
     static let schedules = ConfigurationKind(
-        plural: "schedules", singular: "schedule", schema: .schedule, view: .scheduleView,
-        ids: { $0.schedules.keys.sorted() },
-        find: { centre, id in
-            centre.schedules[id].map {
-                .init(version: $0.version, division: "", view: ScheduleBody.view($0.document, id: id))
-            }
-        },
-        change: { id, body, services throws(Problem) in
-            .schedule(id, try ScheduleBody.document(body, services.zones))
-        },
-        removal: { .schedule($0, nil) })
+        plural: "schedules", singular: "schedule", ScheduleDocument.json,
+        documents: { $0.schedules }, change: { .schedule($0, $1) }, check: ScheduleBody.checkZone)
 
     static let lines = ConfigurationKind(
-        plural: "service-lines", singular: "service line", schema: .serviceLine, view: .serviceLineView,
-        ids: { $0.serviceLines.keys.sorted() },
-        find: { centre, id in
-            centre.serviceLines[id].map {
-                .init(
-                    version: $0.version, division: $0.document.division,
-                    view: ServiceLineBody.view($0.document, id: id))
-            }
-        },
-        change: { id, body, _ throws(Problem) in .serviceLine(id, try ServiceLineBody.line(body)) },
-        removal: { .serviceLine($0, nil) }, contradictions: { $0.contradictions(inLine: $1) })
+        plural: "service-lines", singular: "service line", ServiceLine.json, view: .serviceLineView,
+        documents: { $0.serviceLines }, change: { .serviceLine($0, $1) }, division: { $0.division },
+        configure: { kind in kind.contradictions = { $0.contradictions(inLine: $1) } })
 
     static let evaluation = Route(
         method: "POST", template: "\(Route.base)/service-lines/{id}/evaluate",

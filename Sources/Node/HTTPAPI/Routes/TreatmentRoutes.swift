@@ -1,17 +1,15 @@
 import Routing
+import RuleDocuments
 
 /// How customers are treated of whom something is known (CE05).
 enum TreatmentRoutes {
     static let treatments = ConfigurationKind(
-        plural: "treatments", singular: "treatment", schema: .treatment, view: .treatmentView,
-        ids: { $0.treatments.keys.sorted() },
-        find: { centre, id in
-            centre.treatments[id].map {
-                .init(version: $0.version, division: "", view: TreatmentBody.view($0.document, id: id))
-            }
-        },
-        change: { id, body, _ throws(Problem) in .treatment(id, try TreatmentBody.treatment(body)) },
-        removal: { .treatment($0, nil) }, writers: [.admin, .rulesAuthor], authorize: authorize)
+        plural: "treatments", singular: "treatment", Treatment.json,
+        documents: { $0.treatments }, change: { .treatment($0, $1) },
+        configure: { kind in
+            kind.writers = [.admin, .rulesAuthor]
+            kind.authorize = authorize
+        })
 
     /// A treatment belongs to the divisions of its queues and its agent, before and after the change.
     private static func authorize(_ what: CentreChange.What, _ centre: CentreState, _ principal: Principal) throws {

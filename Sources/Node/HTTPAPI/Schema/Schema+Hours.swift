@@ -12,15 +12,11 @@ extension Schema {
             "RFC 5545, such as FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR: the start says from when on, and its time of day."),
     ]
 
-    static let schedule = Schema.object(
-        "ScheduleInput",
-        [
-            .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
-            .required("timeZone", .text(1...64), "An IANA name, such as Europe/Zurich."),
-            .required("openings", .list(.object("Opening", span), 1...ScheduleDocument.openingLimit, unique: nil)),
-        ])
+    static let opening = Schema.object("Opening", span)
+    static let specialDay = Schema.object(
+        "SpecialDay", [.required("name", name)] + span + [.required("action", lineAction)])
 
-    private static let action = Schema.object(
+    static let lineAction = Schema.object(
         "ServiceLineAction",
         [
             .required("kind", .choice(["message", "transfer", "callback", "end"])),
@@ -30,7 +26,7 @@ extension Schema {
         ])
 
     /// One level more than there may be, which is then refused by name.
-    private static func menu(_ levels: Int = MenuOption.levelLimit + 1) -> Schema {
+    static func menu(_ levels: Int = MenuOption.levelLimit + 1) -> Schema {
         let option: [Field] = [
             .required("digit", .integer(1...9)), .required("name", name),
             .optional("queue", .identifier, "Absent: the line's."),
@@ -49,39 +45,14 @@ extension Schema {
             ])
     }
 
-    static let serviceLine = Schema.object(
-        "ServiceLineInput",
-        [
-            .optional("id", .identifier, "May repeat the id of the path."), .required("name", name),
-            .optional("division", .identifier),
-            .optional(
-                "addresses", .list(.text(1...320), 0...ServiceLine.addressLimit, unique: ""),
-                "Numbers and addresses at which customers come in; each belongs to one line."),
-            .optional("schedule", .identifier, "Absent: always open."),
-            .optional(
-                "specialDays",
-                .list(
-                    .object("SpecialDay", [.required("name", name)] + span + [.required("action", action)]),
-                    0...ServiceLine.specialDayLimit, unique: nil),
-                "By the clock of the schedule's zone; they come before the usual hours, and the first that applies counts."
-            ),
-            .optional(
-                "emergency", .object("Emergency", [.required("active", .flag), .required("action", action)]),
-                "Comes before all others."),
-            .optional("closedAction", action, "Absent: end."), .required("queue", .identifier),
-            .optional("skills", asked), .optional("language", .identifier),
-            .optional("priority", priority, standard: 0),
-            .later("table"),
-            .optional("menu", menu(), "What callers choose by keys; at most four levels of nine options."),
-        ])
-
     static let moment = Schema.object("ServiceLineEvaluationInput", [.optional("at", .time, "Absent, now.")])
 
     package static let reception = Schema.object(
         "ServiceLineEvaluation",
         [
             .required("at", .time), .required("state", choice(of: Reception.State.self)),
-            .optional("specialDay", .text(0...200)), .optional("action", action, "What happens instead of letting in."),
+            .optional("specialDay", .text(0...200)),
+            .optional("action", lineAction, "What happens instead of letting in."),
             .optional("until", .time, "When that changes, within a year."),
             .optional("queue", .identifier, "While it is open."), .required("skills", .list(.anything)),
             .optional("language", .identifier), .required("priority", priority),

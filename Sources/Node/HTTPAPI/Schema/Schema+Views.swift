@@ -1,5 +1,6 @@
 package import JSONDocuments
 import Routing
+import RuleDocuments
 
 /// The bodies of answers.
 extension Schema {
@@ -14,9 +15,7 @@ extension Schema {
             .optional("errors", .list(fieldProblem)),
         ])
 
-    package static let skillView = viewed("Skill", skill)
-    package static let groupView = viewed("Group", group)
-    package static let wrapUpCodeView = viewed("WrapUpCode", wrapUpCode)
+    package static let skillView = viewed("Skill", SkillDocument.json.input())
     private static let warnings = Field.optional(
         "warnings",
         .list(
@@ -27,9 +26,8 @@ extension Schema {
                     .required("detail", anyText),
                 ])), "In the answer to a write: what is allowed, but cannot mean what it says.")
     package static let queueView = adding([.required("id", .identifier), warnings], to: queue, as: "Queue")
-    package static let scheduleView = viewed("Schedule", schedule)
     package static let serviceLineView = adding(
-        [.required("id", .identifier), warnings], to: serviceLine, as: "ServiceLine")
+        [.required("id", .identifier), warnings], to: ServiceLine.json.input(), as: "ServiceLine")
 
     private static let inHand = Schema.object(
         "AssignedWork",
