@@ -253,6 +253,7 @@ let package = Package(
             name: "HTTPAPITests",
             dependencies: [
                 "HTTPAPI", "JSONDocuments", "Primitives", "Membership", "Routing", "Cluster", "ContactCentre",
+                "RuleDocuments",
                 "Cryptography", "SecureTransport",
                 "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes,
             ], swiftSettings: tests),

@@ -1,4 +1,5 @@
 package import JSONDocuments
+package import Primitives
 
 /// One member of the JSON object of `Root`.
 package struct JSONField<Root>: Sendable {
@@ -81,5 +82,13 @@ package struct JSONMapping<Root: Sendable>: Sendable {
 
     package func members(of root: Root) -> [JSONValue.Member] {
         fields.compactMap { field in field.write(root).map { JSONValue.Member(field.schema.name, $0) } }
+    }
+}
+
+extension JSONMapping where Root: WireValue {
+    /// Returns the names of the members whose values a format cannot represent.
+    package func members(of json: JSONValue, above format: FormatVersion) -> [String] {
+        var ignored: [FieldProblem] = []
+        return (json.members ?? []).filter { read(.object([$0]), &ignored).requiredFormat > format }.map(\.name)
     }
 }

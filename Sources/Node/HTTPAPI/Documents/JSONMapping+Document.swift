@@ -14,15 +14,17 @@ extension JSONMapping where Root: WireValue {
 
     /// Converts a body that has passed ``input(id:adding:)``.
     /// - Parameter known: problems that the caller has found, to be reported together with the others.
-    /// - Throws: a 422 problem that lists every invalid field, or names a field that is above the version floor.
+    /// - Throws: a 422 problem that lists every invalid field, or every field that is above the version floor.
     func document(_ body: JSONValue, _ services: APIServices, known: [FieldProblem] = []) throws(Problem) -> Root {
         var problems = known
         let document = read(body, &problems)
         guard problems.isEmpty else { throw .invalid(problems) }
-        let format = document.requiredFormat
-        guard format > services.node.format else { return document }
-        let cause = body.members?.first { read(.object([$0]), &problems).requiredFormat == format }
-        try services.require(format, for: cause.map { "this value of '\($0.name)'" } ?? "this document")
-        return document
+        let (required, current) = (document.requiredFormat, services.node.format)
+        guard required > current else { return document }
+        var problem = Problem.floorTooLow(current, for: "this document", requiring: required)
+        problem.fields = members(of: body, above: current).map {
+            FieldProblem("/\($0)", "needs a higher version floor")
+        }
+        throw problem
     }
 }

@@ -180,6 +180,8 @@ extension Problem {
         switch error {
         case let problem as Problem: self = problem
         case let error as CallError: self = Problem(error)
+        case let error as FormatUnavailable:
+            self = .floorTooLow(error.current, for: "this request", requiring: error.required)
         case is CancellationError: self = .outcomeUnknown("The node is stopping")
         default: self = Problem(useCase: error) ?? .failure()
         }

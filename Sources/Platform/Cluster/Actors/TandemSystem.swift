@@ -76,6 +76,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     func perform<Res: EntityMessage>(
         _ command: any EntityCommand, on entity: EntityID, returning: Res.Type
     ) async throws -> Res {
+        try FormatUnavailable.check(command, in: node.format)
         var context = CallContext.current
         let end = node.world.clock.now + context.patience
         var tries: CallTries?
