@@ -2,10 +2,14 @@
 
 import random
 import runpy
+import shutil
+import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+
+from codegen.layouts import Released
 
 SCRIPT = Path(__file__).parents[2] / "Scripts/generate-codecs"
 SOURCE = """public import Primitives
@@ -165,3 +169,35 @@ def test_damaged_source_fails_cleanly_or_keeps_the_encoder(tree):
         end = start + generator.randrange(4)
         tree.source.write_text(SOURCE[:start] + generator.choice('(){}[]<>",:=/ \n') + SOURCE[end:])
         assert tree.run() or writes() == before
+
+
+@pytest.mark.parametrize(
+    ("annotation", "message"),
+    [
+        ("name=remark", "needs a JSON codec"),
+        (".identifier name=name", "two properties have the JSON name `name`"),
+        (".identifier after=nothing", "names no other property"),
+        (".identifier required omitDefault", "use only one of"),
+        (".identifier requird", "unknown option `requird`"),
+    ],
+)
+def test_a_mistake_in_a_json_mapping_is_reported(tree, annotation, message):
+    tree.edit("note: String", f"note: String  // api: {annotation}")
+    assert "Order itself needs a `// api:` annotation" in tree.run()
+    tree.edit("public struct", "// api: name=Order\npublic struct")
+    tree.edit("public var name", "// api: .name\npublic var name")
+    assert message in tree.run()
+
+
+def test_the_documented_queue_field_is_one_declaration(tmp_path):
+    root = SCRIPT.parents[1]
+    shutil.copytree(root / "Sources", tmp_path / "Sources")
+    example = (root / "docs/contributor/codecs.md").read_text().split("```swift\n")[1].split("```")[0]
+    example = example.replace("since=24", f"since={Released.read(root).format + 1}")
+    settings = next(tmp_path.rglob("QueueSettings.swift"))
+    settings.write_text(settings.read_text().replace("    public init(", example + "    public init(", 1))
+    output = subprocess.check_output([SCRIPT, "--root", tmp_path], text=True)
+    codec, mapping = [(tmp_path / line.removeprefix("Wrote ")).read_text() for line in output.splitlines()]
+    assert "if self.maxHold != nil { added.insert(" in codec
+    assert '"maxHoldSeconds", \\.maxHold, .optional(.seconds(1...3_600))' in mapping
+    assert 'description: "The longest time that a customer may be on hold."' in mapping
