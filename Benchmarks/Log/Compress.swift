@@ -29,7 +29,7 @@ struct Compress: AsyncParsableCommand {
     private func appendSeconds(_ payloads: Payloads, _ records: Int, compresses: Bool) throws -> Double {
         let (log, _) = try WriteAheadLog.open(
             MemoryDisk(),
-            identity: NodeIdentity(cluster: LogNode.cluster, node: "n1", generation: 1, forms: LogNode.forms),
+            identity: NodeIdentity(cluster: LogNode.cluster, node: "n1", generation: 1, forms: 1),
             settings: LogSettings(segmentBytes: 2 * mebibytes << 20, compresses: compresses, reserveFreeBytes: 0))
         defer { log.close() }
         try log.append([.hardState(group: 0, StoredHardState(term: 1, vote: 1, commit: 0))])
