@@ -15,6 +15,13 @@ import Testing
         #expect(findings.isEmpty, "\(findings.report)")
     }
 
+    @Test func `use cases use nothing that the simulator cannot control`() {
+        let useCases = Self.project.sources.filter { $0.path.contains("ContactCentre/UseCases/") }
+        #expect(useCases.count > 5)
+        let findings = Self.findings(useCases, CodeRules.unsimulated)
+        #expect(findings.isEmpty, "\(findings.report)")
+    }
+
     @Test func `no source goes around the compiler's checks`() {
         let findings = Self.findings(Self.project.sources, CodeRules.unsafe)
         #expect(findings.isEmpty, "\(findings.report)")

@@ -27,6 +27,15 @@ enum CodeRules {
         return lines + unseeded(in: file)
     }
 
+    /// Finds real clocks, unstructured tasks and unseeded randomness in asynchronous code.
+    static func unsimulated(in file: ProjectFile) -> [Finding] {
+        let banned = /\bTask\s*[.({]|ContinuousClock|SuspendingClock|SystemRandomNumberGenerator/
+        let lines = file.codeLines.enumerated().compactMap { index, line in
+            line.firstMatch(of: banned).map { Finding(file.path, index + 1, "a use case may not use \($0.output)") }
+        }
+        return lines + unseeded(in: file)
+    }
+
     /// Random calls that do not say `using:`; the call may span lines.
     private static func unseeded(in file: ProjectFile) -> [Finding] {
         let code = file.code

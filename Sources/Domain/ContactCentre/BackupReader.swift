@@ -55,7 +55,7 @@ public struct BackupReader: Sendable {
 
     /// The keys behind a name: of customers, then of conversations; without those who were or are to be forgotten.
     public func keys(after: String) async throws -> (keys: [(KeyHolder, CustomerKeys)], next: String?) {
-        let leaving = Set(try await system.erasures.perform(.pending).erasures.flatMap(\.customers))
+        let leaving = Set(try await system.erasures.pending().erasures.flatMap(\.customers))
         let areCustomers = !after.hasPrefix(KeyHolder.conversations)
         let names = try await node.keys(of: areCustomers ? .customer : .keys, after: after, limit: Self.entities)
             .filter { areCustomers || $0.hasPrefix(KeyHolder.conversations) }
@@ -85,9 +85,8 @@ public struct BackupReader: Sendable {
 
     private func documents(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
         let since = UInt64(place.after) ?? 0
-        guard case .changes(let changes, let version, _) = try await system.centre.perform(.changes(since: since)),
-            !changes.isEmpty
-        else { return ([], BackupPlace(.conversations)) }
+        let (changes, version, _) = try await system.centre.changes(since: since)
+        guard !changes.isEmpty else { return ([], BackupPlace(.conversations)) }
         let records = changes.filter { !$0.what.isRemoval }.map {
             BackupRecord(.document, id: $0.what.name, content: $0.what.encoded)
         }

@@ -30,7 +30,7 @@ public struct BackupWriter: Sendable {
         switch record.kind {
         case .document:
             guard let what = try? CentreChange.What(decoding: record.content) else { return Self.unreadable }
-            switch try await system.centre.perform(.put(what, expected: 0, by: author, in: system.node.format)) {
+            switch try await system.centre.put(what, expected: 0, by: author) {
             case .stored: return .restored
             case .versionMismatch: return .known
             case .refused(let references):

@@ -29,10 +29,7 @@ public final class ConfigurationMirror: Sendable {
 
     /// - Returns: nil when the copy is of another life of the centre.
     private func read(from known: Copy) async throws -> CentreState? {
-        let reply = try await system.centre.perform(.changes(since: known.state.version))
-        guard case .changes(let changes, let version, let origin) = reply else {
-            throw CallError.malformed("the centre answers something else")
-        }
+        let (changes, version, origin) = try await system.centre.changes(since: known.state.version)
         guard origin == known.origin || known.state.version == 0 else { return nil }
         guard version >= known.state.version else { return nil }
         var next = known

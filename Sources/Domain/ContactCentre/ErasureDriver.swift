@@ -48,10 +48,10 @@ public struct ErasureDriver: Sendable {
     }
 
     private func advance(_ order: Order?) async throws -> Order? {
-        let pending = try await system.erasures.perform(.pending).erasures
+        let pending = try await system.erasures.pending().erasures
         for erasure in pending where erasure.stage == .purging {
             guard try await isKnown(erasure.customers) else { continue }
-            _ = try await system.erasures.perform(.note(erasure.number, .erasing, openConversations: 0))
+            try await system.erasures.recordProgress(erasure.number, .erasing, openConversations: 0)
             return order
         }
         for erasure in pending where erasure.stage == .erasing {
@@ -63,8 +63,7 @@ public struct ErasureDriver: Sendable {
                 open.formUnion(own)
             }
             let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
-            _ = try await system.erasures.perform(
-                .note(erasure.number, stage, openConversations: UInt64(open.count)))
+            try await system.erasures.recordProgress(erasure.number, stage, openConversations: UInt64(open.count))
         }
         let purging = pending.filter { $0.stage == .purging }
         guard var order = order ?? purging.map(\.step).max().map({ Order(number: $0) }) else { return nil }
@@ -75,7 +74,7 @@ public struct ErasureDriver: Sendable {
         }
         guard try await purge(order.number) else { return order }
         for erasure in purging where erasure.step <= order.number {
-            _ = try await system.erasures.perform(.note(erasure.number, .done, openConversations: 0))
+            try await system.erasures.recordProgress(erasure.number, .done, openConversations: 0)
         }
         return nil
     }

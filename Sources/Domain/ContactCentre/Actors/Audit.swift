@@ -10,9 +10,9 @@ public distributed actor Audit: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Sends a command and returns its reply.
-    public distributed func perform(_ command: AuditCommand) async throws -> AuditReply {
-        try await send(command)
+    /// Appends an access to a customer's data.
+    public distributed func recordAccess(_ entry: AuditEntry) async throws {
+        _ = try await send(.note(entry))
     }
 
     /// Appends the request or the outcome of a supervisor's intervention.

@@ -1,6 +1,6 @@
 public import Cluster
 public import Distributed
-internal import Primitives
+public import Primitives
 public import Routing
 
 /// The configuration: queues, agents, skills and the other versioned documents.
@@ -10,9 +10,20 @@ public distributed actor Centre: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Sends a command and returns its reply.
-    public distributed func perform(_ command: CentreCommand) async throws -> CentreReply {
-        try await send(command)
+    /// Writes or removes a document, if its version is `expected` (nil: any). The audit names `author`.
+    public distributed func put(
+        _ document: CentreChange.What, expected: UInt64?, by author: ChangeAuthor
+    ) async throws -> CentreReply {
+        try await send(.put(document, expected: expected, by: author, in: actorSystem.node.format))
+    }
+
+    /// Returns a page of the changes after a version. `origin` changes if the configuration's log was lost.
+    public distributed func changes(
+        since version: UInt64
+    ) async throws -> (changes: [CentreChange], upTo: UInt64, origin: UInt64) {
+        guard case .changes(let changes, let last, let origin) = try await send(.changes(since: version)) else {
+            throw CallError.unexpectedReply
+        }; return (changes, last, origin)
     }
 }
 

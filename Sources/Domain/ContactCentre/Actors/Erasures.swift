@@ -10,9 +10,51 @@ public distributed actor Erasures: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Sends a command and returns its reply.
-    public distributed func perform(_ command: ErasureCommand) async throws -> ErasureReply {
-        try await send(command)
+    /// Starts an erasure, or returns the pending one for these customers. Returns none if too many are in progress.
+    public distributed func request(for customers: [CustomerID]) async throws -> ErasureReply {
+        try await send(.ask(customers))
+    }
+
+    /// Returns the erasures that the nodes still work on, and all participants.
+    public distributed func pending() async throws -> ErasureReply {
+        try await send(.pending)
+    }
+
+    /// Returns an erasure with the participants that it waits for.
+    public distributed func find(_ number: UInt64) async throws -> ErasureReply {
+        try await send(.find(number))
+    }
+
+    /// Records how far the nodes are with an erasure.
+    public distributed func recordProgress(
+        _ number: UInt64, _ stage: Erasure.Stage, openConversations: UInt64
+    ) async throws {
+        _ = try await send(.note(number, stage, openConversations: openConversations))
+    }
+
+    /// Records that a key file exists outside the cluster. Returns all erasures and the last number.
+    public distributed func recordKeysRead() async throws -> ErasureReply {
+        try await send(.readKeys)
+    }
+
+    /// Records that the key file has the keys read at `number`. Returns false if they are not the newest.
+    public distributed func recordKeysWritten(at number: UInt64) async throws -> Bool {
+        try await send(.wroteKeys(number)).last != nil
+    }
+
+    /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.
+    public distributed func register(_ participant: String, owner: String) async throws -> ErasureReply {
+        try await send(.register(participant, owner: owner))
+    }
+
+    /// Removes a participant, and returns it if it existed.
+    public distributed func unregister(_ participant: String) async throws -> ErasureParticipant? {
+        try await send(.unregister(participant)).participants.first
+    }
+
+    /// Records a confirmation if it comes from the participant's owner. Returns the participant and the erasure.
+    public distributed func confirm(_ number: UInt64, participant: String, owner: String) async throws -> ErasureReply {
+        try await send(.confirm(number, participant: participant, owner: owner))
     }
 }
 

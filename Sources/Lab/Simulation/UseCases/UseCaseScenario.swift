@@ -16,6 +16,7 @@ struct UseCaseScenario: Sendable {
     let name: String
     let clients: UseCaseClients
     private var queue: QueueID { QueueID(name) }
+    private var author: ChangeAuthor { ChangeAuthor(subject: name, node: "simulated") }
 
     func run(_ kind: Kind) async throws {
         switch kind {
@@ -153,7 +154,7 @@ struct UseCaseScenario: Sendable {
         var settings = QueueSettings(name: id.key)
         settings.threading[.chat] = threading
         let reply = try await clients.request {
-            try await $0.system.centre.send(.put(.queue(id, settings), expected: nil))
+            try await $0.system.centre.put(.queue(id, settings), expected: nil, by: author)
         }
         guard case .stored = reply else { throw UseCaseClients.Violation(description: "\(id) was refused: \(reply)") }
     }
@@ -177,7 +178,7 @@ struct UseCaseScenario: Sendable {
             let centre = try await context.configuration.read()
             let drain = try QueueDrain(from: queue, to: target, in: centre, context) { _ in true }
             return try await drain.run {
-                _ = try await context.system.centre.send(.put(.queue(queue, nil), expected: nil))
+                _ = try await context.system.centre.put(.queue(queue, nil), expected: nil, by: author)
             }
         }
     }

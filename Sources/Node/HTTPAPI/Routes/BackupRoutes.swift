@@ -67,7 +67,7 @@ enum BackupRoutes {
         let cursor = request.query["cursor"]
         if cursor == nil { try await services.auditAttempt("backup", "keysRead", by: request) }
         // Before any key leaves: from now on erasures wait for the file.
-        let last = cursor == nil ? try await services.system.erasures.perform(.readKeys).last : nil
+        let last = cursor == nil ? try await services.system.erasures.recordKeysRead().last : nil
         let (keys, next) = try await BackupReader(services.system).keys(after: cursor ?? "")
         let items = keys.map { holder, keys -> JSONValue in
             .fields([
@@ -84,7 +84,7 @@ enum BackupRoutes {
         let last = UInt64(clamping: request.body["lastErasure"]?.integer ?? 0)
         try await services.auditAttempt(
             "backup", "keysConfirmed", [.init("lastErasure", .number(Double(last)))], by: request)
-        guard try await services.system.erasures.perform(.wroteKeys(last)).last != nil else {
+        guard try await services.system.erasures.recordKeysWritten(at: last) else {
             throw Problem.conflict("These are not the newest keys that were read and written; read them again")
         }
         return .noContent
@@ -118,7 +118,7 @@ enum BackupRoutes {
     private static func restore(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let writer = BackupWriter(services.system, author: services.author(of: request))
         // Whoever restores has a file of keys, which may still have those who were forgotten here.
-        let forgotten = Set(try await services.system.erasures.perform(.readKeys).erasures.flatMap(\.customers))
+        let forgotten = Set(try await services.system.erasures.recordKeysRead().erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
             try requireFormat(of: line.body, services)
             let (record, keys) = try record(line.body)

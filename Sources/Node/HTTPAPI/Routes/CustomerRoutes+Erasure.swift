@@ -37,7 +37,7 @@ extension CustomerRoutes {
         // Whoever is merged is the same person.
         guard let group = try await CustomerGroup(of: CustomerID(text), services.system) else { throw missing(text) }
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
-        let reply = try await services.system.erasures.perform(.ask(group.members.map(\.id)))
+        let reply = try await services.system.erasures.request(for: group.members.map(\.id))
         guard let erasure = reply.erasures.first else {
             throw Problem.notExecuted("\(ErasureState.pendingLimit) customers are being forgotten already")
         }
@@ -56,7 +56,7 @@ extension CustomerRoutes {
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
             try? await Task.sleep(for: erasingPause)
             let reply = try? await services.system.call(until: end) {
-                try await services.system.erasures.perform(.find(asked.number))
+                try await services.system.erasures.find(asked.number)
             }
             guard let later = reply?.erasures.first else { break }
             (erasure, awaiting) = (later, reply?.participants ?? [])
@@ -67,7 +67,7 @@ extension CustomerRoutes {
     /// The operation of this name; nil for names of others.
     static func erasure(_ name: String, _ services: APIServices) async throws -> JSONValue? {
         guard let number = Erasure.number(named: name) else { return nil }
-        let reply = try await services.system.erasures.perform(.find(number))
+        let reply = try await services.system.erasures.find(number)
         return reply.erasures.first.map { view($0, awaiting: reply.participants) }
     }
 

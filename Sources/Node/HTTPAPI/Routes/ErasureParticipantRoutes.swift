@@ -43,7 +43,7 @@ enum ErasureParticipantRoutes {
     ]
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let participants = try await services.system.erasures.perform(.pending).participants
+        let participants = try await services.system.erasures.pending().participants
         return APIAnswer(200, ["items": .list(participants.map(view))])
     }
 
@@ -53,10 +53,10 @@ enum ErasureParticipantRoutes {
             throw Problem.forbidden("A participant needs a token for all divisions, because erasures span them")
         }
         // Participants repeat their registration, which changes nothing.
-        if try await !services.system.erasures.perform(.pending).participants.contains(where: { $0.id == id }) {
+        if try await !services.system.erasures.pending().participants.contains(where: { $0.id == id }) {
             try await services.auditAttempt("erasureParticipant", "registrationRequested", id: id, by: request)
         }
-        let reply = try await services.system.erasures.perform(.register(id, owner: owner))
+        let reply = try await services.system.erasures.register(id, owner: owner)
         guard let participant = reply.participants.first else {
             throw Problem.conflict("There can be at most \(ErasureParticipant.limit) erasure participants")
         }
@@ -67,7 +67,7 @@ enum ErasureParticipantRoutes {
     private static func unregister(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = try id(request, services)
         try await services.auditAttempt("erasureParticipant", "removalRequested", id: id, by: request)
-        guard let removed = try await services.system.erasures.perform(.unregister(id)).participants.first else {
+        guard let removed = try await services.system.erasures.unregister(id) else {
             throw missing(id)
         }
         services.logger.notice(
@@ -84,7 +84,7 @@ enum ErasureParticipantRoutes {
         guard let number = request.body["erasure"]?.text.flatMap(Erasure.number(named:)) else {
             throw Problem.invalid("/erasure", "must be the id of an erasure, such as erasure-1")
         }
-        let reply = try await services.system.erasures.perform(.confirm(number, participant: id, owner: owner))
+        let reply = try await services.system.erasures.confirm(number, participant: id, owner: owner)
         guard let participant = reply.participants.first else { throw missing(id) }
         guard participant.owner == owner else {
             throw Problem.forbidden("Only the subject that registered '\(id)' can confirm for it")

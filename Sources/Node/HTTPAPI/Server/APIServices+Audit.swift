@@ -18,7 +18,7 @@ extension APIServices {
     /// Writes or deletes a configuration document. Its audit entry is committed with it.
     /// - Parameter expected: the version to replace; nil replaces any.
     func change(_ what: CentreChange.What, expected: UInt64?, by request: APIRequest) async throws -> CentreReply {
-        try await system.centre.perform(.put(what, expected: expected, by: author(of: request), in: node.format))
+        try await system.centre.put(what, expected: expected, by: author(of: request))
     }
 
     /// Waits briefly until this node routes by a version of the configuration.

@@ -26,7 +26,7 @@ final class AccessLog: Sendable {
             let note = Note(customer: customer, who: request.principal.subject, deed: deed)
             if isReading(deed), let last = noted.withLock({ $0[note] }), now - last < Self.quiet { continue }
             let entry = AuditEntry("customer.\(deed.rawValue)", by: note.who, on: services.node.id, at: now)
-            _ = try await services.system.audit(of: customer).perform(.note(entry))
+            try await services.system.audit(of: customer).recordAccess(entry)
             noted.withLock { noted in
                 if noted.count >= Self.limit { noted = noted.filter { now - $0.value < Self.quiet } }
                 if noted.count >= Self.limit { noted = [:] }

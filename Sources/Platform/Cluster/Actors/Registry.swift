@@ -1,7 +1,7 @@
 public import Distributed
 internal import Primitives
 
-/// The typed face of the registry of the cluster: who belongs to it, which shard is where, and what is being changed.
+/// The cluster's registry: members, shard placement and operations in progress.
 public distributed actor Registry {
     public typealias ActorSystem = TandemSystem
 
