@@ -110,9 +110,12 @@ struct Centre: Sendable {
 
     /// Moves the test clock of every node forward. The timers that became due have fired when it returns.
     func advance(seconds: Double) async throws {
-        for server in servers {
-            try await Centre(servers: [server], tokens: tokens)
-                .get("admin", "POST", "/cluster/test-clock", ["advanceSeconds": .number(seconds)])
+        // The round of zero registers the agents' open streams with the current leaders.
+        for step in [0, seconds] {
+            for server in servers {
+                try await Centre(servers: [server], tokens: tokens)
+                    .get("admin", "POST", "/cluster/test-clock", ["advanceSeconds": .number(step)])
+            }
         }
     }
 

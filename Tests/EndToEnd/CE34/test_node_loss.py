@@ -1,9 +1,26 @@
 """CE34, messaging: a thread outlives the node that holds it."""
 
 from support.fixtures import own_stack
-from support.shards import leader_of
+from support.shards import leader_of, move_leader
 
 stack = own_stack(nodes=3, test_clock=True)
+
+
+def test_an_agent_keeps_an_offer_and_stays_on_queue_when_the_clock_jumps_after_a_change_of_leader(stack, centre):
+    queue = centre.queue()
+    ann = centre.agent("Ann Lee", queue)
+    centre.connect(ann)
+    ann.go_on_queue()
+    conversation = centre.visitor(centre.deployment(queue)).say("Hello")
+    centre.wait_for_state(conversation, "alerting")
+
+    for _ in range(2):
+        follower = min(stack.node_urls.keys() - {leader_of(stack, ann.id, "agent")})
+        move_leader(stack, ann.id, follower, "agent")
+        stack.advance(minutes=1)
+
+    assert centre.admin.get(f"/agents/{ann.id}")["onQueue"]
+    assert centre.offers_made(conversation) == [(ann.id, "alerting")]
 
 
 def test_CE34_check_15_thread_last_agent_and_timer_survive_the_loss_of_their_node(

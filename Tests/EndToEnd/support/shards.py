@@ -1,4 +1,4 @@
-"""Finds and moves the leader of a conversation's shard."""
+"""Finds and moves the leader of the shard of a conversation, or of an entity of another `kind`."""
 
 from support.stack import Stack
 from support.waiting import until
@@ -16,13 +16,13 @@ def _stable_hash(text: str) -> int:
     return value ^ value >> 33
 
 
-def shard_of(stack: Stack, conversation: str) -> int:
+def shard_of(stack: Stack, key: str, kind: str = "conversation") -> int:
     count = len(stack.admin.get("/cluster/shards")["items"])
-    return _stable_hash(f"conversation/{conversation}") * count >> 64
+    return _stable_hash(f"{kind}/{key}") * count >> 64
 
 
-def leader_of(stack: Stack, conversation: str) -> str:
-    shard = shard_of(stack, conversation)
+def leader_of(stack: Stack, key: str, kind: str = "conversation") -> str:
+    shard = shard_of(stack, key, kind)
 
     def read() -> str | None:
         items = stack.admin.get("/cluster/shards")["items"]
@@ -31,11 +31,11 @@ def leader_of(stack: Stack, conversation: str) -> str:
     return until(read, f"a leader of shard {shard}")
 
 
-def move_leader(stack: Stack, conversation: str, node: str) -> None:
+def move_leader(stack: Stack, key: str, node: str, kind: str = "conversation") -> None:
     def has_moved() -> bool:
-        if leader_of(stack, conversation) == node:
+        if leader_of(stack, key, kind) == node:
             return True
-        stack.admin.request("POST", f"/cluster/shards/{shard_of(stack, conversation)}/transfer-leader", {"to": node})
+        stack.admin.request("POST", f"/cluster/shards/{shard_of(stack, key, kind)}/transfer-leader", {"to": node})
         return False
 
-    until(has_moved, f"{node} to lead the shard of {conversation}")
+    until(has_moved, f"{node} to lead the shard of {key}")

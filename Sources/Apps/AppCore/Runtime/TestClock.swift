@@ -55,6 +55,12 @@ struct TestClock: Sendable {
             }
         }
         guard let highest = reached.map(\.offset).max() else { return false }
+        if seconds > 0 {
+            // Before any clock moves, every shard needs a leader that knows the agents' open streams on all nodes.
+            for (node, _) in reached {
+                _ = try? await node.post(Self.path, ClockAdvance(advanceSeconds: 0), as: Empty.self)
+            }
+        }
         let target = max(highest, services.clock.offsetSeconds) + seconds
         // This clock moves first, so that the tokens signed from now on are valid at the nodes' new time.
         services.clock.move(toOffset: target)

@@ -22,7 +22,12 @@ struct AgentSession: Sendable {
 
     /// Said when it opens and with each heartbeat: what is lost of it, the next one says again.
     func say() {
-        Task { try? await services.system.agent(agent).renewSession(number) }
+        Task { try? await register() }
+    }
+
+    /// Returns when the leader of the agent's shard knows this session.
+    func register() async throws {
+        _ = try await services.system.agent(agent).renewSession(number)
     }
 
     /// The desktop has closed it. A node that stops closes streams too, but its desktops go on at another one.

@@ -7,6 +7,7 @@ final class EventFeeds: Sendable {
 
     private struct State {
         var feeds: [UInt64: EventFeed] = [:]
+        var sessions: [UInt64: AgentSession] = [:]
         var next: UInt64 = 1
         var isStopped = false
     }
@@ -23,7 +24,17 @@ final class EventFeeds: Sendable {
         }
     }
 
-    func remove(_ number: UInt64) { state.withLock { _ = $0.feeds.removeValue(forKey: number) } }
+    /// Records that a stream is an agent's session, until the stream is removed.
+    func attach(_ session: AgentSession, to number: UInt64) { state.withLock { $0.sessions[number] = session } }
+
+    func remove(_ number: UInt64) {
+        state.withLock { state in
+            state.feeds[number] = nil
+            state.sessions[number] = nil
+        }
+    }
+
+    var sessions: [AgentSession] { state.withLock { Array($0.sessions.values) } }
 
     /// From then on streams end because the node does.
     var isStopped: Bool { state.withLock { $0.isStopped } }

@@ -55,6 +55,7 @@ enum EventRoutes {
         let stream = await withTaskExecutorPreference(globalConcurrentExecutor) { [after] in
             await EventStream(sight: sight, after: after, feed: feed, services: services)
         }
+        if let session = stream.session { services.feeds.attach(session, to: number) }
         let hub = services.node.events
         let leave: @Sendable () -> Void = {
             hub.stopReading(stream.reader)

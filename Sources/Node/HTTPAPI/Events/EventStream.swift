@@ -17,7 +17,7 @@ struct EventStream: Sendable {
     private let startsWithGap: Bool
     private let feed: EventFeed
     private let services: APIServices
-    private let session: AgentSession?
+    let session: AgentSession?
 
     /// Begins to collect in `feed` what happens.
     init(sight: EventSight, after: EventPosition?, feed: EventFeed, services: APIServices) async {

@@ -49,6 +49,7 @@ struct TestClockRoutes {
         try await clock.exclusively {
             if try clock.hasApplied(key) { return }
             let offset = try offset(request.body)
+            if offset == clock.offsetSeconds { return try clock.set(offsetSeconds: offset, key: key) }
             let agents = try await services.rules().agents.keys
             try await services.node.withTimersPaused {
                 try clock.set(offsetSeconds: offset, key: key)
@@ -58,7 +59,7 @@ struct TestClockRoutes {
                 }
             }
         }
-        try await Self.awaitEffects(services)
+        try await Self.settle(services)
         return answer
     }
 
@@ -92,8 +93,11 @@ struct TestClockRoutes {
         try await services.system.agent(id).closeSession(session)
     }
 
-    /// Waits until the messages that the timers sent have been processed, through an election if need be.
-    private static func awaitEffects(_ services: APIServices) async throws {
+    /// Registers this node's sessions and waits until pending messages are processed, through an election if need be.
+    ///
+    /// Sessions are not replicated. A new leader would learn of them only at their next heartbeat, and a jump before that
+    /// would disconnect their agents.
+    private static func settle(_ services: APIServices) async throws {
         let end = ContinuousClock.now + timeout
         func wait() async throws {
             guard ContinuousClock.now < end else {
@@ -103,7 +107,10 @@ struct TestClockRoutes {
             try await Task.sleep(for: pause)
         }
         while true {
-            do { return try await services.node.awaitDelivery(hops: hops, pause: wait) } catch is CallError {
+            do {
+                for session in services.feeds.sessions { try await session.register() }
+                return try await services.node.awaitDelivery(hops: hops, pause: wait)
+            } catch is CallError {
                 try await wait()
             }
         }
