@@ -192,7 +192,7 @@ import Testing
     @Test func `a server that does not answer costs the time limit and its connection`() async throws {
         let server = try await ScriptedServer.start(on: group) { _ in [.send("HTTP/1.1 200 OK\r\nContent-Le")] }
         await #expect(throws: APIClientError.timedOut) {
-            try await client(server, timeout: .seconds(2)).send("GET", "/")
+            try await client(server, timeout: .seconds(5)).send("GET", "/")
         }
         #expect(try await eventually { server.openConnections == 0 })
     }

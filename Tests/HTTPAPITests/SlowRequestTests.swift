@@ -5,13 +5,16 @@ import Testing
 
 /// Clients that hold a connection without ever asking anything whole.
 @Suite struct SlowRequestTests {
+    /// Complete requests must be answered within it, even while other tests occupy all cores.
+    private static let limit = TimeAmount.seconds(4)
+
     @Test(
         .timeLimit(.minutes(5)),
         arguments: [
             "GET /livez HTT", "POST /api/v1/conversations HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{",
         ])
     func `whoever sends a byte now and then loses the connection`(beginning: String) async throws {
-        try await TestServer.run(requestLimit: .milliseconds(400)) { server in
+        try await TestServer.run(requestLimit: Self.limit) { server in
             let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
                 .connect(host: "127.0.0.1", port: server.port).get()
             try await client.writeAndFlush(ByteBuffer(string: beginning))
@@ -25,10 +28,11 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(5))) func `a connection that is asked again and again stays`() async throws {
-        try await TestServer.run(requestLimit: .milliseconds(400)) { server in
+        try await TestServer.run(requestLimit: Self.limit) { server in
             let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
                 .connect(host: "127.0.0.1", port: server.port).get()
-            for _ in 0..<20 {
+            // In all, longer than the limit.
+            for _ in 0..<100 {
                 try await client.writeAndFlush(ByteBuffer(string: "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n"))
                 try await Task.sleep(for: .milliseconds(50))
             }

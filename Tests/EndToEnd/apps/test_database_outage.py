@@ -63,7 +63,7 @@ def test_agents_keep_working_and_the_widget_recovers(stack, centre, apps, postgr
     chat.visitor.api.post("/widget/messages", during)
     assert chat.visitor.texts() == ["Hello", "I am still here", "Sent during the outage"]
     assert chat.add_note("All is well")["text"] == "All is well"
-    assert {"type": "messages"} in visitor_socket.frames
+    visitor_socket.expect("messages")
     assert PASSWORD not in apps.log.read_text()
 
 

@@ -10,6 +10,7 @@ from typing import Any, Self
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Error, Page, expect, sync_playwright
 
+from support.relay import Relay
 from support.site import Site
 from support.users import COOKIE, User
 from support.waiting import TIMEOUT_SECONDS
@@ -57,13 +58,17 @@ class People:
         self._url = url
         self._site = site
         self._contexts: list[BrowserContext] = []
+        # Gives these visitors a source address, and so rate limits, that the visitors of other tests do not share.
+        self._relay = Relay(int(url.rpartition(":")[2]))
 
     def __enter__(self) -> Self:
+        self._relay.restore()
         return self
 
     def __exit__(self, *_: object) -> None:
         for context in self._contexts:
             context.close()
+        self._relay.cut()
 
     def anonymous(self, **options: Any) -> Page:
         """Returns a blank page of a new person. Relative URLs lead to the applications."""
@@ -91,7 +96,7 @@ class People:
     def visitor(self, deployment: str, via: str | None = None, **options: Any) -> Page:
         """Returns a page of the test's site with the widget. `via` is another address of the applications."""
         page = self.anonymous(**options)
-        page.goto(self._site.add_page(via or self._url, deployment))
+        page.goto(self._site.add_page(via or self._relay.url, deployment))
         return page
 
     def save_screenshots(self, folder: Path) -> list[Path]:
