@@ -40,9 +40,17 @@ def pytest(name: str, *arguments: str) -> Step:
     return Step(name, [".build/venv/bin/pytest", "--verbose", *arguments], report_option="--junitxml")
 
 
-def all_acceptance(skip: Sequence[str] = ()) -> list[Step]:
+def end_to_end(name: str, markers: str) -> Step:
+    """Runs the tests that match a marker expression, or all if it is empty, in two workers with stacks of their own.
+
+    A module stays in one worker. Modules keep their order, which starts the long acceptance checks first.
+    """
+    return pytest(name, "Tests/EndToEnd", "-m", markers, "-n", "2", "--dist", "loadfile", "--no-loadscope-reorder")
+
+
+def all_acceptance(with_slow: bool = True) -> list[Step]:
     return [
         swift_tests("Acceptance in Swift, one node", ACCEPTANCE, skip=[CLUSTER_ACCEPTANCE]),
-        swift_tests("Acceptance in Swift, several nodes", CLUSTER_ACCEPTANCE, skip),
-        pytest("End-to-end tests", "Tests/EndToEnd"),
+        swift_tests("Acceptance in Swift, several nodes", CLUSTER_ACCEPTANCE, [] if with_slow else [ARCHIVE_REPAIR]),
+        end_to_end("End-to-end tests", "" if with_slow else "not slow"),
     ]

@@ -6,6 +6,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
+import pytest
 from playwright.sync_api import expect
 
 from support.browser_chat import connect_chat
@@ -82,6 +83,7 @@ def test_a_chat_continues_when_its_node_and_then_the_applications_are_killed(sta
     assert centre.offers_made(chat.id) == [(chat.agent.id, "connected")]
 
 
+@pytest.mark.slow
 def test_a_chat_continues_while_a_node_hangs(stack, centre):
     """A stopped process keeps its connections open and accepts new ones, so only time limits can notice it."""
     chat = centre.chat()

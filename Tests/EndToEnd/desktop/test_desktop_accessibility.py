@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from support.browser import PHONE, assert_accessible
 
 
-@pytest.mark.parametrize("theme", ["light", "dark"])
+@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.slow)])
 def test_the_desktop_is_accessible(open_desk, centre, theme):
     desk = open_desk(page_options={"color_scheme": theme}, wrapUpCodes=[centre.wrap_up_code("Solved")])
     centre.standard_response("Greeting", "Hello!", shortcut="hi")

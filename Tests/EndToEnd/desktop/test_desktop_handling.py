@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from support.waiting import until_equal
@@ -83,6 +84,7 @@ def test_a_consult_is_cancelled_then_talked_swapped_and_completed(desk, centre):
     until_equal(visitor.texts, ["Hello", "Bob will help you.", "Bob here."])
 
 
+@pytest.mark.slow
 def test_a_consulted_agent_can_leave(desk):
     bob = desk.colleague()
     desk.chat()
@@ -148,6 +150,7 @@ def test_the_default_code_can_be_corrected_after_the_time_has_run_out(open_desk,
     assert centre.conversation(conversation)["segments"][0]["wrapUpCode"] == codes[0]
 
 
+@pytest.mark.slow
 def test_a_customer_who_writes_again_during_wrap_up_is_answered_while_the_code_is_still_owed(open_desk, centre):
     code = centre.wrap_up_code("Solved")
     desk = open_desk(wrapUpCodes=[code], afterContactWork={"kind": "mandatory"})

@@ -3,6 +3,7 @@
 import base64
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from support.waiting import until, until_equal
@@ -22,6 +23,7 @@ def wait_for_requests(page, requests, count):
     until(lambda: page.title() and len(requests) >= count, f"{count} requests")
 
 
+@pytest.mark.slow
 def test_several_conversations_keep_their_unread_counts_and_drafts_across_a_reload(desk):
     zoe, first = desk.chat("First question")
     desk.ui.composer.fill("Half a reply to Zoe")
@@ -66,6 +68,7 @@ def test_typing_and_read_marks_travel_both_ways(desk):
     expect(desk.ui.typing).to_have_text("Zoe Park is typing…")
 
 
+@pytest.mark.slow
 def test_older_history_loads_on_request(desk, centre):
     _, conversation = desk.chat("1")
     texts = [str(number) for number in range(1, 56)]

@@ -5,6 +5,7 @@ import signal
 import subprocess
 
 import psutil
+import pytest
 
 from support.fixtures import own_stack
 from support.ports import reserve_port
@@ -72,6 +73,7 @@ def test_a_killed_supervisor_leaves_no_process_and_changes_survive(stack):
     assert stack.admin.get("/skills/orders")["name"] == "Parcels"
 
 
+@pytest.mark.slow
 def test_lost_logins_are_replaced_after_an_interrupt(stack):
     file = stack.directory / "logins.json"
     before = json.loads(file.read_text())

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from support.api import Api
@@ -114,6 +115,7 @@ def test_a_draft_survives_a_lost_connection_and_an_ended_session(stack, centre, 
     assert centre.admin.get(f"/standard-responses/{centre.id('Thanks')}")["text"] == "Thank you for waiting."
 
 
+@pytest.mark.slow
 def test_the_components_work_by_keyboard_and_pass_axe_in_both_themes(centre, people):
     page = people.signed_in(centre.user("Ada Novak", ["admin"]), "/gallery")
     menu_button = page.get_by_role("button", name="Open menu")
