@@ -11,26 +11,12 @@ struct EntityWatch: Sendable {
     /// When a change is looked for without word of it.
     private static let firstLook = Duration.milliseconds(50)
 
-    private let hub: EventHub
-    private let reader: UInt64
-    /// One word stands for all that came since the last look.
-    private let words: AsyncStream<Void>
-    private let tell: AsyncStream<Void>.Continuation
+    private let signal: EventSignal
 
     /// Begins to listen: nothing that is noticed from here on is missed.
     init(_ entity: EntityID, _ services: APIServices) {
-        let (words, tell) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let shard = services.node.settings.map.shard(of: entity)
-        hub = services.node.events
-        reader = hub.read([shard], after: nil) { item in
-            switch item {
-            case .batch(let batch, _): if batch.notices.contains(where: { $0.entity == entity }) { tell.yield() }
-            case .reset: tell.yield()
-            }
-            return true
-        }
-        self.words = words
-        self.tell = tell
+        signal = EventSignal(services.node.events, shards: [shard]) { $0.entity == entity }
     }
 
     /// Waits for the next word, or a while that doubles each time.
@@ -40,19 +26,10 @@ struct EntityWatch: Sendable {
         let passed = ContinuousClock.now - began
         guard passed < Self.patience else { return false }
         let limit = min(max(Self.firstLook, passed), Self.patience - passed)
-        let alarm = Task { [tell] in
-            do { try await Task.sleep(for: limit) } catch { return }
-            tell.yield()
-        }
-        defer { alarm.cancel() }
-        var iterator = words.makeAsyncIterator()
-        await iterator.next()
+        await signal.wait(atMost: limit)
         try Task.checkCancellation()
         return true
     }
 
-    func end() {
-        hub.stopReading(reader)
-        tell.finish()
-    }
+    func end() { signal.end() }
 }

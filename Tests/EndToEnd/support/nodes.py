@@ -1,0 +1,78 @@
+"""A cluster without the applications, whose nodes the test starts and kills itself."""
+
+import json
+import shutil
+import signal
+import subprocess
+from typing import Self
+
+from support.api import Api, is_ready
+from support.ports import reserve_port
+from support.processes import Child, program, temporary_folder
+from support.tokens import sign_token
+from support.waiting import until
+
+
+class Nodes:
+    """Runs while it is entered as a context manager. `data` holds settings of the nodes' `data` section."""
+
+    def __init__(self, count: int, shards: int, test_clock: bool = False, **data: int) -> None:
+        self.directory = temporary_folder()
+        self.names = [f"n{number}" for number in range(1, count + 1)]
+        self.apis: dict[str, Api] = {}
+        self._options = ["--test-clock"] * test_clock
+        self._children: dict[str, Child] = {}
+        links = {name: {"host": "127.0.0.1", "port": reserve_port()} for name in self.names}
+        self.tandemctl("certs", "init", "--dir", ".", "--cluster", "dev")
+        for name in self.names:
+            self.tandemctl("certs", "issue", "--dir", ".", "--node", name, "--host", "127.0.0.1")
+            port = reserve_port()
+            settings = {
+                "cluster": "dev",
+                "node": name,
+                "listen": links[name],
+                "http": {"host": "127.0.0.1", "port": port},
+                "peers": [{"node": peer, **link} for peer, link in links.items()],
+                "tls": {"authority": "authority.pem", "certificate": f"{name}.pem", "key": f"{name}.key"},
+                "tokens": {"jwks": "jwks.json", "developmentKey": "tokens.key"},
+                "data": {"directory": name, **data},
+                "shards": {"count": shards},
+                "loops": 1,
+            }
+            (self.directory / f"{name}.yaml").write_text(json.dumps(settings))
+            self.apis[name] = Api(f"http://127.0.0.1:{port}", sign_token(self.directory, "test", ["admin"], ["*"]))
+
+    def __enter__(self) -> Self:
+        try:
+            self.start(*self.names)
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for child in self._children.values():
+            child.stop(signal.SIGKILL)
+        shutil.rmtree(self.directory)
+
+    def start(self, *names: str) -> None:
+        for name in names:
+            command = [program("tandem-node"), "--config", f"{name}.yaml", *self._options]
+            self._children[name] = Child(command, self.directory / f"{name}.log", self.directory)
+
+        def are_ready() -> bool:
+            for child in self._children.values():
+                child.check_running()
+            return all(is_ready(self.apis[name].url) for name in names)
+
+        until(are_ready, f"{names} to be ready")
+
+    def kill(self, *names: str) -> None:
+        for name in names:
+            self._children[name].check_running()
+            self._children.pop(name).stop(signal.SIGKILL)
+
+    def tandemctl(self, *arguments: str) -> str:
+        done = subprocess.run([program("tandemctl"), *arguments], cwd=self.directory, capture_output=True, text=True)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
