@@ -8,7 +8,7 @@ package protocol FeedConsumer: Sendable {
     /// The pause after a batch that was not full. Events collect meanwhile and share one transaction.
     var batchInterval: Duration { get }
 
-    /// Runs each time this instance starts or resumes consuming.
+    /// Runs when this instance first becomes the consumer.
     func prepare() async throws
     /// Catches up without the feed: on the first start, and after the stored position has expired. It must be safe to repeat.
     /// The new position is taken before this call, so later events can describe changes that it has already seen.

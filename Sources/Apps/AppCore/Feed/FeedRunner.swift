@@ -27,6 +27,7 @@ final class FeedRunner: Sendable {
     private let cluster: TandemClient
     /// One connection outside the pool: it holds the lock, and requests never wait for it.
     private let database: Database
+    private let isPrepared = Atomic(false)
     private let statistics = Mutex(Statistics())
 
     init(_ consumer: any FeedConsumer, _ services: Services) {
@@ -55,7 +56,8 @@ final class FeedRunner: Sendable {
     /// Returns when another instance holds the lock.
     private func consume() async throws {
         guard try await claim().isHeld else { return }
-        try await consumer.prepare()
+        if !isPrepared.load(ordering: .relaxed) { try await consumer.prepare() }
+        isPrepared.store(true, ordering: .relaxed)
         while case (true, let stored) = try await claim() {
             guard let stored, let page = try await read(after: stored) else {
                 try await resynchronize(replacing: stored)
