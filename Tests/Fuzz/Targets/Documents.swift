@@ -2,6 +2,7 @@ import JSONDocuments
 import NodeIO
 import OperatorCommands
 import Primitives
+import Routing
 import RuleDocuments
 
 /// Bodies of requests, and files that operators write.
@@ -10,7 +11,7 @@ enum Documents {
         try expectStable("JSON", bytes) { try JSONParser.parse($0).encoded }
         guard let value = try? JSONParser.parse(bytes) else { return }
         _ = Schema.utilization.problems(of: value)
-        _ = RuleReading.routing(value) { _, _ in }
+        _ = RuleReading.routing(value, over: RoutingRules()) { _, _ in }
         _ = RuleReading.utilization(value)
         _ = RuleReading.preferredAgents(value)
     }
