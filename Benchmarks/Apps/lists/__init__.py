@@ -1,55 +1,57 @@
 """How filtered lists and a node's memory grow with the number of ended conversations.
 
 One node holds 20 waiting emails and 20 open work items. Chats are created and abandoned until a tenth of ENDED
-(200,000) have ended, and then until all have. At both sizes, each list is requested 31 times from the idle node.
+(200,000) have ended, and then until all have. At both sizes, each list is requested 101 times from the idle node.
+
+The node evicts conversations as they end. It has SHARDS (8) shards, so that their fixed-size buffers fill early and
+hardly count as growth. The load stops after five minutes; the first figure shows how many conversations are missing.
 """
 
 import asyncio
 import statistics
 import time
-from collections.abc import Iterator
+from datetime import UTC, datetime
 
-import aiohttp
+import httpx
+import psutil
 
 from figures import Figure, progress, setting
+from lists.load import end_conversations
 from support.api import Api
-from support.stack import Stack
+from support.nodes import Nodes
+from support.tokens import sign_token
+from support.waiting import until
 
-CLIENTS = 64
 OPEN = 20
-REQUESTS = 31
-# Idle conversations shrink to their encoded state within ten seconds.
-IDLE_SECONDS = 12
+REQUESTS = 101
+LOAD_SECONDS = 300
 # Each list, with the number of items on its first page.
 LISTS = {
     "/conversations?state=waiting": 2 * OPEN,
     "/conversations?state=ended": 50,
     "/conversations?queue=backlog": 2 * OPEN,
     "/conversations?agent=ann": 0,
-    "/conversations?externalId=mail-1": 1,
+    "/conversations?externalId=chat-1": 1,
+    "/conversations?from={soon}": 0,
     "/workitems": OPEN,
 }
 
 
-async def end_conversations(url: str, token: str, count: int) -> None:
-    async def client(session: aiohttp.ClientSession, work: Iterator[int]) -> None:
-        for _ in work:
-            async with session.post("/api/v1/conversations", json={"mediaType": "chat", "queue": "chat"}) as response:
-                created = await response.json()
-            async with session.post(f"/api/v1/conversations/{created['id']}/abandon") as response:
-                await response.read()
+def metric(node: Api, name: str) -> float:
+    lines = httpx.get(f"{node.url}/metrics", trust_env=False).text.splitlines()
+    return next(float(line.split()[1]) for line in lines if line.startswith(f"{name} "))
 
-    work = iter(range(count))
-    headers = {"Authorization": f"Bearer {token}"}
-    async with aiohttp.ClientSession(url, headers=headers, raise_for_status=True) as session:
-        await asyncio.gather(*(client(session, work) for _ in range(CLIENTS)))
+
+def wait_until_evicted(node: Api, count: int) -> None:
+    until(lambda: metric(node, "tandem_history_conversations") == count, f"{count} evictions", seconds=30)
 
 
 def median_milliseconds(node: Api, path: str) -> float:
+    target = path.format(soon=f"{datetime.fromtimestamp(time.time() + 1, UTC):%Y-%m-%dT%H:%M:%SZ}")
     times = []
     for _ in range(REQUESTS):
         start = time.perf_counter()
-        items = node.get(path)["items"]
+        items = node.call("GET", target)["items"]
         times.append(1000 * (time.perf_counter() - start))
         if len(items) != LISTS[path]:
             raise RuntimeError(f"{path} returned {len(items)} items instead of {LISTS[path]}")
@@ -66,20 +68,28 @@ def create_open_work(node: Api) -> None:
 
 def run() -> list[Figure]:
     total = setting("ENDED", 200_000)
-    steps = [total // 10, total - total // 10]
+    deadline = time.monotonic() + LOAD_SECONDS
+    ended = [0]
     times: list[dict[str, float]] = []
     memory: list[int] = []
-    with Stack() as stack, stack.without("apps"):
-        node = Api(stack.node_urls["n1"], stack.token("admin"))
+    with Nodes(1, shards=setting("SHARDS", 8), evictAfterSeconds=0) as nodes:
+        node = nodes.apis["n1"]
+        token = sign_token(nodes.directory, "load", ["integration"], ["*"])
         create_open_work(node)
-        for count in steps:
-            progress(f"Ending {count:,} conversations")
-            asyncio.run(end_conversations(node.url, stack.token("integration"), count))
-            time.sleep(IDLE_SECONDS)
+        for size in (total // 10, total):
+            progress(f"Ending conversations until there are {size:,}")
+            ended.append(ended[-1] + asyncio.run(end_conversations(node.url, token, range(ended[-1], size), deadline)))
+            wait_until_evicted(node, ended[-1])
             times.append({path: median_milliseconds(node, path) for path in LISTS})
-            memory.append(stack.process("n1").memory_info().rss)
-    figures = []
+            memory.append(psutil.Process(nodes.pid("n1")).memory_info().rss)
+        index_bytes = metric(node, "tandem_history_index_bytes")
+    figures = [Figure("not ended in time", total - ended[2], "conversations", target=0)]
     for path in LISTS:
         figures.append(Figure(path, times[1][path], "ms"))
         figures.append(Figure(f"{path}, growth", times[1][path] / times[0][path], "times", target=1.5))
-    return [*figures, Figure("memory per ended conversation", (memory[1] - memory[0]) / steps[1], "bytes", target=100)]
+    growth = (memory[1] - memory[0]) / (ended[2] - ended[1])
+    return [
+        *figures,
+        Figure("index per ended conversation", index_bytes / ended[2], "bytes", target=100),
+        Figure("resident memory per ended conversation", growth, "bytes", target=100),
+    ]
