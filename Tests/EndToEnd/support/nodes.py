@@ -67,6 +67,9 @@ class Nodes:
 
         until(are_ready, f"{names} to be ready")
 
+    def pid(self, name: str) -> int:
+        return self._children[name].pid
+
     def kill(self, *names: str) -> None:
         for name in names:
             self._children[name].check_running()
