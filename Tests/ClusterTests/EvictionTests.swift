@@ -170,5 +170,7 @@ import Testing
         #expect(numbers(of: ended) == [] && numbers(of: other) == [100])
         #expect(list(IndexQuery(.ended)) == [other.key])
         #expect(try shelf.flush().map(\.displayedParts) == [1..<2])
+        let events = try LoggedEntities.feedNotices(inLog: cluster.log(n1).records(of: shard))
+        #expect(events.map(\.name) == ["queue.deleted"] && events.map(\.entity) == [ended])
     }
 }

@@ -70,6 +70,7 @@ enum EventCatalogue {
         ("conversation.ended", "endReason", "The conversation ended."),
         ("conversation.reopened", "", "The customer wrote again in the thread."),
         ("conversation.erased", "", "The conversation's personal data was erased."),
+        ("conversation.deleted", "", "Its retention period is over. The event has no division."),
         ("erasure.conversationErased", "conversation", "An erasure covered this conversation."),
         ("erasure.purged", "erasure customers", "The cluster has removed the customers from its disks."),
     ]

@@ -17,7 +17,7 @@ extension ShardCore {
         guard let history = settings.history, overlay.moving.count < Self.batch.entities else { return }
         if history.evictAfter < ClusterNode.tick * Int64(Self.ticksBeforeRest) { refreshIndexes() }
         evict(endedBy: clock + history.evictAfter * -1, at: clock)
-        guard let retention = history.retention else { return }
+        guard let retention = history.retention, unwrittenCount(of: .feed) < Self.unwrittenFeedLimit else { return }
         for entity in state.history.stubs.entities(endedBefore: clock + retention * -1, limit: Self.batch.entities)
         where !overlay.moving.contains(entity) {
             append(.delete(entity), at: clock)
@@ -27,6 +27,9 @@ extension ShardCore {
     func append(_ change: HistoryChange, at clock: Instant) {
         var record = ShardRecord(time: now(clock))
         record.history = [change]
+        if case .delete(let entity) = change {
+            record.notices = [Notice("\(entity.kind).deleted", of: entity, at: record.time, [])]
+        }
         append(record, releases: [])
         hurry()
     }
