@@ -20,6 +20,9 @@ struct WebChatData: PersonalData {
         }
     }
 
+    /// Keeps the session, which may still be in use and expires by itself.
+    func expire(_ conversations: [String], in transaction: Transaction) {}
+
     func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
         let sessions = try await sessions(of: conversations, in: services.database)
         return [

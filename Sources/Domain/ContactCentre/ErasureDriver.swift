@@ -101,8 +101,13 @@ public struct ErasureDriver: Sendable {
             let isDone = try await erase(conversation, of: anonymous.contains(conversation) ? [id, nil] : [id])
             if !isDone { open.insert(conversation) }
         }
-        if open.isEmpty { try await customer.erase() }
-        return open
+        guard open.isEmpty else { return open }
+        // A conversation that was deleted or lost cannot report itself, but participants may still store its data.
+        for conversation in named.union(anonymous).sorted() where node.format >= .v24 {
+            if try await system.copy(of: conversation) == nil { try await system.erasures.reportMissing(conversation) }
+        }
+        try await customer.erase()
+        return []
     }
 
     /// Takes from a conversation what was written in it, and from the key store what opens it in backups.

@@ -149,7 +149,10 @@ def test_a_manager_of_one_division_sees_no_events_of_others(centre, other_centre
     manager = centre.user("Manager", [centre.create("roles", "Hooks", permissions=["webhooks.manage"])]).api
     assert manager.get(f"{receiver.subscribe()}/deliveries")["items"] == []
     for division in (None, other_centre.division):
-        refused(manager.request("GET", f"{receiver.subscribe(division=division)}/deliveries"), 404)
+        path = receiver.subscribe(division=division)
+        refused(manager.request("GET", path), 404)
+        refused(manager.request("GET", f"{path}/deliveries"), 404)
+        assert manager.get("/webhooks")["items"] == []
 
 
 def test_without_the_operators_consent_loopback_is_refused_when_saving_and_when_connecting(stack, receiver):

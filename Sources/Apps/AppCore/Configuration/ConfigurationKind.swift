@@ -36,12 +36,15 @@ package struct KindInfo: Sendable {
     let description: String
     let read: Permission
     let write: Permission
+    /// Whether users who are limited to some divisions may read the documents that have none.
+    let isShared: Bool
 
     package init(
-        path: String, title: String, singular: String, description: String, read: Permission, write: Permission
+        path: String, title: String, singular: String, description: String, read: Permission, write: Permission,
+        isShared: Bool = true
     ) {
         (self.path, self.title, self.singular, self.description) = (path, title, singular, description)
-        (self.read, self.write) = (read, write)
+        (self.read, self.write, self.isShared) = (read, write, isShared)
     }
 }
 

@@ -40,7 +40,7 @@ extension ConfigurationStore {
             """
             SELECT id, document FROM configuration
             WHERE kind = \(Kind.info.path) AND id > \(call.query["cursor"] ?? "") AND search_text ILIKE ALL(\(patterns))
-              AND (division IS NULL OR \(user.seesAllDivisions) OR division = ANY(\(user.divisions)))
+              AND ((division IS NULL AND \(Kind.info.isShared)) OR \(user.seesAllDivisions) OR division = ANY(\(user.divisions)))
             ORDER BY id LIMIT \(call.limit + 1)
             """)
         return try .page(rows, limit: call.limit) { view(try stored($0), id: try $0.get("id")) }
@@ -108,11 +108,9 @@ extension ConfigurationStore {
         let row = try await database.query(
             "SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(call["id"])"
         ).first
-        if let division: String = try row?.optional("division"), !user.seesAllDivisions,
-            !user.divisions.contains(division)
-        {
-            throw missing(call)
-        }
+        guard let row, !user.seesAllDivisions else { return row }
+        let division: String? = try row.optional("division")
+        guard division.map(user.divisions.contains) ?? Kind.info.isShared else { throw missing(call) }
         return row
     }
 

@@ -14,9 +14,15 @@ package enum ErasedConversations {
     }
 
     static func add(_ conversations: [String], in transaction: Transaction) async throws {
+        guard !conversations.isEmpty else { return }
         for conversation in conversations { try await lock(conversation, in: transaction) }
         try await transaction.query(
             "INSERT INTO erased_conversations SELECT unnest(\(conversations)::text[]) ON CONFLICT DO NOTHING")
+    }
+
+    /// Frees the ids of deleted conversations, which the same `externalId` would produce again.
+    static func remove(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM erased_conversations WHERE conversation = ANY(\(conversations))")
     }
 
     private static func lock(_ conversation: String, in transaction: Transaction) async throws {

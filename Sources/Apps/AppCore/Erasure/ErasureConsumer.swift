@@ -3,7 +3,8 @@ import TandemSDK
 
 /// Erases every feature's data of the conversations that the cluster has erased, and then confirms the erasure.
 ///
-/// Both events come from the cluster's list of erasures, so all conversations of an erasure precede its `purged` event.
+/// The feed orders events only within an entity. Confirmation therefore relies on the `erasure.*` events, and
+/// ``ErasedConversations`` on the conversation's own `erased` and `deleted`.
 struct ErasureConsumer: FeedConsumer {
     private struct ConversationErased: Decodable {
         let conversation: String
@@ -42,8 +43,16 @@ struct ErasureConsumer: FeedConsumer {
     func prepare() async throws { try await cluster.registerErasureParticipant(Self.participant) }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let erased = events.filter { $0.type == "com.tandem.erasure.conversationErased.v1" }
-        try await erase(erased.map { try $0.data(as: ConversationErased.self).conversation }, in: transaction)
+        func conversations(_ name: String) -> [String] {
+            events.filter { $0.type == "com.tandem.conversation.\(name).v1" }
+                .map { String($0.subject.trimmingPrefix("conversation/")) }
+        }
+        let reported = try events.filter { $0.type == "com.tandem.erasure.conversationErased.v1" }
+            .map { try $0.data(as: ConversationErased.self).conversation }
+        let erased = conversations("erased")
+        try await ErasedConversations.add(erased, in: transaction)
+        try await erase(erased + reported, in: transaction)
+        try await expire(conversations("deleted"), in: transaction)
         for event in events where event.type == "com.tandem.erasure.purged.v1" {
             try await confirm(event.data(as: Purged.self).erasure, in: transaction)
         }
@@ -59,7 +68,11 @@ struct ErasureConsumer: FeedConsumer {
                 page = try await database.query(feature.conversations(after: cursor, limit: Self.lookupLimit))
                     .map { try $0.get("conversation") }
                 let erased = try await erased(among: page)
-                if !erased.isEmpty { try await database.transaction { try await erase(erased, in: $0) } }
+                guard !erased.isEmpty else { continue }
+                try await database.transaction { transaction in
+                    try await ErasedConversations.add(erased, in: transaction)
+                    try await erase(erased, in: transaction)
+                }
             }
         }
         for erasure in unconfirmed { try await confirm(erasure, in: database) }
@@ -67,9 +80,15 @@ struct ErasureConsumer: FeedConsumer {
 
     private func erase(_ conversations: [String], in transaction: Transaction) async throws {
         guard !conversations.isEmpty else { return }
-        try await ErasedConversations.add(conversations, in: transaction)
         for feature in features { try await feature.erase(conversations, in: transaction) }
         try await services.jobs.delete(ofConversations: conversations, in: transaction)
+    }
+
+    private func expire(_ conversations: [String], in transaction: Transaction) async throws {
+        guard !conversations.isEmpty else { return }
+        for feature in features { try await feature.expire(conversations, in: transaction) }
+        try await services.jobs.delete(ofConversations: conversations, in: transaction)
+        try await ErasedConversations.remove(conversations, in: transaction)
     }
 
     /// Uses a job, so that the cluster receives the confirmation only after the deletions are committed.

@@ -42,6 +42,11 @@ public distributed actor Erasures: EntityActor {
         try await send(.wroteKeys(number)).last != nil
     }
 
+    /// Asks the participants to erase a conversation that the cluster no longer has.
+    public distributed func reportMissing(_ conversation: ConversationID) async throws {
+        _ = try await send(.conversationErased(conversation, division: ""))
+    }
+
     /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.
     public distributed func register(_ participant: String, owner: String) async throws -> ErasureReply {
         try await send(.register(participant, owner: owner))
