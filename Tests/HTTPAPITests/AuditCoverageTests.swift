@@ -65,7 +65,9 @@ import Testing
     }
 
     @Test func `every route that changes the configuration or the cluster is audited`() async throws {
-        try await TestServer.run(placing: { $0 = ShardMap(shardCount: 8, nodes: $0.nodes, format: .v23) }) { server in
+        var upgraded = ShardMap(shardCount: 8, nodes: [NodeID("n1")], format: .v23)
+        upgraded.change(NodeID("n1")) { $0.profile.formats = .ours }
+        try await TestServer.run(placing: { $0 = upgraded }) { server in
             var walk = Walk(server: server)
             try await Self.raiseFloor(&walk)
             try await Self.changeConfiguration(&walk)
@@ -82,9 +84,7 @@ import Testing
     private static func raiseFloor(_ walk: inout Walk) async throws {
         let admin = try walk.server.client("admin")
         let floor = "/api/v1/cluster/version-floor"
-        _ = try await SampleCentre.wait("the node has announced itself", admin, floor) {
-            $0["highestPossible"]?.integer ?? 0 >= 2
-        }
+        while try await admin.send("GET", "/api/v1/cluster/operations").status == 503 { await Task.yield() }
         try await admin.expect(201, "PUT /skills/early", ["name": "Early"])
         try await admin.expect(201, "POST /cluster/join-tokens", [:])
         try await admin.expect(200, "GET /cluster/backups")
