@@ -17,8 +17,9 @@ import Testing
         _ cluster: TestCluster, after position: FeedPosition?, limit: Int = 100, headsAge: Span = .zero
     ) -> Outcome {
         let (node, outcome) = (cluster.node(n1), Outcome())
+        let isOfCounter: @Sendable (Notice) -> Bool = { $0.entity.kind == Counter.kind }
         node.feedHeads(maximumAge: headsAge) { heads in
-            node.readFeed(after: position ?? node.feedStart, heads: heads, limit: limit, where: { _ in true }) { page in
+            node.readFeed(after: position ?? node.feedStart, heads: heads, limit: limit, where: isOfCounter) { page in
                 outcome.result.withLock { $0 = page }
             }
         }

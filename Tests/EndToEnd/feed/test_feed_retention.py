@@ -22,8 +22,8 @@ def test_events_survive_a_kill_until_their_retention_ends():
 
         def all_events():
             events = routing_events(read_feed(api, after=start)[0])
-            ended = sum(event["type"] == "com.tandem.conversation.ended.v1" for event in events)
-            return events if ended == CONVERSATIONS else None
+            last = sum(event["type"].endswith(("conversation.ended.v1", "queue.closed.v1")) for event in events)
+            return events if last == 2 * CONVERSATIONS else None
 
         def advance(hours):
             api.post("/cluster/test-clock", {"advanceSeconds": hours * 3600})
