@@ -8,6 +8,7 @@ export const adminArea: Area = {
   label: t("area"),
   shortLabel: t("areaShort"),
   icon,
-  allows: ({ permissions }) => permissions.some((permission) => permission.endsWith(".manage")),
+  allows: ({ permissions }) =>
+    permissions.some((permission) => permission.endsWith(".manage") || permission === "audit.read"),
   Page: AdminPage,
 };

@@ -87,6 +87,8 @@ export const t = defineTexts({
   "role.supervisor.hint": "Oversees queues and manages standard responses.",
   "role.admin": "Administrator",
   "role.admin.hint": "Manages users and configuration in all divisions.",
+  "role.rulesAuthor": "Rules author",
+  "role.rulesAuthor.hint": "Writes treatments through the API.",
   "role.reporting": "Reporting",
   "role.reporting.hint": "Reads statistics through the API.",
   "role.compliance": "Compliance",

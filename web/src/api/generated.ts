@@ -66,6 +66,8 @@ export type AlertSeconds = {
   workitem?: number | null;
 };
 
+export type ApplicationClock = { now: string; offsetSeconds: number };
+
 export type AppliedTreatment = { agentMessage?: string | null; id: string; message?: string | null };
 
 export type AssignedWork = {
@@ -94,21 +96,35 @@ export type AssumedHandleSeconds = {
 export type Attachment = { contentType: string; name: string; url: string };
 
 export type AuditEntry = {
+  address?: string | null;
   after?: AuditedState | null;
   agent?: string | null;
   asked?: AuditedState | null;
   before?: AuditedState | null;
+  change?: AuditedChange | null;
   conversation?: string | null;
   customer?: string | null;
   node: string;
   outcome?: "asked" | "done" | "refused" | "unknown" | null;
   reason?: string | null;
+  request?: string | null;
   time: string;
   what: string;
   who: string;
 };
 
 export type AuditEntryPage = { asOf: string; items: AuditEntry[]; nextCursor?: string | null };
+
+export type AuditedChange = {
+  action: string;
+  after?: unknown;
+  before?: unknown;
+  division?: string | null;
+  id: string;
+  kind: "agent" | "eventType" | "group" | "members" | "queue" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
+  truncated?: boolean | null;
+  version?: number | null;
+};
 
 export type AuditedState = { agent?: string | null; queue?: string | null; state?: string | null };
 
@@ -117,6 +133,7 @@ export type BackupKeys = { conversation?: string | null; customer?: string | nul
 export type BackupKeysPage = {
   asOf: string;
   cluster: string;
+  format: number;
   items: BackupKeys[];
   lastErasure?: number | null;
   nextCursor?: string | null;
@@ -126,11 +143,18 @@ export type BackupRecord = {
   content: string;
   conversation?: string | null;
   customer?: string | null;
+  format?: number | null;
   id: string;
   kind: "document" | "customer" | "journey" | "conversation" | "transcript";
 };
 
-export type BackupRecordPage = { asOf: string; cluster: string; items: BackupRecord[]; nextCursor?: string | null };
+export type BackupRecordPage = {
+  asOf: string;
+  cluster: string;
+  format: number;
+  items: BackupRecord[];
+  nextCursor?: string | null;
+};
 
 export type BasePriorities = {
   callback?: number | null;
@@ -224,6 +248,20 @@ export type CascadeStep = {
   dropSkills?: string[] | null;
   dropSupplementary?: boolean | null;
   lowerMinimumBy?: number | null;
+};
+
+export type ClockAdvance = { advanceSeconds: number };
+
+export type CloudEvent = {
+  data: unknown;
+  datacontenttype: string;
+  division?: string | null;
+  id: string;
+  source: string;
+  specversion: string;
+  subject: string;
+  time: string;
+  type: string;
 };
 
 export type Cluster = {
@@ -437,6 +475,8 @@ export type Customer = {
   segment?: string | null;
 };
 
+export type CustomerExport = { applications: Record<string, unknown[]>; isWhole: boolean; report: unknown };
+
 export type CustomerFacts = { abandonedContacts: number; pendingInteractions: number; repeatContacts: number };
 
 export type CustomerInput = {
@@ -484,17 +524,26 @@ export type DryRunInput = { dryRun?: boolean | null };
 
 export type Emergency = { action: ServiceLineAction; active: boolean };
 
+export type EmergencyStateInput = { active: boolean };
+
 export type EmptyInput = Record<string, never>;
 
 export type Erasure = {
+  awaiting?: string[] | null;
   createdAt: string;
   customers: string[];
   endedAt?: string | null;
   id: string;
   kind: "erasure";
   openConversations: number;
-  state: "erasing" | "purging" | "awaitingBackup" | "done";
+  state: "erasing" | "purging" | "awaitingApplications" | "awaitingBackup" | "done";
 };
+
+export type ErasureConfirmation = { erasure: string };
+
+export type ErasureParticipant = { id: string; owner: string; unconfirmed: string[] };
+
+export type ErasureParticipantList = { items: ErasureParticipant[] };
 
 export type EventType = { id: string; keepDays?: number | null; purpose: string };
 
@@ -532,6 +581,8 @@ export type Explanation = {
 };
 
 export type ExplanationList = { asOf: string; items: Explanation[] };
+
+export type FeedPage = { items: CloudEvent[]; next: string; unavailableShards?: number[] | null };
 
 export type FieldProblem = { detail: string; pointer: string };
 
@@ -822,7 +873,7 @@ export type PasswordChange = { currentPassword: string; newPassword: string };
 
 export type PermissionInfo = {
   id: string;
-  roles: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance")[];
+  roles: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[];
 };
 
 export type PermissionInfoList = { items: PermissionInfo[]; nextCursor?: string | null };
@@ -978,20 +1029,21 @@ export type RestoredRecord = {
   content: string;
   conversation?: string | null;
   customer?: string | null;
+  format?: number | null;
   id: string;
   keys?: string | null;
   kind: "document" | "customer" | "journey" | "conversation" | "transcript";
 };
 
 export type Role = {
-  clusterRoles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance")[] | null;
+  clusterRoles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[] | null;
   id: string;
   name: string;
   permissions?: string[] | null;
 };
 
 export type RoleInput = {
-  clusterRoles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance")[] | null;
+  clusterRoles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[] | null;
   id?: string | null;
   name: string;
   permissions?: string[] | null;
@@ -1103,7 +1155,7 @@ export type ServiceLineInput = {
 export type ServiceLinePage = { asOf: string; items: ServiceLine[]; nextCursor?: string | null };
 
 export type Session = {
-  clusterRoles: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance")[];
+  clusterRoles: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[];
   divisions: string[];
   now: string;
   permissions: string[];
@@ -1218,6 +1270,10 @@ export type StatisticsRow = {
 export type StoredFile = { contentType: string; id: string; name: string; size: number; url: string };
 
 export type TakeInput = { agent?: string | null; reason?: string | null };
+
+export type TestClock = { now: string; offsetSeconds: number };
+
+export type TestClockInput = { advanceSeconds?: number | null; offsetSeconds?: number | null };
 
 export type ThreadingHours = {
   chat?: number | null;
@@ -1437,6 +1493,64 @@ export type WebTopic = {
 
 export type WebTopicSkill = { maximumProficiency?: number | null; minimumProficiency?: number | null; skill: string };
 
+export type Webhook = {
+  backlogLimit?: number | null;
+  division?: string | null;
+  eventTypes: string[];
+  id: string;
+  name: string;
+  paused?: boolean | null;
+  retryHours?: number | null;
+  timeoutSeconds?: number | null;
+  url: string;
+};
+
+export type WebhookAttempt = {
+  error?: string | null;
+  milliseconds: number;
+  retryAfterSeconds?: number | null;
+  status?: number | null;
+  time: string;
+};
+
+export type WebhookDelivery = {
+  attempts: number;
+  body: string;
+  id: string;
+  lastAttempt?: WebhookAttempt | null;
+  messageId: string;
+  nextAttemptAt?: string | null;
+  queuedAt: string;
+  state: "pending" | "delivered" | "dead";
+  subject: string;
+  type: string;
+};
+
+export type WebhookDeliveryList = { items: WebhookDelivery[]; nextCursor?: string | null };
+
+export type WebhookInput = {
+  backlogLimit?: number | null;
+  division?: string | null;
+  eventTypes: string[];
+  id?: string | null;
+  name: string;
+  paused?: boolean | null;
+  retryHours?: number | null;
+  secret?: string | null;
+  timeoutSeconds?: number | null;
+  url: string;
+};
+
+export type WebhookList = { items: Webhook[]; nextCursor?: string | null };
+
+export type WebhookRedelivery = { queued: number };
+
+export type WebhookRedeliveryInput = { deliveries?: string[] | null };
+
+export type WebhookStatus = { dead: number; dropped: number; id: string; isGone: boolean; pending: number };
+
+export type WebhookTest = { attempt: WebhookAttempt; delivered: boolean; response: string };
+
 export type WidgetAttachment = { contentType: string; file?: string | null; name: string; url?: string | null };
 
 export type WidgetMessage = {
@@ -1556,10 +1670,14 @@ export type Routes = {
       request: {
         query?: {
           agent?: string;
+          changes?: "all" | "configuration" | "cluster";
           conversation?: string;
           cursor?: string;
           customer?: string;
+          division?: string;
           from?: string;
+          id?: string;
+          kind?: "agent" | "eventType" | "group" | "members" | "queue" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
           limit?: number;
           sort?: "id";
           to?: string;
@@ -1583,9 +1701,20 @@ export type Routes = {
     "/cluster/operations": { request: unknown; response: OperationList };
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
     "/cluster/shards": { request: { query?: { leader?: string; node?: string } }; response: ShardList };
+    "/cluster/test-clock": { request: unknown; response: TestClock };
     "/cluster/version-floor": { request: unknown; response: VersionFloor };
     "/configuration-changes": {
-      request: { query?: { cursor?: string; kind?: string; limit?: number } };
+      request: {
+        query?: {
+          cursor?: string;
+          from?: string;
+          id?: string;
+          kind?: string;
+          limit?: number;
+          to?: string;
+          user?: string;
+        };
+      };
       response: ConfigurationChangeList;
     };
     "/configuration-kinds": { request: unknown; response: ConfigurationKindList };
@@ -1652,6 +1781,7 @@ export type Routes = {
       response: CustomerPage;
     };
     "/customers/{id}": { request: { path: { id: string } }; response: Customer };
+    "/customers/{id}/export": { request: { path: { id: string } }; response: CustomerExport };
     "/customers/{id}/journey": {
       request: {
         path: { id: string };
@@ -1668,12 +1798,17 @@ export type Routes = {
       response: JourneyEventPage;
     };
     "/customers/{id}/report": { request: { path: { id: string } }; response: CustomerReport };
+    "/erasure-participants": { request: unknown; response: ErasureParticipantList };
     "/event-types": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: EventTypePage;
     };
     "/event-types/{id}": { request: { path: { id: string } }; response: EventType };
     "/events": { request: { query: { after?: string; topics: string } }; response: Blob };
+    "/feed": {
+      request: { query?: { after?: string; limit?: number; waitSeconds?: number } };
+      response: FeedPage;
+    };
     "/groups": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: GroupPage;
@@ -1759,6 +1894,23 @@ export type Routes = {
       response: WebDeploymentList;
     };
     "/web-deployments/{id}": { request: { path: { id: string } }; response: WebDeployment };
+    "/webhooks": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: WebhookList;
+    };
+    "/webhooks/{id}": { request: { path: { id: string } }; response: Webhook };
+    "/webhooks/{id}/dead-letters": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number } };
+      response: WebhookDeliveryList;
+    };
+    "/webhooks/{id}/deliveries": {
+      request: {
+        path: { id: string };
+        query?: { cursor?: string; limit?: number; state?: "pending" | "delivered" | "dead" };
+      };
+      response: WebhookDeliveryList;
+    };
+    "/webhooks/{id}/status": { request: { path: { id: string } }; response: WebhookStatus };
     "/widget/deployments/{id}": { request: { path: { id: string } }; response: WidgetSettings };
     "/widget/files/{id}": { request: { path: { id: string } }; response: Blob };
     "/widget/messages": { request: { query?: { after?: string } }; response: WidgetMessageList };
@@ -1804,6 +1956,7 @@ export type Routes = {
     "/cluster/rebalance": { request: { body: RebalanceInput }; response: PlacementPlan | Operation };
     "/cluster/shards/{n}/move": { request: { path: { n: string }; body: ShardMoveInput }; response: Operation };
     "/cluster/shards/{n}/transfer-leader": { request: { path: { n: string }; body: LeaderTransferInput }; response: ShardLeader };
+    "/cluster/test-clock": { request: { body: ClockAdvance }; response: ApplicationClock };
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
     "/conversations": { request: { body: ConversationInput }; response: Conversation };
     "/conversations/{id}/abandon": {
@@ -1854,6 +2007,7 @@ export type Routes = {
     "/customers/{id}/journey": { request: { path: { id: string }; body: JourneyEventInput }; response: JourneyEvent };
     "/customers/{id}/merge": { request: { path: { id: string }; body: MergeInput }; response: Customer };
     "/customers/{id}/unmerge": { request: { path: { id: string }; body: UnmergeInput }; response: Customer };
+    "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
     "/journey-events/batch": { request: { body: Blob }; response: Blob };
     "/offers/{id}/accept": { request: { path: { id: string }; body?: EmptyInput }; response: AcceptedOffer };
     "/offers/{id}/decline": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
@@ -1865,6 +2019,11 @@ export type Routes = {
     };
     "/session": { request: { body: Credentials }; response: Session };
     "/setup": { request: { body: FirstAdministrator }; response: Session };
+    "/webhooks/{id}/redeliver": {
+      request: { path: { id: string }; body: WebhookRedeliveryInput };
+      response: WebhookRedelivery;
+    };
+    "/webhooks/{id}/test": { request: { path: { id: string } }; response: WebhookTest };
     "/widget/deployments/{id}/sessions": { request: { path: { id: string }; body: VisitorDetails }; response: WidgetSession };
     "/widget/end": { request: unknown; response: undefined };
     "/widget/files": { request: { query: { name: string }; body: Blob }; response: StoredFile };
@@ -1887,6 +2046,7 @@ export type Routes = {
     "/agents/{id}/presence": { request: { path: { id: string }; body: PresenceInput }; response: Agent };
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
     "/conversations/{id}/read-marks": { request: { path: { id: string }; body: ReadMarkInput }; response: ReadMarks };
+    "/erasure-participants/{id}": { request: { path: { id: string }; body?: EmptyInput }; response: ErasureParticipant };
     "/event-types/{id}": { request: { path: { id: string }; body: EventTypeInput }; response: EventType };
     "/groups/{id}": { request: { path: { id: string }; body: GroupInput }; response: Group };
     "/queues/{id}": { request: { path: { id: string }; body: QueueInput }; response: Queue };
@@ -1898,6 +2058,7 @@ export type Routes = {
     "/roles/{id}": { request: { path: { id: string }; body: RoleInput }; response: Role };
     "/schedules/{id}": { request: { path: { id: string }; body: ScheduleInput }; response: Schedule };
     "/service-lines/{id}": { request: { path: { id: string }; body: ServiceLineInput }; response: ServiceLine };
+    "/service-lines/{id}/emergency": { request: { path: { id: string }; body: EmergencyStateInput }; response: ServiceLine };
     "/session/password": { request: { body: PasswordChange }; response: undefined };
     "/skills/{id}": { request: { path: { id: string }; body: SkillInput }; response: Skill };
     "/standard-responses/{id}": {
@@ -1908,6 +2069,7 @@ export type Routes = {
     "/users/{id}": { request: { path: { id: string }; body: UserInput }; response: User };
     "/utilization": { request: { body: Utilization }; response: Utilization };
     "/web-deployments/{id}": { request: { path: { id: string }; body: WebDeploymentInput }; response: WebDeployment };
+    "/webhooks/{id}": { request: { path: { id: string }; body: WebhookInput }; response: Webhook };
     "/widget/read-mark": { request: { body: WidgetReadMark }; response: undefined };
     "/wrap-up-codes/{id}": { request: { path: { id: string }; body: WrapUpCodeInput }; response: WrapUpCode };
   };
@@ -1923,6 +2085,7 @@ export type Routes = {
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/customers/{id}": { request: { path: { id: string } }; response: Erasure };
+    "/erasure-participants/{id}": { request: { path: { id: string } }; response: undefined };
     "/event-types/{id}": { request: { path: { id: string } }; response: undefined };
     "/groups/{id}": { request: { path: { id: string } }; response: undefined };
     "/queues/{id}": { request: { path: { id: string }; query?: { drainTo?: string } }; response: undefined };
@@ -1936,6 +2099,8 @@ export type Routes = {
     "/treatments/{id}": { request: { path: { id: string } }; response: undefined };
     "/users/{id}": { request: { path: { id: string } }; response: undefined };
     "/web-deployments/{id}": { request: { path: { id: string } }; response: undefined };
+    "/webhooks/{id}": { request: { path: { id: string } }; response: undefined };
+    "/webhooks/{id}/dead-letters": { request: { path: { id: string } }; response: undefined };
     "/wrap-up-codes/{id}": { request: { path: { id: string } }; response: undefined };
   };
 };

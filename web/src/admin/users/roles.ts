@@ -10,7 +10,7 @@ export interface RoleChoice {
   isAgent: boolean;
 }
 
-const builtIn = ["agent", "supervisor", "admin", "reporting", "compliance", "integration"] as const;
+const builtIn = ["agent", "supervisor", "admin", "rulesAuthor", "reporting", "compliance", "integration"] as const;
 
 /** Returns the built-in roles, then the custom ones. */
 export async function loadRoles(signal: AbortSignal): Promise<RoleChoice[]> {

@@ -23,7 +23,10 @@ export function DeliveryList({ id, filter }: { id: string; filter: Filter }) {
   const [cursors, setCursors] = useState<string[]>([]);
   const [opened, setOpened] = useState<WebhookDelivery>();
   const query = { limit: pageSize, cursor: cursors.at(-1), state: filter === "all" ? undefined : filter };
-  const page = usePolled((signal) => api.get("/webhooks/{id}/deliveries", { path: { id }, query, signal }), [id, query]);
+  const page = usePolled(
+    (signal) => api.get("/webhooks/{id}/deliveries", { path: { id }, query, signal }),
+    [id, query],
+  );
   const next = page.data?.nextCursor;
   const columns: Column<WebhookDelivery>[] = [
     {
