@@ -1,5 +1,6 @@
 """Turns declarations with `// wire:` annotations into checked descriptions of their binary layout."""
 
+import re
 from dataclasses import dataclass, field
 
 from codegen import encodings
@@ -84,7 +85,7 @@ def wire_type(declaration: Declaration) -> WireType:
     if not declaration.statement.code.endswith("{"):
         raise options.error("put each member on a line of its own")
     since = options.number("since")
-    label = (options.text("label") or declaration.name).strip('"')
+    label = (options.text("label") or re.sub(r"\.|(?<=[a-z])(?=[A-Z])", " ", declaration.name).lower()).strip('"')
     is_validated = options.flag("validated")
     options.finish()
     if since is None or since < OLDEST_FORMAT:

@@ -40,10 +40,10 @@ import Testing
     }
 
     @Test func `unknown fields and overlong lists are refused`() {
-        #expect(throws: WireError.unknownTag("added field of Grown.Settings", 2)) {
+        #expect(throws: WireError.unknownTag("added field of grown settings", 2)) {
             try Grown.Settings(decoding: [255, 255, 255, 255, 127, 4] + Self.settings.encoded)
         }
-        #expect(throws: WireError.unknownTag("added field of Grown.Command", 0)) {
+        #expect(throws: WireError.unknownTag("added field of grown command", 0)) {
             try Grown.Command(decoding: [254, 1, 2])
         }
         let long = Grown.Settings(name: "", version: 0, pauses: [.zero, .zero, .zero])

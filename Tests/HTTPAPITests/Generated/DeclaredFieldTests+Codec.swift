@@ -27,6 +27,6 @@ extension DeclaredFieldTests.Desk {
         self.name = try reader.readString()
         self.callback = try reader.read()
         self.hold = added.take(0) ? Span(microseconds: try reader.read(Int64.self)) : Span.seconds(30)
-        try added.finish("added field of DeclaredFieldTests.Desk")
+        try added.finish("added field of declared field tests desk")
     }
 }

@@ -30,7 +30,7 @@ extension Released.Command {
         switch try reader.read(UInt8.self) {
         case 1: self = .configure(try reader.readList(limit: 3), by: try reader.readOptional())
         case 2: self = .stop
-        case let tag: throw .unknownTag("Released.Command", Int(tag))
+        case let tag: throw .unknownTag("released command", Int(tag))
         }
     }
 }
@@ -72,7 +72,7 @@ extension Grown.Settings {
         self.version = try reader.read(UInt64.self)
         self.retries = added.take(0) ? Int(clamping: try reader.readVariable32()) : 3
         self.pauses = added.take(1) ? try reader.readElements(limit: 2) { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) } : []
-        try added.finish("added field of Grown.Settings")
+        try added.finish("added field of grown settings")
     }
 }
 
@@ -118,9 +118,9 @@ extension Grown.Command {
                 to: (try reader.readFlag() ? NodeID(try reader.readString()) : nil),
                 try reader.readBytes(),
                 offset: (try reader.readFlag() ? Int(clamping: try reader.readSigned()) : nil))
-        case let tag: throw .unknownTag("Grown.Command", Int(tag))
+        case let tag: throw .unknownTag("grown command", Int(tag))
         }
-        try added.finish("added field of Grown.Command")
+        try added.finish("added field of grown command")
     }
 }
 
@@ -142,7 +142,7 @@ extension Grown.Envelope {
         self.command = try reader.read()
         self.number = try reader.read(UInt32.self)
         self.urgency = added.take(0) ? try reader.read() : Grown.Urgency.normal
-        try added.finish("added field of Grown.Envelope")
+        try added.finish("added field of grown envelope")
     }
 }
 
@@ -156,7 +156,7 @@ extension Grown.Urgency {
         switch try reader.read(UInt8.self) {
         case 0: self = .normal
         case 7: self = .high
-        case let tag: throw .unknownTag("Grown.Urgency", Int(tag))
+        case let tag: throw .unknownTag("grown urgency", Int(tag))
         }
     }
 }

@@ -129,7 +129,7 @@ extension AgentCommand {
         case 13: self = .configure(try reader.read())
         case 14: self = .due
         case 15: self = .recovered(ShardID(try reader.read(UInt32.self)))
-        case let tag: throw .unknownTag("AgentCommand", Int(tag))
+        case let tag: throw .unknownTag("agent command", Int(tag))
         }
     }
 }
@@ -180,7 +180,7 @@ extension TicketStatus {
         case 0: self = .current
         case 1: self = .connected
         case 2: self = .free(try reader.read())
-        case let tag: throw .unknownTag("TicketStatus", Int(tag))
+        case let tag: throw .unknownTag("ticket status", Int(tag))
         }
     }
 }
@@ -207,7 +207,7 @@ extension AgentReply {
         case 2: self = .presenceNotAvailable
         case 3: self = .view(try reader.read())
         case 4: self = .figures(try reader.read())
-        case let tag: throw .unknownTag("AgentReply", Int(tag))
+        case let tag: throw .unknownTag("agent reply", Int(tag))
         }
     }
 }

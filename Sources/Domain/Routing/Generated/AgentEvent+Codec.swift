@@ -83,7 +83,7 @@ extension AgentEvent {
         case 12: self = .wrapUpRequested(try reader.read(), attempt: try reader.read(UInt32.self))
         case 11: self = .reachChanged(try reader.read())
         case 13: self = .directCall(try reader.readFlag())
-        case let tag: throw .unknownTag("AgentEvent", Int(tag))
+        case let tag: throw .unknownTag("agent event", Int(tag))
         }
     }
 }

@@ -42,7 +42,7 @@ extension Presence {
         case 5: self = .meeting
         case 6: self = .training
         case 7: self = .offline
-        case let tag: throw .unknownTag("Presence", Int(tag))
+        case let tag: throw .unknownTag("presence", Int(tag))
         }
     }
 }

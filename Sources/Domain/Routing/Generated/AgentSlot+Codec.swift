@@ -17,7 +17,7 @@ extension Handling {
         case 0: self = .active
         case 1: self = .held
         case 2: self = .parked
-        case let tag: throw .unknownTag("Handling", Int(tag))
+        case let tag: throw .unknownTag("handling", Int(tag))
         }
     }
 }
@@ -38,7 +38,7 @@ extension HandlingChange {
         case 1: self = .resume
         case 2: self = .park
         case 3: self = .unpark
-        case let tag: throw .unknownTag("HandlingChange", Int(tag))
+        case let tag: throw .unknownTag("handling change", Int(tag))
         }
     }
 }

@@ -21,7 +21,7 @@ extension SegmentRole {
         case 2: self = .conference
         case 3: self = .monitor
         case 4: self = .coach
-        case let tag: throw .unknownTag("SegmentRole", Int(tag))
+        case let tag: throw .unknownTag("segment role", Int(tag))
         }
     }
 }
@@ -42,7 +42,7 @@ extension Approach {
         case 1: self = .taken
         case 2: self = .forced
         case 3: self = .own
-        case let tag: throw .unknownTag("Approach", Int(tag))
+        case let tag: throw .unknownTag("approach", Int(tag))
         }
     }
 }

@@ -23,7 +23,7 @@ extension DialOutcome {
         case 3: self = .wrongNumber
         case 4: self = .machine
         case 5: self = .failed
-        case let tag: throw .unknownTag("DialOutcome", Int(tag))
+        case let tag: throw .unknownTag("dial outcome", Int(tag))
         }
     }
 }

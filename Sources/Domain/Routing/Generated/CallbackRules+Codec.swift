@@ -15,7 +15,7 @@ extension DialMode {
         switch try reader.read(UInt8.self) {
         case 0: self = .agentFirst
         case 1: self = .preview
-        case let tag: throw .unknownTag("DialMode", Int(tag))
+        case let tag: throw .unknownTag("dial mode", Int(tag))
         }
     }
 }

@@ -45,7 +45,7 @@ extension ConfigurationAuditEntry.Action {
         case 1: self = .created
         case 2: self = .updated
         case 3: self = .deleted
-        case let tag: throw .unknownTag("ConfigurationAuditEntry.Action", Int(tag))
+        case let tag: throw .unknownTag("configuration audit entry action", Int(tag))
         }
     }
 }

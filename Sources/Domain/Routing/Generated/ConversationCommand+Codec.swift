@@ -206,7 +206,7 @@ extension ConversationCommand {
         case 38: self = .putAside(try reader.readList(limit: CustomerState.toldLimit))
         case 10: self = .due
         case 11: self = .recovered(ShardID(try reader.read(UInt32.self)))
-        case let tag: throw .unknownTag("ConversationCommand", Int(tag))
+        case let tag: throw .unknownTag("conversation command", Int(tag))
         }
     }
 }
@@ -358,7 +358,7 @@ extension ConversationReply {
         case 22: self = .referred(try reader.readOptional())
         case 23: self = .posted(try reader.readVariable(), at: try reader.readInstant())
         case 24: self = .notWritten
-        case let tag: throw .unknownTag("ConversationReply", Int(tag))
+        case let tag: throw .unknownTag("conversation reply", Int(tag))
         }
     }
 }
@@ -377,7 +377,7 @@ extension EndReason {
         case 4: self = .flowOut
         case 5: self = .exhausted
         case 6: self = .transferredOut
-        case let tag: throw .unknownTag("EndReason", Int(tag))
+        case let tag: throw .unknownTag("end reason", Int(tag))
         }
     }
 }

@@ -153,7 +153,7 @@ extension ConversationEvent {
         case 30: self = .transferredOut(try reader.readString())
         case 31: self = .transcriptBegun(key: try reader.readBytes())
         case 32: self = .posted(at: try reader.readInstant())
-        case let tag: throw .unknownTag("ConversationEvent", Int(tag))
+        case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }
 }

@@ -17,7 +17,7 @@ extension ConsultChange {
         case 0: self = .complete
         case 1: self = .cancel
         case 2: self = .swap
-        case let tag: throw .unknownTag("ConsultChange", Int(tag))
+        case let tag: throw .unknownTag("consult change", Int(tag))
         }
     }
 }

@@ -94,7 +94,7 @@ extension Segment.State {
         case 3: self = .declined
         case 4: self = .unanswered
         case 5: self = .withdrawn
-        case let tag: throw .unknownTag("Segment.State", Int(tag))
+        case let tag: throw .unknownTag("segment state", Int(tag))
         }
     }
 }

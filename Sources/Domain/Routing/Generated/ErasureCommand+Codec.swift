@@ -65,7 +65,7 @@ extension ErasureCommand {
                 participant: try reader.readString(),
                 owner: try reader.readString())
         case 10: self = .conversationErased(try reader.read(), division: try reader.readString())
-        case let tag: throw .unknownTag("ErasureCommand", Int(tag))
+        case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
 }
@@ -113,7 +113,7 @@ extension ErasureEvent {
         case 4: self = .registered(try reader.readString(), owner: try reader.readString())
         case 5: self = .unregistered(try reader.readString())
         case 6: self = .confirmed(try reader.readVariable(), participant: try reader.readString())
-        case let tag: throw .unknownTag("ErasureEvent", Int(tag))
+        case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
 }
@@ -137,6 +137,6 @@ extension ErasureReply {
         self.erasures = try reader.readList(limit: ErasureState.limit)
         self.last = (try reader.readFlag() ? try reader.read(UInt64.self) : nil)
         self.participants = added.take(0) ? try reader.readList(limit: ErasureParticipant.limit) : []
-        try added.finish("added field of ErasureReply")
+        try added.finish("added field of erasure reply")
     }
 }

@@ -14,7 +14,7 @@ extension Erasure.Stage {
         case 1: self = .purging
         case 3: self = .awaitingBackup
         case 2: self = .done
-        case let tag: throw .unknownTag("Erasure.Stage", Int(tag))
+        case let tag: throw .unknownTag("erasure stage", Int(tag))
         }
     }
 }

@@ -23,7 +23,7 @@ extension Identification {
         case 3: self = .ambiguous
         case 4: self = .degraded
         case 5: self = .forgotten
-        case let tag: throw .unknownTag("Identification", Int(tag))
+        case let tag: throw .unknownTag("identification", Int(tag))
         }
     }
 }

@@ -17,7 +17,7 @@ extension MediaType {
         case 4: self = .email
         case 5: self = .social
         case 6: self = .workitem
-        case let tag: throw .unknownTag("MediaType", Int(tag))
+        case let tag: throw .unknownTag("media type", Int(tag))
         }
     }
 }

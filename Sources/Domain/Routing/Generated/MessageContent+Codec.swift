@@ -33,7 +33,7 @@ extension MessageContent.Sender {
         case 0: self = .customer
         case 1: self = .agent(try reader.read())
         case 2: self = .system
-        case let tag: throw .unknownTag("MessageContent.Sender", Int(tag))
+        case let tag: throw .unknownTag("message content sender", Int(tag))
         }
     }
 }

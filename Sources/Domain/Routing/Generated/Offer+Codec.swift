@@ -78,7 +78,7 @@ extension AfterContactWork {
         case 4:
             self = .agentRequested(
                 (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil))
-        case let tag: throw .unknownTag("AfterContactWork", Int(tag))
+        case let tag: throw .unknownTag("after contact work", Int(tag))
         }
     }
 }
@@ -96,7 +96,7 @@ extension FreeReason {
         case 3: self = .declined
         case 4: self = .failed
         case 5: self = .notReached
-        case let tag: throw .unknownTag("FreeReason", Int(tag))
+        case let tag: throw .unknownTag("free reason", Int(tag))
         }
     }
 }
@@ -112,7 +112,7 @@ extension DeclineReason {
         case 1: self = .offQueue
         case 2: self = .disconnected
         case 3: self = .unskilled
-        case let tag: throw .unknownTag("DeclineReason", Int(tag))
+        case let tag: throw .unknownTag("decline reason", Int(tag))
         }
     }
 }
@@ -150,7 +150,7 @@ extension FinishedAttempt.Outcome {
         case 1: self = .unanswered
         case 2: self = .withdrawn
         case 3: self = .completed
-        case let tag: throw .unknownTag("FinishedAttempt.Outcome", Int(tag))
+        case let tag: throw .unknownTag("finished attempt outcome", Int(tag))
         }
     }
 }

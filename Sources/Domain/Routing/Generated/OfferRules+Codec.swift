@@ -15,7 +15,7 @@ extension DeclineAction {
         switch try reader.read(UInt8.self) {
         case 0: self = .stayAvailable
         case 1: self = .notResponding
-        case let tag: throw .unknownTag("DeclineAction", Int(tag))
+        case let tag: throw .unknownTag("decline action", Int(tag))
         }
     }
 }
@@ -32,7 +32,7 @@ extension DeclineReturn {
         switch try reader.read(UInt8.self) {
         case 0: self = .rank
         case 1: self = .front
-        case let tag: throw .unknownTag("DeclineReturn", Int(tag))
+        case let tag: throw .unknownTag("decline return", Int(tag))
         }
     }
 }
@@ -49,7 +49,7 @@ extension OnAgentLost {
         switch try reader.read(UInt8.self) {
         case 0: self = .requeue
         case 1: self = .end
-        case let tag: throw .unknownTag("OnAgentLost", Int(tag))
+        case let tag: throw .unknownTag("on agent lost", Int(tag))
         }
     }
 }

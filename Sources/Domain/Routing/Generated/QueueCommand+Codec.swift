@@ -185,7 +185,7 @@ extension QueueCommand {
         case 14: self = .configure(try reader.read())
         case 15: self = .due
         case 16: self = .recovered(ShardID(try reader.read(UInt32.self)))
-        case let tag: throw .unknownTag("QueueCommand", Int(tag))
+        case let tag: throw .unknownTag("queue command", Int(tag))
         }
     }
 }
@@ -228,7 +228,7 @@ extension WithdrawKind {
         case 2: self = .transfer
         case 3: self = .callOff
         case 4: self = .abandon
-        case let tag: throw .unknownTag("WithdrawKind", Int(tag))
+        case let tag: throw .unknownTag("withdraw kind", Int(tag))
         }
     }
 }
@@ -320,7 +320,7 @@ extension QueueReply {
         case 5: self = .wait(try reader.readOptional(), try reader.readOptional())
         case 6: self = .figures(try reader.read(), waiting: try reader.read(UInt32.self))
         case 7: self = .taken(try reader.read())
-        case let tag: throw .unknownTag("QueueReply", Int(tag))
+        case let tag: throw .unknownTag("queue reply", Int(tag))
         }
     }
 }
@@ -369,7 +369,7 @@ extension QueuedTicketView.State {
         case 2: self = .alerting
         case 3: self = .connected
         case 4: self = .scheduled
-        case let tag: throw .unknownTag("QueuedTicketView.State", Int(tag))
+        case let tag: throw .unknownTag("queued ticket view state", Int(tag))
         }
     }
 }

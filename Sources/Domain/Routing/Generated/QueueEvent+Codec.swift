@@ -120,7 +120,7 @@ extension QueueEvent {
         case 16: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
         case 18: self = .rankWanted(try reader.read())
         case 19: self = .reranked(try reader.readVariable32())
-        case let tag: throw .unknownTag("QueueEvent", Int(tag))
+        case let tag: throw .unknownTag("queue event", Int(tag))
         }
     }
 }
@@ -135,7 +135,7 @@ extension QueueEvent.Closing {
         case 0: self = .over
         case 1: self = .abandoned
         case 2: self = .transferred
-        case let tag: throw .unknownTag("QueueEvent.Closing", Int(tag))
+        case let tag: throw .unknownTag("queue event closing", Int(tag))
         }
     }
 }

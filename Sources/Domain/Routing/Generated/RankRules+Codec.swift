@@ -15,7 +15,7 @@ extension Ordering {
         switch try reader.read(UInt8.self) {
         case 0: self = .priorityAndAge
         case 1: self = .priority
-        case let tag: throw .unknownTag("Ordering", Int(tag))
+        case let tag: throw .unknownTag("ordering", Int(tag))
         }
     }
 }

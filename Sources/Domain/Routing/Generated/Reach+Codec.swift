@@ -21,7 +21,7 @@ extension Reach {
         case 0: self = .connected
         case 1: self = .lost(since: try reader.readInstant())
         case 2: self = .gone(since: try reader.readInstant())
-        case let tag: throw .unknownTag("Reach", Int(tag))
+        case let tag: throw .unknownTag("reach", Int(tag))
         }
     }
 }

@@ -21,7 +21,7 @@ extension Receipt.Cause {
         case 2: self = .assignment
         case 3: self = .taken
         case 4: self = .forced
-        case let tag: throw .unknownTag("Receipt.Cause", Int(tag))
+        case let tag: throw .unknownTag("receipt cause", Int(tag))
         }
     }
 }

@@ -19,7 +19,7 @@ extension Evaluation {
         case 1: self = .bestAvailableSkills
         case 2: self = .disregardSkills
         case 3: self = .leastLoaded
-        case let tag: throw .unknownTag("Evaluation", Int(tag))
+        case let tag: throw .unknownTag("evaluation", Int(tag))
         }
     }
 }
@@ -38,7 +38,7 @@ extension IdleClock {
         case 0: self = .any
         case 1: self = .inboundOnly
         case 2: self = .lastInteraction
-        case let tag: throw .unknownTag("IdleClock", Int(tag))
+        case let tag: throw .unknownTag("idle clock", Int(tag))
         }
     }
 }
@@ -122,7 +122,7 @@ extension RoutingMethod {
         case 0: self = .standard
         case 1: self = .bullseye(try reader.readList(limit: RoutingRules.stepLimit))
         case 2: self = .conditionalGroups(try reader.readList(limit: RoutingRules.stepLimit))
-        case let tag: throw .unknownTag("RoutingMethod", Int(tag))
+        case let tag: throw .unknownTag("routing method", Int(tag))
         }
     }
 }
@@ -175,7 +175,7 @@ extension ConditionalRule.Metric {
         case 0: self = .ewt
         case 1: self = .serviceLevel
         case 2: self = .waiting
-        case let tag: throw .unknownTag("ConditionalRule.Metric", Int(tag))
+        case let tag: throw .unknownTag("conditional rule metric", Int(tag))
         }
     }
 }
@@ -196,7 +196,7 @@ extension ConditionalRule.Comparison {
         case 1: self = .lessThanOrEqual
         case 2: self = .greaterThan
         case 3: self = .greaterThanOrEqual
-        case let tag: throw .unknownTag("ConditionalRule.Comparison", Int(tag))
+        case let tag: throw .unknownTag("conditional rule comparison", Int(tag))
         }
     }
 }
@@ -239,7 +239,7 @@ extension WayOut {
         case 2: self = .message
         case 3: self = .end
         case 4: self = .noCall
-        case let tag: throw .unknownTag("WayOut", Int(tag))
+        case let tag: throw .unknownTag("way out", Int(tag))
         }
     }
 }
@@ -282,7 +282,7 @@ extension Overflow.Action {
         case 1: self = .callback
         case 2: self = .message
         case 3: self = .end
-        case let tag: throw .unknownTag("Overflow.Action", Int(tag))
+        case let tag: throw .unknownTag("overflow action", Int(tag))
         }
     }
 }

@@ -71,7 +71,7 @@ extension ServiceLine.Action {
         case 3: self = .number(try reader.readString())
         case 4: self = .callback
         case 0: self = .end
-        case let tag: throw .unknownTag("ServiceLine.Action", Int(tag))
+        case let tag: throw .unknownTag("service line action", Int(tag))
         }
     }
 }

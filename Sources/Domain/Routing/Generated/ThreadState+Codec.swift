@@ -26,7 +26,7 @@ extension ThreadCommand {
         case 2: self = .begin(try reader.read(), instead: try reader.readOptional())
         case 3: self = .letGo(try reader.read())
         case 4: self = .recovered(ShardID(try reader.read(UInt32.self)))
-        case let tag: throw .unknownTag("ThreadCommand", Int(tag))
+        case let tag: throw .unknownTag("thread command", Int(tag))
         }
     }
 }
@@ -45,7 +45,7 @@ extension ThreadEvent {
         switch try reader.read(UInt8.self) {
         case 1: self = .begun(try reader.read())
         case 2: self = .letGo
-        case let tag: throw .unknownTag("ThreadEvent", Int(tag))
+        case let tag: throw .unknownTag("thread event", Int(tag))
         }
     }
 }

@@ -15,7 +15,7 @@ extension Utilization.Mode {
         switch try reader.read(UInt8.self) {
         case 0: self = .perMedia
         case 1: self = .weighted
-        case let tag: throw .unknownTag("Utilization.Mode", Int(tag))
+        case let tag: throw .unknownTag("utilization mode", Int(tag))
         }
     }
 }

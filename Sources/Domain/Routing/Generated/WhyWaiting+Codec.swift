@@ -25,7 +25,7 @@ extension WhyWaiting.Obstacle {
         case 4: self = .unskilled
         case 5: self = .busy
         case 6: self = .beingAsked
-        case let tag: throw .unknownTag("WhyWaiting.Obstacle", Int(tag))
+        case let tag: throw .unknownTag("why waiting obstacle", Int(tag))
         }
     }
 }
@@ -58,7 +58,7 @@ extension WhyWaiting.Change {
         case 7: self = .exclusionEnds
         case 8: self = .flowsOut
         case 9: self = .callableHours
-        case let tag: throw .unknownTag("WhyWaiting.Change", Int(tag))
+        case let tag: throw .unknownTag("why waiting change", Int(tag))
         }
     }
 }

@@ -36,7 +36,7 @@ extension FeedQuery.Start {
         switch try reader.read(UInt8.self) {
         case 1: self = .after(epoch: try reader.read(UInt64.self), index: try reader.read(UInt64.self))
         case 2: self = .oldest(asOf: try reader.readInstant())
-        case let tag: throw .unknownTag("FeedQuery.Start", Int(tag))
+        case let tag: throw .unknownTag("feed query start", Int(tag))
         }
     }
 }
@@ -66,7 +66,7 @@ extension FeedReply {
         case 2: self = .unavailable
         case 3: self = .expired
         case 4: self = .otherEpoch
-        case let tag: throw .unknownTag("FeedReply", Int(tag))
+        case let tag: throw .unknownTag("feed reply", Int(tag))
         }
     }
 }

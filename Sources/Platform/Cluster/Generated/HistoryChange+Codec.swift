@@ -34,7 +34,7 @@ extension HistoryChange {
         case 3: self = .delete(try reader.read())
         case 4: self = .hold(try reader.read())
         case 5: self = .deliver(try reader.read())
-        case let tag: throw .unknownTag("HistoryChange", Int(tag))
+        case let tag: throw .unknownTag("history change", Int(tag))
         }
     }
 }
