@@ -19,8 +19,9 @@ import Testing
 
     @Test func `none is sent while a node might not decode it`() {
         let old = ShardMap(shardCount: 1, nodes: [NodeID("n1")], format: .v23)
-        for command in [drain, .raise(floor: 2)] { #expect(command.attributed(to: author, in: old) == command) }
-        let new = ShardMap(shardCount: 1, nodes: [NodeID("n1")])
-        #expect(drain.attributed(to: author, in: new) == .attributed(drain, author))
+        for command in [drain, .raise(floor: 2)] {
+            #expect(command.attributed(to: author, in: old, at: .v23) == command)
+        }
+        #expect(drain.attributed(to: author, in: old, at: .v24) == .attributed(drain, author))
     }
 }

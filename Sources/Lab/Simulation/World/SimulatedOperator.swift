@@ -49,7 +49,7 @@ final class SimulatedOperator: @unchecked Sendable {
         let request = "request \(requests)"
         let author = ChangeAuthor(subject: "operator", node: node.id.name, request: request)
         let hasAuthor = requests.isMultiple(of: 2) && node.format >= .v24
-        var commands = [hasAuthor ? plain.attributed(to: author, in: node.map) : plain]
+        var commands = [hasAuthor ? plain.attributed(to: author, in: node.map, at: node.format) : plain]
         if plain == .tokens, node.format >= .v24 {
             commands.append(.record(ClusterAuditEntry(author: author, kind: "backup", id: "backup", action: "read")))
         }

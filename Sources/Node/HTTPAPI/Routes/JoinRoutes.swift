@@ -70,7 +70,7 @@ enum JoinRoutes {
     private static func revoke(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = request.parameter("id")
         let command = ClusterCommand.revoke(token: id).attributed(
-            to: services.author(of: request), in: services.node.map)
+            to: services.author(of: request), in: services.node.map, at: services.node.format)
         let reply = try await services.system.registry.perform(command)
         guard case .refused = reply else { return .noContent }
         throw Problem.notFound("join token \(id.prefix(64)); it may have been used or have expired")

@@ -162,7 +162,8 @@ enum PlacementRoutes {
     ) async throws -> ClusterReply {
         let registry = try services.system.registry
         let reply = try await CallContext.$current.withValue(request.context(keyed: !command.isRead)) {
-            try await registry.perform(command.attributed(to: services.author(of: request), in: services.node.map))
+            try await registry.perform(
+                command.attributed(to: services.author(of: request), in: services.node.map, at: services.node.format))
         }
         return try granted(reply)
     }

@@ -85,7 +85,7 @@ extension ClusterNode {
             $0.look(map, present: present, patience: settings.replaceAfter, at: world.clock.now)
         }
         guard let lost, leader(of: map.meta) == id else { return }
-        ask(.replace(lost)) { [settings] result in
+        ask(ClusterCommand.replace(lost).attributed(to: id.asAuthor, in: map, at: format)) { [settings] result in
             if case .success(.operation) = result { settings.replacing(lost) }
         }
     }

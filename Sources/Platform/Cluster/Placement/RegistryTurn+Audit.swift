@@ -12,7 +12,7 @@ extension RegistryTurn {
         ) -> ClusterAuditEntry? {
             guard !events.isEmpty || isTransfer else { return nil }
             return ClusterAuditEntry(
-                author: node.map { ChangeAuthor(subject: "node:\($0.name)", node: $0.name) }, kind: kind, id: id,
+                author: node.map { $0.asAuthor }, kind: kind, id: id,
                 action: action, before: fields(old), after: fields(state) + events.flatMap(\.auditFields))
         }
         func member(_ node: NodeID, _ action: String, by author: NodeID? = nil) -> ClusterAuditEntry? {
@@ -48,6 +48,11 @@ extension RegistryTurn {
         case .found, .reached, .due, .map, .tokens, .operations, .operation: return nil
         }
     }
+}
+
+extension NodeID {
+    /// The author of a change that this node makes by itself.
+    var asAuthor: ChangeAuthor { ChangeAuthor(subject: "node:\(name)", node: name) }
 }
 
 extension ClusterEvent {
@@ -89,13 +94,13 @@ extension ClusterState {
 
 extension ClusterCommand {
     /// Returns this command with its author, if it is a change and every node of `map` can decode the result.
-    package func attributed(to author: ChangeAuthor, in map: ShardMap) -> ClusterCommand {
-        let needed = FormatVersion.v24.floor
+    /// - Parameter format: the sender's, which can be ahead of its map.
+    package func attributed(to author: ChangeAuthor, in map: ShardMap, at format: FormatVersion) -> ClusterCommand {
         // The request that turns the audit on is its first entry.
         let enablesAudit =
             if case .raise(let floor) = self {
-                floor >= needed && map.members.allSatisfy { $0.profile.formats.contains(floor) }
+                floor >= FormatVersion.v24.floor && map.members.allSatisfy { $0.profile.formats.contains(floor) }
             } else { false }
-        return !isRead && (map.floor >= needed || enablesAudit) ? .attributed(self, author) : self
+        return !isRead && (format >= .v24 || enablesAudit) ? .attributed(self, author) : self
     }
 }
