@@ -12,6 +12,11 @@ struct WebhookRoutes: Sendable {
                 count: 1...500, unique: "")
         ]
         let deliveries: [String]?
+
+        func problems() -> [FieldProblem] {
+            (deliveries ?? []).enumerated().filter { UInt($0.element) == nil }
+                .map { FieldProblem("/deliveries/\($0.offset)", "must be the id of a delivery, such as 17") }
+        }
     }
 
     private struct WebhookRedelivery: APIModel {
@@ -76,7 +81,7 @@ struct WebhookRoutes: Sendable {
 
     private func list(_ call: Call, state: String?) async throws -> ItemList<Delivery> {
         let states = state.map { [$0] } ?? DeliveryState.allCases.map(\.rawValue)
-        // One index scan for each state, so that a page costs the same however long the backlog is.
+        // One subquery for each state, so that the index by state can supply the order.
         let rows = try await call.services.database.query(
             """
             SELECT page.* FROM unnest(\(states)::text[]) AS wanted, LATERAL (

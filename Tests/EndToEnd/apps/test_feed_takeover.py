@@ -1,5 +1,7 @@
 """A second instance continues the feed when the consuming one is killed."""
 
+import contextlib
+
 import pytest
 
 from support.api import Api
@@ -10,7 +12,7 @@ from support.postgres import Postgres
 from support.receiver import Receiver
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.moves_clock
+pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
 
 
 def test_every_event_is_queued_once_across_a_kill(stack, site):
@@ -18,10 +20,11 @@ def test_every_event_is_queued_once_across_a_kill(stack, site):
         settings = {"database": {"url": postgres.url}, "outbound": {"allowedNetworks": ["127.0.0.1"]}}
         with (
             Instance(stack, **settings) as first,
+            contextlib.ExitStack() as later,
             Centre(stack, site.origin, first.url) as centre,
             Receiver(centre) as receiver,
-            Instance(stack, **settings) as second,
         ):
+            second = later.enter_context(Instance(stack, **settings))
             centre.admin = Api(second.url, stack.token("admin"))
             wait_for_consumers(centre.admin, "standby")
             # Paused, because a request that the kill interrupts may be repeated.

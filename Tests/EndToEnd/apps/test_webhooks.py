@@ -85,6 +85,7 @@ def test_410_stops_a_webhook_and_a_full_backlog_drops_events_and_says_so(centre,
     assert {r.event["data"]["reason"] for r in receiver.requests if r.name == "webhook.eventsMissed"} == {"backlogFull"}
 
 
+@pytest.mark.slow
 def test_receivers_that_hang_time_out_and_delay_no_other(centre, receiver):
     release = threading.Event()
     with Receiver(centre) as slow:

@@ -10,7 +10,7 @@ from support.receiver import Reply
 def test_an_administrator_creates_and_tests_a_webhook_and_sends_its_dead_letters_again(centre, people, receiver):
     page = people.signed_in(centre.user("Ada Novak", ["admin"]), "/admin/webhooks/~new")
     fields = {"Name": centre.id("CRM"), "URL": receiver.url, "Division": centre.division, "Retry hours": "0"}
-    for label, value in (fields | {"Event types": "conversation.ended"}).items():
+    for label, value in (fields | {"Event type": "conversation.ended"}).items():
         page.get_by_role("textbox", name=label).fill(value)
     page.get_by_role("button", name="Generate").click()
     secret = page.get_by_label("Signing secret").input_value()
