@@ -48,7 +48,7 @@ class Load:
         while not self.stop.is_set():
             conversation = call(self.nodes, "POST", "/conversations", self.body)["id"]
             for _ in range(MESSAGES):
-                call(self.nodes, "POST", f"/conversations/{conversation}/messages", {"text": "Hello"})
+                call(self.nodes, "POST", f"/conversations/{conversation}/messages", {"from": "customer", "text": "Hi"})
             call(self.nodes, "POST", f"/conversations/{conversation}/abandon")
             self.conversations.append(conversation)
 
@@ -105,7 +105,7 @@ def test_a_consumer_receives_every_event_once_and_in_order_through_kills_and_mov
         start, last_id = load.position, stream_id(nodes.apis["n1"])
         workers = [pool.submit(work) for work in [load.consume, *[load.write] * 6]]
         try:
-            until(lambda: has_feed_file(nodes), "a feed file", 180)
+            until(lambda: has_feed_file(nodes) or any(worker.done() for worker in workers), "a feed file", 180)
             for victim in nodes.names:
                 move_shards_during_a_kill(nodes, load, victim)
         finally:
