@@ -22,6 +22,15 @@ import Testing
         #expect(findings.isEmpty, "\(findings.report)")
     }
 
+    @Test func `entity actors have no variables, because their methods are not serialized`() {
+        let actors = Self.project.sources.filter { $0.mentions(": EntityActor {") }
+        #expect(actors.count > 10)
+        for file in actors {
+            let members = file.codeLines.drop { !$0.contains("distributed actor") }.prefix { $0 != "}" }
+            #expect(!members.contains { $0.contains(/^ {4}(?:\S+ )*var\b/) }, "\(file.path)")
+        }
+    }
+
     @Test func `no source goes around the compiler's checks`() {
         let findings = Self.findings(Self.project.sources, CodeRules.unsafe)
         #expect(findings.isEmpty, "\(findings.report)")

@@ -16,6 +16,14 @@ public protocol EntityActor: DistributedActor where ActorSystem == TandemSystem,
 }
 
 extension EntityActor {
+    /// Runs the methods on the caller's task executor, which saves four executor jobs for each call.
+    ///
+    /// The shard serializes commands; this executor does not serialize methods. **An entity actor must therefore have
+    /// no mutable property.** The value is the runtime's generic executor, two zero words, which has no public name.
+    public nonisolated var unownedExecutor: UnownedSerialExecutor {
+        unsafeBitCast((0, 0), to: UnownedSerialExecutor.self)
+    }
+
     /// Sends a command to the entity and returns the reply once the decision is committed.
     public nonisolated func send(_ command: Command) async throws -> Command.Reply {
         try await actorSystem.perform(command, on: id, returning: Command.Reply.self)
