@@ -111,7 +111,7 @@ struct UseCaseScenario: Sendable {
         try await configure(queue)
         let id = try await create(request(key: "supervised")).id
         var attemptCount = 0
-        for priority in Int32(1)...4 {
+        for priority in Int32(1)...12 {
             let reason = "reason \(priority)"
             _ = try await clients.request { context in
                 attemptCount += 1
