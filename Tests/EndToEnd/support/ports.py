@@ -1,6 +1,7 @@
 """Loopback ports and client addresses that parallel test runs do not share."""
 
 import fcntl
+import functools
 import itertools
 import os
 import random
@@ -8,6 +9,8 @@ import socket
 import tempfile
 from collections.abc import Sequence
 from pathlib import Path
+
+from support.waiting import until
 
 # Below Linux's ephemeral range, so that no outgoing connection takes the port of a server that is restarting.
 PORTS = range(20000, 30000)
@@ -41,6 +44,13 @@ def reserve_port(offsets: Sequence[int] = (0,)) -> int:
             if lock is not None:
                 os.close(lock)
     raise RuntimeError(f"No free ports between {PORTS.start} and {PORTS.stop - 1}")
+
+
+@functools.cache
+def reserve_fixed_port(port: int) -> None:
+    """Waits until no other test run has this port, and reserves it until this process ends."""
+    _LOCKS.mkdir(exist_ok=True)
+    until(lambda: _reserve(port), f"port {port} to be free", 300)
 
 
 def new_client_address() -> str:
