@@ -41,4 +41,4 @@ export const t = defineTexts({
   discard: "Discard all",
   discardTitle: "Discard all dead letters?",
   discardDescription: "The receiver will never get these events. This cannot be undone.",
-});
+} as const);
