@@ -138,6 +138,12 @@ extension GoldenBytes {
           02010100
         erasure event backedUp
           0301
+        erasure event registered
+          0401610162
+        erasure event unregistered
+          050161
+        erasure event confirmed
+          06010161
         erasure command pending
           01
         erasure command find
@@ -150,11 +156,21 @@ extension GoldenBytes {
           05
         erasure command wroteKeys
           0602
+        erasure command register
+          0701610162
+        erasure command unregister
+          080161
+        erasure command confirm
+          090101610162
+        erasure command conversationErased
+          0a01630164
         state nothing to forget
           01000000
         state of two to be forgotten
           010403010105702d7a6f650000ceeeb54006000100c0c6fbeeb540060004020105702d62656e4042ddeeb54006000000
           4042ddeeb540060002030105702d7a6f658084eceeb540060000008084eceeb540060003010100000000000000
+        state with an erasure participant
+          02000000010161016200
         thread event begun
           0103632d39
         thread event letGo

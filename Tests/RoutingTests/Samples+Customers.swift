@@ -74,14 +74,21 @@ extension Samples {
         ]
     }
 
-    static let erasureEvents: [ErasureEvent] = [.asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1)]
+    static let erasureEvents: [ErasureEvent] = [
+        .asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1), .registered("a", owner: "b"),
+        .unregistered("a"), .confirmed(1, participant: "a"),
+    ]
     static let erasureCommands: [ErasureCommand] = [
         .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2), .readKeys, .wroteKeys(2),
+        .register("a", owner: "b"), .unregister("a"), .confirm(1, participant: "a", owner: "b"),
+        .conversationErased(ConversationID("c"), division: "d"),
     ]
     static let erasureStates: [NamedState<ErasureState>] = [
         NamedState("nothing to forget", key: "all", []),
         NamedState(
-            "of two to be forgotten", key: "all", [.asked([zoe]), .asked([CustomerID("p-ben")])] + erasureEvents),
+            "of two to be forgotten", key: "all",
+            [.asked([zoe]), .asked([CustomerID("p-ben")])] + erasureEvents.prefix(3)),
+        NamedState("with an erasure participant", key: "all", [.registered("a", owner: "b")]),
     ]
 
     static let keysEvents: [DataKeysEvent] = [
