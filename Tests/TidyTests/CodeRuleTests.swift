@@ -49,8 +49,10 @@ import Testing
     @Test func `nothing that puts a real node together can plant a bug`() {
         let targets = ["tandem-node", "NodeAssembly", "NodeIO", "HTTPAPI", "SecureTransport", "ContactCentre"]
         // The log's thread heeds one, and takes it from whoever makes it.
+        // Use cases, like entities, only read the setting of a node that already exists.
         let files = Self.project.sources.filter {
             targets.contains($0.target ?? "") && !$0.path.hasSuffix("/LogThread.swift")
+                && !$0.path.contains("ContactCentre/UseCases/")
         }
         #expect(Set(files.compactMap(\.target)).count == targets.count)
         let findings = Self.findings(files, CodeRules.planting)
