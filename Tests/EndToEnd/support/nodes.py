@@ -4,6 +4,7 @@ import json
 import shutil
 import signal
 import subprocess
+from pathlib import Path
 from typing import Self
 
 from support.api import Api, is_ready
@@ -22,7 +23,7 @@ class Nodes:
         self.apis: dict[str, Api] = {}
         self._options = ["--test-clock"] * test_clock
         self._children: dict[str, Child] = {}
-        links = {name: {"host": "127.0.0.1", "port": reserve_port()} for name in self.names}
+        links = {name: {"host": "127.0.0.1", "port": self.link_port(name)} for name in self.names}
         self.tandemctl("certs", "init", "--dir", ".", "--cluster", "dev")
         for name in self.names:
             self.tandemctl("certs", "issue", "--dir", ".", "--node", name, "--host", "127.0.0.1")
@@ -55,9 +56,16 @@ class Nodes:
             child.stop(signal.SIGKILL)
         shutil.rmtree(self.directory)
 
+    def link_port(self, name: str) -> int:
+        return reserve_port()
+
+    def launcher(self, name: str) -> list[str | Path]:
+        """Returns the command that starts one of Tandem's programs."""
+        return [program(name)]
+
     def start(self, *names: str) -> None:
         for name in names:
-            command = [program("tandem-node"), "--config", f"{name}.yaml", *self._options]
+            command = [*self.launcher("tandem-node"), "--config", f"{name}.yaml", *self._options]
             self._children[name] = Child(command, self.directory / f"{name}.log", self.directory)
 
         def are_ready() -> bool:
@@ -76,6 +84,8 @@ class Nodes:
             self._children.pop(name).stop(signal.SIGKILL)
 
     def tandemctl(self, *arguments: str) -> str:
-        done = subprocess.run([program("tandemctl"), *arguments], cwd=self.directory, capture_output=True, text=True)
+        done = subprocess.run(
+            [*self.launcher("tandemctl"), *arguments], cwd=self.directory, capture_output=True, text=True
+        )
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout

@@ -47,10 +47,11 @@ def reserve_port(offsets: Sequence[int] = (0,)) -> int:
 
 
 @functools.cache
-def reserve_fixed_port(port: int) -> None:
+def reserve_fixed_port(port: int) -> int:
     """Waits until no other test run has this port, and reserves it until this process ends."""
     _LOCKS.mkdir(exist_ok=True)
     until(lambda: _reserve(port), f"port {port} to be free", 300)
+    return port
 
 
 def new_client_address() -> str:

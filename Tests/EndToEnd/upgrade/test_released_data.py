@@ -5,7 +5,7 @@ import zlib
 
 import pytest
 
-from support.released import ANSWERS, Nodes, differences
+from support.released import ANSWERS, ReleaseNodes, differences
 from support.waiting import until, until_equal
 
 FORMAT, FLOOR = 24, 2
@@ -16,8 +16,7 @@ RESTORE = ["backup", "restore", "--keys", "backup-keys.jsonl", "--yes"]
 
 @pytest.fixture(scope="module")
 def new_node():
-    with Nodes(stored=False) as nodes:
-        nodes.start()
+    with ReleaseNodes(stored=False) as nodes:
         yield nodes
 
 
@@ -66,19 +65,19 @@ def assert_backlog_is_offered(nodes):
 
 def backup_header(nodes):
     nodes.control("backup", "create", "new.jsonl", "--keys", "new-keys.jsonl")
-    return json.loads((nodes.folder / "new.jsonl").read_text().splitlines()[0])
+    return json.loads((nodes.directory / "new.jsonl").read_text().splitlines()[0])
 
 
 def relabel_backup(nodes, number):
     """Copies the release's backup with another format in its header, and returns the name of the copy."""
-    header, rest = (nodes.folder / "backup.jsonl").read_text().split("\n", 1)
+    header, rest = (nodes.directory / "backup.jsonl").read_text().split("\n", 1)
     header = json.dumps(json.loads(header) | {"version": 2, "format": number})
-    (nodes.folder / "relabelled.jsonl").write_text(f"{header}\n{rest}")
+    (nodes.directory / "relabelled.jsonl").write_text(f"{header}\n{rest}")
     return "relabelled.jsonl"
 
 
 def restore_record(nodes, number):
-    record = json.loads((nodes.folder / "backup.jsonl").read_text().splitlines()[1]) | {"format": number}
+    record = json.loads((nodes.directory / "backup.jsonl").read_text().splitlines()[1]) | {"format": number}
     headers = {"Content-Type": "application/x-ndjson"}
     return nodes.api().call("POST", "/cluster/backups", content=json.dumps(record), headers=headers)
 
@@ -93,8 +92,7 @@ def crc32c(data):
 
 
 def test_the_directories_keep_their_answers_through_the_raise_of_the_floor_and_a_kill():
-    with Nodes(stored=True) as nodes:
-        nodes.start()
+    with ReleaseNodes(stored=True) as nodes:
         admin = nodes.api()
         until_equal(lambda: changed_answers(nodes), [])
         until(lambda: admin.get("/cluster/version-floor")["highestPossible"] == FLOOR, "all nodes to announce")
@@ -110,8 +108,8 @@ def test_the_directories_keep_their_answers_through_the_raise_of_the_floor_and_a
         until_equal(nodes.formats, {FORMAT})
         assert changed_answers(nodes) == []
 
-        nodes.kill()
-        nodes.start()
+        nodes.kill(*nodes.names)
+        nodes.start(*nodes.names)
         until_equal(lambda: changed_answers(nodes), [])
         assert "cannot be lowered" in nodes.control("version-floor", "raise", "1", "--yes", status=1)
         assert backup_header(nodes)["format"] == FORMAT
@@ -132,27 +130,27 @@ def test_a_newer_backup_is_refused_by_name(new_node):
 
 def test_a_newer_directory_is_refused_by_name_and_stays_untouched(new_node):
     def files():
-        paths = [path for path in new_node.folder.glob("data/**/*") if path.is_file()]
+        paths = [path for path in new_node.directory.glob("n1/**/*") if path.is_file()]
         return {path: (path.stat().st_mtime_ns, zlib.crc32(path.read_bytes())) for path in paths}
 
-    new_node.kill()
-    identity = new_node.folder / "data/n1/identity"
+    new_node.kill("n1")
+    identity = new_node.directory / "n1/identity"
     original = identity.read_bytes()
     newer = original[:8] + (99).to_bytes(4, "little") + original[12:-4]
     identity.write_bytes(newer + crc32c(newer).to_bytes(4, "little"))
     before = files()
-    result = new_node.run(*new_node.command("n1"))
+    result = new_node.run(*new_node.launcher("tandem-node"), "--config", "n1.yaml")
     assert result.returncode == 1
     assert f"version 99 of the storage format, and this build reads nothing newer than {FORMAT}" in result.stderr
     assert files() == before
     identity.write_bytes(original)
-    new_node.start()
+    new_node.start("n1")
 
 
 def test_the_backup_gives_its_answers_before_and_after_a_kill(new_node):
     new_node.control(*RESTORE, "backup.jsonl")
     until_equal(lambda: changed_by_restore(new_node), [])
-    new_node.kill()
-    new_node.start()
+    new_node.kill("n1")
+    new_node.start("n1")
     until_equal(lambda: changed_by_restore(new_node), [])
     assert_backlog_is_offered(new_node)
