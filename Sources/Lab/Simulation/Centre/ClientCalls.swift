@@ -32,6 +32,8 @@ final class ClientCalls: @unchecked Sendable {
     ) {
         guard !isClosed else { return }
         guard let node = cluster.anyNode() else { return done(.notExecuted) }
+        // Like TandemSystem, never send a command above the node's format: a restarted node may not know the floor yet.
+        guard node.format == .newest || command.requiredFormat <= node.format else { return done(.notExecuted) }
         calls += 1
         let context = CallContext(
             key: key.map { RequestKey(scope: $0, body: StableHash.of(command.encoded)) }, patience: .seconds(2))
