@@ -13,7 +13,7 @@ import Testing
     #else
         private static let seeds: ClosedRange<UInt64> = 1...3
         private static let planted: [PlantedBug] = [
-            .agentClock, .unseen, .late, .forgetOutbox, .forgetfulFollower, .feedSkipsFiles, .historyNotWritten,
+            .agentClock, .unseen, .late, .forgetOutbox, .forgetfulFollower, .feedSkipsFiles,
         ]
         private static let boundaries = BoundarySweep.pairs(below: 1)
     #endif

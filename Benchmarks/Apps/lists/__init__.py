@@ -83,7 +83,7 @@ def run() -> list[Figure]:
             times.append({path: median_milliseconds(node, path) for path in LISTS})
             memory.append(psutil.Process(nodes.pid("n1")).memory_info().rss)
         index_bytes = metric(node, "tandem_history_index_bytes")
-    figures = [Figure("not ended in time", total - ended[2], "conversations", target=0)]
+    figures = [Figure("not ended in time", total - ended[2], "chats", target=0)]
     for path in LISTS:
         figures.append(Figure(path, times[1][path], "ms"))
         figures.append(Figure(f"{path}, growth", times[1][path] / times[0][path], "times", target=1.5))
