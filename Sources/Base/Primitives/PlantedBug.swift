@@ -51,8 +51,8 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     case forgetParts
     /// A feed read ignores the completed parts and continues with the events in memory.
     case feedSkipsFiles
-    /// The states of evicted entities are not written to disk.
-    case historyNotWritten
+    /// A change to an evicted entity is logged without restoring the entity first.
+    case changeWithoutRestore
 
     // Where shards are.
 

@@ -53,9 +53,7 @@ extension ShardCore {
         case .delete, .hold, .deliver: break
         }
         let partBytes = (settings.history ?? HistorySettings()).partBytes
-        if let part = state.history.apply(change, partBytes: partBytes), settings.planted != .historyNotWritten {
-            effects.append(.archive(part))
-        }
+        if let part = state.history.apply(change, partBytes: partBytes) { effects.append(.archive(part)) }
         if let entity = change.movedEntity, overlay.moving.remove(entity) != nil, hasWaitingInput(entity) {
             effects.append(.moved(entity))
         }

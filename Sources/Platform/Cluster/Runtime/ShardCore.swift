@@ -199,7 +199,7 @@ final class ShardCore {
         do { decision = try cell.decide(input, leadingIn: term ?? 0, in: &context) } catch {
             return refuse(slot, .malformed(error.description))
         }
-        if let copy, !decision.events.isEmpty {
+        if let copy, !decision.events.isEmpty, settings.planted != .changeWithoutRestore {
             append(.restore(entity, state: copy.encoded), at: clock)
             return wait(for: entity, input, key: key, slot: slot, at: clock)
         }
