@@ -66,8 +66,6 @@ export type AlertSeconds = {
   workitem?: number | null;
 };
 
-export type ApplicationClock = { now: string; offsetSeconds: number };
-
 export type AppliedTreatment = { agentMessage?: string | null; id: string; message?: string | null };
 
 export type AssignedWork = {
@@ -249,8 +247,6 @@ export type CascadeStep = {
   dropSupplementary?: boolean | null;
   lowerMinimumBy?: number | null;
 };
-
-export type ClockAdvance = { advanceSeconds: number };
 
 export type CloudEvent = {
   data: unknown;
@@ -1271,10 +1267,6 @@ export type StoredFile = { contentType: string; id: string; name: string; size: 
 
 export type TakeInput = { agent?: string | null; reason?: string | null };
 
-export type TestClock = { now: string; offsetSeconds: number };
-
-export type TestClockInput = { advanceSeconds?: number | null; offsetSeconds?: number | null };
-
 export type ThreadingHours = {
   chat?: number | null;
   email?: number | null;
@@ -1701,7 +1693,6 @@ export type Routes = {
     "/cluster/operations": { request: unknown; response: OperationList };
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
     "/cluster/shards": { request: { query?: { leader?: string; node?: string } }; response: ShardList };
-    "/cluster/test-clock": { request: unknown; response: TestClock };
     "/cluster/version-floor": { request: unknown; response: VersionFloor };
     "/configuration-changes": {
       request: {
@@ -1956,7 +1947,6 @@ export type Routes = {
     "/cluster/rebalance": { request: { body: RebalanceInput }; response: PlacementPlan | Operation };
     "/cluster/shards/{n}/move": { request: { path: { n: string }; body: ShardMoveInput }; response: Operation };
     "/cluster/shards/{n}/transfer-leader": { request: { path: { n: string }; body: LeaderTransferInput }; response: ShardLeader };
-    "/cluster/test-clock": { request: { body: ClockAdvance }; response: ApplicationClock };
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
     "/conversations": { request: { body: ConversationInput }; response: Conversation };
     "/conversations/{id}/abandon": {
