@@ -136,12 +136,12 @@ public struct BackupReader: Sendable {
 
     /// A page of what an entity has put aside, and where older things are.
     private func archive(
-        _ kind: BackupRecord.Kind, of entity: EntityID, before rest: BackupPlace.Rest, upTo newest: Instant? = nil,
-        _ owner: Owner?
+        _ kind: BackupRecord.Kind, of entity: EntityID, before rest: BackupPlace.Rest,
+        in transcript: Transcript? = nil, _ owner: Owner?
     ) async throws -> Part {
         let place = ArchivePlace(time: rest.time, number: rest.number)
         let entries =
-            if let newest {
+            if let newest = transcript?.last {
                 try await node.archived(Self.events, of: entity, before: place, upTo: newest)
             } else {
                 try await node.archived(Self.events, of: entity, before: place)
@@ -149,6 +149,8 @@ public struct BackupReader: Sendable {
         var parts: [[Archived]] = []
         var size = Int.max / 2
         for entry in entries.reversed() {
+            // Skip the messages of a deleted conversation that had the same id: a restore would refuse the record.
+            if let transcript, transcript.message(in: entry.content, by: node.world.sealer) == nil { continue }
             size += entry.content.count
             if size > Self.recordBytes { (parts, size) = (parts + [[]], entry.content.count) }
             parts[parts.count - 1].append(Archived(at: Instant(microseconds: entry.place.time), entry.content))
@@ -193,7 +195,7 @@ public struct BackupReader: Sendable {
         guard let transcript = copy.state.transcript else { return (own, nil) }
         // No message that the copy has not counted: its number would be given again.
         let end = rest ?? .init(time: transcript.last.microseconds, number: .max)
-        let messages = try await archive(.transcript, of: id.entity, before: end, upTo: transcript.last, owner)
+        let messages = try await archive(.transcript, of: id.entity, before: end, in: transcript, owner)
         return (own + messages.records, messages.rest)
     }
 

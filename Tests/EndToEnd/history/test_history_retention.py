@@ -70,3 +70,11 @@ def test_an_evicted_conversation_is_wrapped_up_backed_up_and_deleted_in_time(tmp
         assert api.request("POST", "/conversations", MAIL).status_code == 201
         api.post(f"{path}/messages", {"from": "customer", "text": "Again"})
         assert texts(api, path) == ["Again"]
+        later = tmp_path / "later"
+        later.mkdir()
+        backup(nodes, "create", later)
+
+    # The deleted conversation's message is still in the archive, under the same id.
+    with Nodes(1, shards=2) as nodes:
+        backup(nodes, "restore", later, "--yes")
+        assert texts(nodes.apis["n1"], path) == ["Again"]
