@@ -150,7 +150,7 @@ import Testing
         #expect(last.error == .notExecuted(.notHere))
     }
 
-    @Test func `an evicted entity is told of the forced recovery of a shard that it depends on`() throws {
+    @Test func `an evicted entity learns of the forced recovery of a shard that it depends on`() throws {
         try evict()
         cluster.recover(NodeID("n2"), incarnation: 9)
         cluster.settleAfterLosses()

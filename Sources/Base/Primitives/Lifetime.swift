@@ -4,7 +4,7 @@
 public struct Lifetime: Sendable {
     public let created: Instant
     public let ended: Instant
-    /// On disk, the entity is told of a forced recovery only if the lost shard held one of these.
+    /// On disk, the entity learns of a forced recovery only if the lost shard held one of these.
     public let dependencies: [EntityID]
 
     public init(created: Instant, ended: Instant, dependencies: [EntityID] = []) {

@@ -10,7 +10,7 @@ public distributed actor Centre: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Writes or removes a document, if its version is `expected` (nil: any). The audit names `author`.
+    /// Writes or removes a document, if its version is `expected` or that is nil. The audit names `author`.
     public distributed func put(
         _ document: CentreChange.What, expected: UInt64?, by author: ChangeAuthor
     ) async throws -> CentreReply {

@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What an agent is doing, as routing sees it.
+/// An agent's activity, as routing sees it.
 public enum RoutingStatus: String, Sendable, CaseIterable {
     case offQueue, idle, interacting, communicating, notResponding
 

@@ -104,7 +104,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var outboundBy: AgentID?
     /// Where the customer is called instead of waiting.
     public var callback: Callback?
-    /// What a work item is called.
+    /// The name of a work item.
     public var subject: String?
     public var identification = Identification.anonymous
     public var treatment: AppliedTreatment?

@@ -26,12 +26,12 @@ public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
     /// Beside those of the interaction.
     // api: .requestedSkills
     public var skills: [SkillRequest] = []  // wire: limit=RoutingRequest.skillLimit
-    /// Who is waited for first, unless the interaction names somebody.
+    /// The agents to try first, unless the interaction names its own.
     public var agent: AgentID?  // api: .agent
-    /// What the customer is told, with {{name|customer}}, {{segment}}, {{queue}} and {{attributes.NAME}}; behind |
-    /// stands what is written where it is not known.
+    /// The customer's greeting, with {{name|customer}}, {{segment}}, {{queue}} and {{attributes.NAME}}; after |
+    /// comes the text for an unknown value.
     public var message: MessageTemplate?  // api: .template name=messageTemplate
-    /// What answers an email or a text message instead of messageTemplate.
+    /// The reply to an email or a text message, instead of messageTemplate.
     public var acknowledgement: MessageTemplate?  // api: .template then=.messageFormat
     /// Why, for the agent who is offered the interaction.
     public var agentMessage: String?  // api: .text(1...500) then=.reserved("table")

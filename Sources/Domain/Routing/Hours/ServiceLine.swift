@@ -66,7 +66,7 @@ public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
     public var language: String?  // api: .identifier
     // api: .priority then=.reserved("table")
     public var priority: Int32 = 0  // wire: as=signed
-    /// What callers choose by keys; at most four levels of nine options.
+    /// The keypad menu; at most four levels of nine options.
     // api: .menu
     public var menu: [MenuOption] = []  // wire: limit=MenuOption.optionLimit
 

@@ -19,7 +19,7 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     public var defaultWrapUpCode: String?  // api: .text(1...64)
     // api: .serviceLevels after=threading
     public var serviceLevel: [ServiceLevel]  // wire: limit=16
-    /// What leaves the queue unserved.
+    /// The rules for interactions that leave the queue unserved.
     public var overflow: Overflow?  // api: .overflow then=.whenClosing
     /// Whether, and how, customers are called back.
     public var callback = CallbackRules()  // api: .object(CallbackRules.json) omitDefault

@@ -22,7 +22,7 @@ public struct CallbackRules: Sendable, Equatable, WireValue {  // wire: since=23
     public var attempts = 3  // wire: as=varint64
     /// Who dials once an agent has accepted: the centre at once, or the agent after a look at what is known.
     public var dialMode = DialMode.agentFirst  // api: .choice
-    /// What a number begins with, as +49, that may be called; absent, any is called back, and no call is transferred
+    /// Number prefixes, such as +49, that may be called; absent, any is called back, and no call is transferred
     /// outside.
     // api: .set(.text(1...16), 0...prefixLimit) name=allowedNumbers omitDefault after=schedule
     public var prefixes: [String] = []  // wire: limit=Self.prefixLimit

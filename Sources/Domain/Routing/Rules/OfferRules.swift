@@ -32,7 +32,7 @@ public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
     public var declineAction = DeclineAction.stayAvailable  // api: .choice
     public var declineReturn = DeclineReturn.rank  // api: .choice
     public var afterContactWork = AfterContactWork.none  // api: .afterContactWork default="none" after=onAgentLost
-    /// What becomes of a customer whose agent is away for longer than its reconnectSeconds.
+    /// The action for a customer whose agent is away for longer than its reconnectSeconds.
     public var onAgentLost = OnAgentLost.requeue  // api: .choice
 
     public init() {}

@@ -20,7 +20,7 @@ extension CallbackRules {
         mapping.add("hours", \.schedule, .optional(.identifier),
             description: "The schedule in whose hours customers are called; absent, at any time.")
         mapping.add("allowedNumbers", \.prefixes, .set(.text(1...16), 0...prefixLimit), .omitDefault,
-            description: "What a number begins with, as +49, that may be called; absent, any is called back, and no call is transferred outside.")
+            description: "Number prefixes, such as +49, that may be called; absent, any is called back, and no call is transferred outside.")
         return mapping
     }()
 }

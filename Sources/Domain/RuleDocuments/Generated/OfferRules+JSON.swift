@@ -15,7 +15,7 @@ extension OfferRules {
         mapping.add("declineAction", \.declineAction, .choice)
         mapping.add("declineReturn", \.declineReturn, .choice)
         mapping.add("onAgentLost", \.onAgentLost, .choice,
-            description: "What becomes of a customer whose agent is away for longer than its reconnectSeconds.")
+            description: "The action for a customer whose agent is away for longer than its reconnectSeconds.")
         mapping.add("afterContactWork", \.afterContactWork, .afterContactWork, .documentedDefault("none"))
         return mapping
     }()

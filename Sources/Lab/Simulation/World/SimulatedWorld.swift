@@ -16,7 +16,7 @@ final class SimulatedWorld: @unchecked Sendable {
     private var hash: UInt64 = 0
     private var lines: [String] = []
     private var eventCount: UInt64 = 0
-    /// What each key has sealed last. Checks read evicted conversations here, which takes no virtual time.
+    /// The last plaintext of each key. Checks read evicted conversations here, which takes no virtual time.
     var plaintexts: [[UInt8]: [UInt8]] = [:]
 
     /// Where virtual time begins.

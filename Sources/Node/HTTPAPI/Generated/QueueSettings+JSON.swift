@@ -22,7 +22,7 @@ extension QueueSettings {
         mapping.add("defaultWrapUpCode", \.defaultWrapUpCode, .optional(.text(1...64)),
             description: "One of wrapUpCodes.")
         mapping.add("overflow", \.overflow, .optional(.overflow),
-            description: "What leaves the queue unserved.")
+            description: "The rules for interactions that leave the queue unserved.")
         mapping.fields.append(.whenClosing)
         mapping.add("callback", \.callback, .object(CallbackRules.json), .omitDefault,
             description: "Whether, and how, customers are called back.")

@@ -37,7 +37,7 @@ extension ServiceLine {
         mapping.add("priority", \.priority, .priority)
         mapping.fields.append(.reserved("table"))
         mapping.add("menu", \.menu, .menu,
-            description: "What callers choose by keys; at most four levels of nine options.")
+            description: "The keypad menu; at most four levels of nine options.")
         return mapping
     }()
 }

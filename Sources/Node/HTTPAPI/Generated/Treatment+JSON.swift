@@ -23,11 +23,11 @@ extension Treatment {
         mapping.add("skills", \.skills, .requestedSkills,
             description: "Beside those of the interaction.")
         mapping.add("agent", \.agent, .optional(.agent),
-            description: "Who is waited for first, unless the interaction names somebody.")
+            description: "The agents to try first, unless the interaction names its own.")
         mapping.add("messageTemplate", \.message, .optional(.template),
-            description: "What the customer is told, with {{name|customer}}, {{segment}}, {{queue}} and {{attributes.NAME}}; behind | stands what is written where it is not known.")
+            description: "The customer's greeting, with {{name|customer}}, {{segment}}, {{queue}} and {{attributes.NAME}}; after | comes the text for an unknown value.")
         mapping.add("acknowledgement", \.acknowledgement, .optional(.template),
-            description: "What answers an email or a text message instead of messageTemplate.")
+            description: "The reply to an email or a text message, instead of messageTemplate.")
         mapping.fields.append(.messageFormat)
         mapping.add("agentMessage", \.agentMessage, .optional(.text(1...500)),
             description: "Why, for the agent who is offered the interaction.")

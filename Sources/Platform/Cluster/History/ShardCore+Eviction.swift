@@ -6,7 +6,7 @@ internal import Primitives
 /// No decision is made about an entity while its move is uncommitted. The leader therefore applies a move exactly as a
 /// follower does, and has nothing to undo when it is deposed.
 extension ShardCore {
-    /// What one tick evicts or deletes at most.
+    /// The limit of evictions and deletions in one tick.
     private static let batch = (entities: 128, bytes: 256 << 10)
     /// A larger state stays in memory, so that eviction and restore always fit a log entry.
     private static let largestEvictedState = 768 << 10

@@ -1,6 +1,6 @@
 package import Primitives
 
-/// What stays in memory of an evicted entity: enough to list it, and to find and decrypt its state.
+/// The in-memory record of an evicted entity: enough to list it, and to find and decrypt its state.
 ///
 /// A stub is a view of packed bytes, which are also its encoding (docs/log-format.md). Three one-byte lengths come first,
 /// then three 32-bit numbers, the name, the encryption key and the term fingerprints.

@@ -7,7 +7,7 @@ public struct ClusterAuditEntry: Sendable, Equatable, WireValue {  // wire: sinc
     /// The kind of thing that changed, such as `node`.
     public let kind: String
     public let id: String
-    /// What happened to it, such as `removed`.
+    /// The action, such as `removed`.
     public let action: String
     public let before: [Notice.Pair]  // wire: limit=64
     public let after: [Notice.Pair]  // wire: limit=64

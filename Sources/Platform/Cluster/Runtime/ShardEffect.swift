@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What a shard wants done after an input. The shell does it; the core never waits.
+/// An action that a shard requests after an input. The shell performs it; the core never waits.
 enum ShardEffect {
     case reply(ReplySlot, Result<CallAnswer, CallError>)
     case stream(to: ShardID, StreamPayload)

@@ -2,7 +2,7 @@ internal import Primitives
 
 /// The indexes of a replica's resident entities. They derive from the committed state and are in no log or snapshot.
 struct ShardIndexes {
-    /// What the indexes record about one entity.
+    /// The indexed properties of one entity.
     struct Listing {
         let terms: [IndexTerm]
         let ended: Instant?
