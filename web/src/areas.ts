@@ -8,11 +8,13 @@ import { reportsArea } from "./reports";
 import type { Area } from "./shell";
 import { liveArea } from "./supervision";
 import { whatIfArea } from "./whatif";
+import { tasksArea } from "./work";
 
 /** Every feature's area, in the order of the rail. */
 export const areas: readonly Area[] = [
   desktopArea,
   liveArea,
+  tasksArea,
   customersArea,
   reportsArea,
   journeysArea,

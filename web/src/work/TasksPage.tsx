@@ -1,0 +1,39 @@
+import { Suspense } from "react";
+import { useSession } from "../api";
+import { matchPath, navigate, Redirect, usePath } from "../router";
+import { NoAccessPage, NotFoundPage } from "../shell";
+import { Page, Skeleton, Tabs, useCommands } from "../ui";
+import { sections } from "./sections";
+import { t } from "./texts";
+
+export function TasksPage() {
+  const session = useSession();
+  const path = usePath();
+  const allowed = sections.filter(({ allows }) => allows(session));
+  useCommands(
+    allowed.map(({ path, title, icon }) => ({
+      id: `tasks.open${path}`,
+      label: t("goTo", { section: title }),
+      group: t("area"),
+      icon,
+      run: () => navigate(path),
+    })),
+  );
+  const section = sections.find((each) => matchPath(each.path, path));
+  if (!section) return <NotFoundPage />;
+  if (!allowed.includes(section)) {
+    return section === sections[0] && allowed[0] ? <Redirect to={allowed[0].path} /> : <NoAccessPage />;
+  }
+  const tabs = allowed.map(({ path, title }) => ({ id: path, label: title }));
+  return (
+    <Page title={t("area")}>
+      <div className="tasks">
+        <Tabs label={t("area")} tabs={tabs} selected={section.path} onSelect={navigate}>
+          <Suspense key={section.path} fallback={<Skeleton />}>
+            <section.Page />
+          </Suspense>
+        </Tabs>
+      </div>
+    </Page>
+  );
+}
