@@ -19,10 +19,10 @@ package struct DeliveryAttempt: APIModel {
     private static let longestRetryAfter = 3_600
 
     /// When the attempt ended.
-    let time: Date
-    let milliseconds: Int
-    let status: Int?
-    let error: String?
+    package let time: Date
+    package let milliseconds: Int
+    package let status: Int?
+    package let error: String?
     let retryAfterSeconds: Int?
 
     package init(time: Date, milliseconds: Int, status: Int? = nil, error: String? = nil, retryAfter: Int = 0) {
@@ -30,7 +30,8 @@ package struct DeliveryAttempt: APIModel {
         retryAfterSeconds = retryAfter > 0 ? min(retryAfter, Self.longestRetryAfter) : nil
     }
 
-    var isSuccess: Bool { (200..<300).contains(status ?? 0) }
+    package var summary: String { error ?? "HTTP \(status ?? 0)" }
+    package var isSuccess: Bool { (200..<300).contains(status ?? 0) }
     /// Whether the receiver wants no more requests.
     var isGone: Bool { status == 410 }
 

@@ -51,7 +51,7 @@ struct DeliveryJob: Sendable {
 
     /// Returns whether the receiver accepted the event.
     private func deliver(_ delivery: Delivery, _ sender: WebhookSender) async throws -> Bool {
-        let attempt = try await sender.send(delivery.body, messageID: delivery.messageId).attempt
+        let attempt = try await sender.endpoint.send(delivery.body, messageID: delivery.messageId).attempt
         let deadline = delivery.queuedAt + TimeInterval(sender.webhook.retryHours * 3_600)
         let outcome = attempt.outcome(number: delivery.attempts + 1, deadline: deadline, jitter: .random(in: 0...1))
         try await services.database.transaction { transaction in
@@ -63,7 +63,7 @@ struct DeliveryJob: Sendable {
         if outcome == .dead {
             services.failures.report(
                 "a webhook delivery became a dead letter",
-                DeadLetter(description: attempt.error ?? "HTTP \(attempt.status ?? 0)"),
+                DeadLetter(description: attempt.summary),
                 ["webhook": "\(sender.id)", "delivery": "\(delivery.id)"])
         }
         return attempt.isSuccess

@@ -3,7 +3,7 @@ import Foundation
 
 /// A symmetric key of the Standard Webhooks specification.
 package struct SigningSecret: Sendable {
-    static let rule = "must be whsec_ followed by 24 to 64 random bytes in Base64"
+    package static let rule = "must be whsec_ followed by 24 to 64 random bytes in Base64"
     private static let prefix = "whsec_"
 
     private let key: [UInt8]

@@ -46,12 +46,10 @@ package struct Webhook: ConfigurationKind {
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         let known = try await EventTypes.known(services)
-        var problems: [FieldProblem] = eventTypes.enumerated().compactMap { index, pattern in
+        let problems: [FieldProblem] = eventTypes.enumerated().compactMap { index, pattern in
             EventTypes.problem(of: pattern, among: known).map { FieldProblem("/eventTypes/\(index)", $0) }
         }
-        if let problem = services.outbound.policy.problem(ofURL: url) { problems.append(FieldProblem("/url", problem)) }
-        if let secret, SigningSecret(secret) == nil { problems.append(FieldProblem("/secret", SigningSecret.rule)) }
-        return problems
+        return problems + SignedEndpoint.problems(url: url, at: "/url", secret: secret, at: "/secret", services)
     }
 
     package static func didChange(

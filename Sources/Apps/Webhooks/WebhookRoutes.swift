@@ -25,16 +25,6 @@ struct WebhookRoutes: Sendable {
         let queued: Int
     }
 
-    private struct WebhookTest: APIModel {
-        static let rules = ["response": FieldRule(note: "The start of the response's body.")]
-        let delivered: Bool
-        let attempt: DeliveryAttempt
-        let response: String
-    }
-
-    /// The bytes of a test's response that are returned.
-    private static let excerptLimit = 1_024
-
     let store: ConfigurationStore<Webhook>
     private let tests = RateLimiter(30, per: 60, of: "test deliveries")
 
@@ -121,12 +111,9 @@ struct WebhookRoutes: Sendable {
         }
     }
 
-    @Sendable private func test(_ call: Call, _ sender: WebhookSender) async throws -> WebhookTest {
+    @Sendable private func test(_ call: Call, _ sender: WebhookSender) async throws -> DeliveryTest {
         try tests.take(sender.id, now: call.services.now)
         let event = OutgoingEvent("test", about: sender.id, call.services)
-        let (attempt, response) = try await sender.send(event.json, messageID: UUID().uuidString.lowercased())
-        return WebhookTest(
-            delivered: attempt.isSuccess, attempt: attempt,
-            response: String(decoding: response.prefix(Self.excerptLimit), as: UTF8.self))
+        return try await sender.endpoint.test(event.json)
     }
 }
