@@ -11,6 +11,7 @@ from support.processes import ROOT
 from support.receiver import Receiver
 from support.site import Site
 from support.stack import Stack
+from support.work import Work
 
 FAILURES = ROOT / ".build/end-to-end"
 
@@ -58,6 +59,11 @@ def other_centre(stack, site):
     """A second division, which must not see the first."""
     with Centre(stack, site.origin) as centre:
         yield centre
+
+
+@pytest.fixture
+def work(centre):
+    return Work(centre)
 
 
 @pytest.fixture

@@ -105,10 +105,12 @@ public struct TandemClient: Sendable {
     public func post<Output: Decodable>(
         _ path: [String], _ body: some Encodable = Empty(), key: String? = nil, as type: Output.Type = Output.self
     ) async throws -> Output {
-        let headers = [("Idempotency-Key", key ?? UUID().uuidString)]
+        let headers = [Self.keyHeader(key)]
         return try Self.decode(
             try await send("POST", Self.target(path), body: try TandemJSON.encode(body), headers: headers))
     }
+
+    static func keyHeader(_ key: String?) -> (String, String) { ("Idempotency-Key", key ?? UUID().uuidString) }
 
     func authorization() throws -> [(String, String)] {
         try token().map { [("Authorization", "Bearer \($0)")] } ?? []
@@ -132,7 +134,7 @@ public struct TandemClient: Sendable {
         return result
     }
 
-    private static func decode<Output: Decodable>(_ response: APIResponse) throws -> Output {
+    static func decode<Output: Decodable>(_ response: APIResponse) throws -> Output {
         guard response.status < 300 else { throw TandemError(response) }
         do {
             return try TandemJSON.decode(from: response.body.isEmpty ? Array("{}".utf8) : response.body)

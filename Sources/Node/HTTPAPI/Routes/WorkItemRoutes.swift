@@ -21,23 +21,6 @@ enum WorkItemRoutes {
                 ]
             ) { try await ConversationRoutes.create($0, $1, as: .workitem, shown: show) },
             Route(
-                method: "GET", template: all, summary: "List work items; to an agent those of its queues",
-                roles: Role.everyReaderAnd([.agent]),
-                query: Route.QueryParameter.page + [
-                    .init(name: "queue", schema: .identifier, note: "In this queue."),
-                    .init(name: "assignee", schema: .identifier, note: "With this agent."),
-                    .init(name: "externalTag", schema: .text(1...255), note: "With this name at its source."),
-                    .init(
-                        name: "includeTerminated", schema: .choice(["true", "false"]),
-                        note: "Also those that have ended."),
-                ],
-                answers: [
-                    .init(
-                        status: 200,
-                        note: "A page; it may be shorter than the limit, and even empty, before the last one.",
-                        schema: .page(.workItem))
-                ], handler: list),
-            Route(
                 method: "GET", template: one, summary: "Read a work item", roles: Role.everyReaderAnd([.agent]),
                 answers: [.init(status: 200, note: "As it is now.", schema: .workItem)]
             ) { request, services in APIAnswer(200, try await found(request, services).body) },
@@ -110,7 +93,7 @@ enum WorkItemRoutes {
     }
 
     /// The queues from which an agent may pick; nil for those who see by division.
-    private static func queues(_ principal: Principal, _ services: APIServices) -> Set<QueueID>? {
+    static func queues(_ principal: Principal, _ services: APIServices) -> Set<QueueID>? {
         guard principal.isOnlyAgent, let agent = principal.agent else { return nil }
         return Set(services.follower.current.effective(agent)?.queues ?? [])
     }
@@ -126,7 +109,7 @@ enum WorkItemRoutes {
         return view
     }
 
-    private static func isTakeable(_ view: ConversationView) -> Bool { view.owner == nil && view.ended == nil }
+    static func isTakeable(_ view: ConversationView) -> Bool { view.owner == nil && view.ended == nil }
 
     private static func take(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let named = request.body["agent"]?.text.map { AgentID($0) }
@@ -153,25 +136,6 @@ enum WorkItemRoutes {
     }
 
     static func show(_ item: ConversationBody) -> JSONValue { WorkItemBody(item: item).body }
-
-    private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let (query, queues) = (request.query, queues(request.principal, services))
-        var terms = IndexQuery(.workItem)
-        if query["includeTerminated"] != "true" { terms.require(.open) }
-        if let assignee = query["assignee"] { terms.require(.agent(AgentID(assignee))) }
-        if let tag = query["externalTag"] { terms.require(.externalID(tag)) }
-        return try await ConversationListRoute.page(request, services, matching: terms, shown: show) { view in
-            guard view.work.media == .workitem, view.ended == nil || query["includeTerminated"] == "true" else {
-                return false
-            }
-            if let queues, !(isTakeable(view) && queues.contains(view.work.queue)) {
-                let isOwn = view.segments.contains { $0.connected != nil && $0.agent == request.principal.agent }
-                guard isOwn else { return false }
-            }
-            if let assignee = query["assignee"], view.owner?.key != assignee { return false }
-            return query["externalTag"].map { $0 == view.work.externalID } ?? true
-        }
-    }
 
     /// Who has put it aside may have taken other work since then.
     private static func checkRoom(for item: WorkItemBody, _ services: APIServices) async throws {

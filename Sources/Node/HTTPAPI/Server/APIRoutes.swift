@@ -23,6 +23,7 @@ package enum APIRoutes {
             LeaseRoutes.routes, [DeliveryRoute.route],
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],
+            WorkItemListRoute.routes,
             WorkItemRoutes.routes + [WorkItemRoutes.batch],
             ApplyRoutes.routes.map(\.offLoop),
             EventRoutes.routes, [StreamTicket.route, FeedRoute.route],
