@@ -2,16 +2,28 @@
 public protocol EntityMessage: WireValue {
     /// The number of the method in the wire protocol; 0 for replies, which need none.
     static var method: UInt16 { get }
+    /// The reply to an ``EntityCommand/Embedded`` command, if this reply wraps one.
+    var embeddedReply: (any EntityMessage)? { get }
+    /// True for a refusal that is not cached, so that the caller can try again with the same idempotency key.
+    var isTransient: Bool { get }
 }
 
 extension EntityMessage {
     public static var method: UInt16 { 0 }
+    public var embeddedReply: (any EntityMessage)? { nil }
+    public var isTransient: Bool { false }
 }
 
 /// A command for one kind of entity, with the reply that it gets.
 public protocol EntityCommand: EntityMessage {
     associatedtype Reply: EntityMessage
+    /// The commands of another kind, which this kind also accepts because it contains that state machine.
+    associatedtype Embedded: EntityCommand = Self
     static var kind: EntityKind { get }
+    /// Returns the entity that receives these commands for a key.
+    static func target(_ key: String) -> EntityID
+    /// Wraps an embedded command. Returns nil if the kind embeds none.
+    static func embedding(_ command: Embedded) -> Self?
     /// True for a question that never writes, so that a lost answer may be asked for again.
     var isRead: Bool { get }
     /// True where twice is as once, so that it may be sent again without a key.
@@ -19,6 +31,8 @@ public protocol EntityCommand: EntityMessage {
 }
 
 extension EntityCommand {
+    @inlinable public static func target(_ key: String) -> EntityID { EntityID(kind, key) }
+    public static func embedding(_ command: Embedded) -> Self? { nil }
     public var isRead: Bool { false }
     public var isRepeatable: Bool { isRead }
 }
@@ -79,16 +93,16 @@ public struct Outgoing: Sendable, Equatable {
 
     @inlinable public static func logged<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(
-            target: EntityID(Command.kind, key), delivery: .logged, method: Command.method, payload: command.encoded)
+            target: Command.target(key), delivery: .logged, method: Command.method, payload: command.encoded)
     }
 
     @inlinable public static func confirmed<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
         Outgoing(
-            target: EntityID(Command.kind, key), delivery: .confirmed, method: Command.method, payload: command.encoded)
+            target: Command.target(key), delivery: .confirmed, method: Command.method, payload: command.encoded)
     }
 
     @inlinable public static func soft<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
-        Outgoing(target: EntityID(Command.kind, key), delivery: .soft, method: Command.method, payload: command.encoded)
+        Outgoing(target: Command.target(key), delivery: .soft, method: Command.method, payload: command.encoded)
     }
 }
 

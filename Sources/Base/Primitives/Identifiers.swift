@@ -65,6 +65,8 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
     case keys = 13
     /// A chunk of a rules schema or decision table, or the usage of a table's version. Since format 24.
     case ruleData = 14
+    /// A work item with a worktype. It is on the shard of the conversation with the same key. Since format 24.
+    case workItem = 15
 
     public var description: String {
         switch self {
@@ -82,8 +84,12 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
         case .audit: "audit"
         case .keys: "keys"
         case .ruleData: "ruleData"
+        case .workItem: "workItem"
         }
     }
+
+    /// The kind that decides an entity's shard and names it in events. A work item counts as a conversation.
+    public var subject: EntityKind { self == .workItem ? .conversation : self }
 }
 
 /// The identity of an entity, `kind/key`; where it lives is nobody's business but the shard map's.
@@ -97,6 +103,9 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
     }
 
     public var description: String { "\(kind)/\(key)" }
+
+    /// The name of this entity in events and in the audit.
+    public var subject: EntityID { EntityID(kind.subject, key) }
 
     /// By bytes, as shards are chosen: to a `String`, "é" and "e" with a combining accent are the same.
     public static func == (left: EntityID, right: EntityID) -> Bool {

@@ -39,7 +39,7 @@ public struct Notice: WireValue, Equatable {
         _ name: String, of entity: EntityID, division: String = "", audience: Audience = .topic, at time: Instant,
         _ fields: [Pair]
     ) {
-        self.entity = entity
+        self.entity = entity.subject
         self.name = name
         self.division = division
         self.audience = audience

@@ -90,6 +90,8 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     case ignoreLeaseRelease
     /// A lease expires without a ticket for the fallback queue.
     case skipFallback
+    /// A work item repeats its escalations when its plan is replaced.
+    case escalateTwice
 
     /// Whether the bug shows only in runs with the use-case workload.
     public var concernsUseCases: Bool {

@@ -5,7 +5,7 @@ public enum StableHash {
     private static let basis: UInt64 = 0xCBF2_9CE4_8422_2325
     /// The running hash behind `kind/`, by the number of the kind.
     private static let kinds: [UInt64] = (0...UInt8.max).map { number in
-        EntityKind(rawValue: number).map { fold(text: "\($0)/", into: basis) } ?? basis
+        EntityKind(rawValue: number).map { fold(text: "\($0.subject)/", into: basis) } ?? basis
     }
 
     public static func of(_ text: String) -> UInt64 { mix(fold(text: text, into: basis)) }

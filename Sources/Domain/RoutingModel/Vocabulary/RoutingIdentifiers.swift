@@ -30,7 +30,9 @@ public struct ConversationID: Sendable, Hashable, Comparable, WireValue, CustomS
     public init(_ key: String) { self.key = key }
     public var description: String { key }
     /// The entity behind this id.
-    public var entity: EntityID { EntityID(.conversation, key) }
+    public var entity: EntityID { EntityID(isTypedWorkItem ? .workItem : .conversation, key) }
+    /// Whether it names a work item with a worktype: `w-` and 26 more characters.
+    public var isTypedWorkItem: Bool { key.utf8.count == 28 && key.utf8.starts(with: "w-".utf8) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }

@@ -47,12 +47,29 @@ public import Primitives
     ) throws(WireError) -> CellDecision {
         switch input {
         case .typed(let command):
-            guard let command = command as? E.Command else { throw .unknownTag("command for \(E.kind)", 0) }
+            guard let command = command as? E.Command else { return try decide(embedded: input, term, &context) }
             return decide(command, term, &context)
         case .bytes(let method, let bytes):
-            guard method == E.Command.method else { throw .unknownTag("method of \(E.kind)", Int(method)) }
+            guard method == E.Command.method else { return try decide(embedded: input, term, &context) }
             return decide(try E.Command(decoding: bytes), term, &context)
         }
+    }
+
+    /// Decides a command of the state machine that the entity contains, and replies as that one would.
+    @usableFromInline func decide(
+        embedded input: CommandInput, _ term: UInt64, _ context: inout DecisionContext
+    ) throws(WireError) -> CellDecision {
+        let embedded: E.Command.Embedded?
+        switch input {
+        case .typed(let command): embedded = command as? E.Command.Embedded
+        case .bytes(let method, let bytes):
+            guard method == E.Command.Embedded.method else { throw .unknownTag("method of \(E.kind)", Int(method)) }
+            embedded = try E.Command.Embedded(decoding: bytes)
+        }
+        guard let command = embedded.flatMap(E.Command.embedding) else { throw .unknownTag("command for \(E.kind)", 0) }
+        var decision = decide(command, term, &context)
+        if let reply = decision.reply.embeddedReply { decision.reply = reply }
+        return decision
     }
 
     @inlinable func decide(_ command: E.Command, _ term: UInt64, _ context: inout DecisionContext) -> CellDecision {

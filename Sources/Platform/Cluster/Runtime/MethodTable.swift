@@ -38,7 +38,8 @@ public struct MethodTable: Sendable {
         case .typed(let command): return Self.name(of: command)
         case .bytes(method: KeyList.question, _): return "keys"
         case .bytes(let method, let bytes):
-            guard let command = entries[entity.kind]?.command(bytes) else { return "\(method)" }
+            let kind = entries[entity.kind]?.method == method ? entity.kind : entity.kind.subject
+            guard let command = entries[kind]?.command(bytes) else { return "\(method)" }
             return Self.name(of: command)
         }
     }

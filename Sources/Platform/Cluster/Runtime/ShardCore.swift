@@ -205,7 +205,7 @@ final class ShardCore {
         }
         random = context.random
         let reply = Release.reply(slot, .success(.typed(decision.reply)))
-        if decision.isReplyOnly, key == nil || input.isRead {
+        if decision.isReplyOnly, key == nil || input.isRead || decision.reply.isTransient {
             if cell.kind.isLogged { answer(reply) } else { release(reply) }
             return settle(entity, cell)
         }
