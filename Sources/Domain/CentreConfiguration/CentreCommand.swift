@@ -21,6 +21,10 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case agentInGroups(AgentID, AgentSettings, [String])
         /// A rules schema or decision table. Since format 24.
         case rules(RuleID, RuleRecord?)
+        /// Since format 24.
+        case worktype(String, Worktype?)
+        /// Since format 24.
+        case workbin(String, Workbin?)
     }
 
     public let version: UInt64
@@ -59,6 +63,8 @@ extension CentreChange.What {
         case .eventType(let id, _): "eventType/\(id)"
         case .wrapUpCode(let id, _): "wrapUpCode/\(id)"
         case .rules(let id, _): id.name
+        case .worktype(let id, _): "worktype/\(id)"
+        case .workbin(let id, _): "workbin/\(id)"
         }
     }
 
@@ -80,6 +86,8 @@ extension CentreChange.What {
         case .eventType(_, let document): document == nil
         case .wrapUpCode(_, let document): document == nil
         case .rules(_, let record): record == nil
+        case .worktype(_, let document): document == nil
+        case .workbin(_, let document): document == nil
         case .members, .utilization, .organization, .agentInGroups: false
         }
     }
@@ -144,6 +152,16 @@ extension CentreChange.What: WireValue {
             writer.write(UInt8(14))
             writer.write(id)
             writer.write(record)
+        case .worktype(let id, let document):
+            writer.require(.v24)
+            writer.write(UInt8(15))
+            writer.write(id)
+            writer.write(document)
+        case .workbin(let id, let document):
+            writer.require(.v24)
+            writer.write(UInt8(16))
+            writer.write(id)
+            writer.write(document)
         }
     }
 
@@ -165,6 +183,8 @@ extension CentreChange.What: WireValue {
                 try reader.read(), try reader.read(), try reader.readList(limit: CentreState.agentGroupLimit))
         case 13: self = .organization(try reader.read())
         case 14: self = .rules(try reader.read(), try reader.readOptional())
+        case 15: self = .worktype(try reader.readString(), try reader.readOptional())
+        case 16: self = .workbin(try reader.readString(), try reader.readOptional())
         case let tag: throw .unknownTag("centre change", Int(tag))
         }
     }

@@ -66,15 +66,19 @@ extension CentreState {
         case .eventType(let id, _): eventTypes[id].map { .eventType(id, $0.document) }
         case .wrapUpCode(let id, _): wrapUpCodes[id].map { .wrapUpCode(id, $0.document) }
         case .rules(let id, _): rules[id].map { .rules(id, $0.document.withoutHistory) }
+        case .worktype(let id, _): worktypes[id].map { .worktype(id, $0.document) }
+        case .workbin(let id, _): workbins[id].map { .workbin(id, $0.document) }
         }
     }
 
-    private func division(of what: CentreChange.What) -> String? {
+    func division(of what: CentreChange.What) -> String? {
         switch what {
         case .queue(let id, _), .members(let id, _): queues[id]?.document.division
         case .agent(let id, _), .agentInGroups(let id, _, _): agents[id]?.document.division
         case .serviceLine(let id, _): serviceLines[id]?.document.division
         case .rules(let id, _): rules[id]?.document.division
+        case .worktype(let id, _): worktypes[id]?.document.division
+        case .workbin(let id, _): workbins[id]?.document.division
         case .skill, .group, .utilization, .organization, .schedule, .treatment, .eventType, .wrapUpCode: nil
         }
     }

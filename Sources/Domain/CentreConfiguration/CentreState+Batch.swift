@@ -21,7 +21,7 @@ extension CentreState {
 
     /// Returns the references that a change breaks, whether or not it has been applied to this state yet.
     public func violations(of what: CentreChange.What) -> [CentreReply.Reference] {
-        brokenReferences(of: what) + tooLarge(with: what)
+        brokenReferences(of: what) + brokenWorkReferences(of: what) + tooLarge(with: what)
     }
 
     /// Pairs a change with the version that it replaces; `nil` if the document is no longer the one in `planned`.

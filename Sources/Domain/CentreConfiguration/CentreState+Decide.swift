@@ -66,6 +66,8 @@ extension CentreState {
         case .eventType(let id, _): eventTypes[id]?.version
         case .wrapUpCode(let id, _): wrapUpCodes[id]?.version
         case .rules(let id, _): rules[id]?.version
+        case .worktype(let id, _): worktypes[id]?.version
+        case .workbin(let id, _): workbins[id]?.version
         }
     }
 
@@ -85,6 +87,8 @@ extension CentreState {
         case .eventType(let id, let type): eventTypes[id]?.document == type
         case .wrapUpCode(let id, let code): wrapUpCodes[id]?.document == code
         case .rules(let id, let record): rules[id]?.document == record
+        case .worktype(let id, let document): worktypes[id]?.document == document
+        case .workbin(let id, let document): workbins[id]?.document == document
         case .agentInGroups(let id, let document, let names):
             agents[id]?.document == document && groups(of: id) == names.sorted()
         }
@@ -109,7 +113,7 @@ extension CentreState {
         case .wrapUpCode(let id, nil):
             return queues.filter { $0.value.document.wrapUpCodes.contains(id) }.map(\.key).sorted()
                 .prefix(20).map { .init("", "queue \($0) names it") }
-        case .utilization, .organization, .eventType, .wrapUpCode: return []
+        case .utilization, .organization, .eventType, .wrapUpCode, .worktype, .workbin: return []
         case .rules(let id, let record): return brokenReferences(of: id, record)
         case .schedule(let id, let document): return document == nil ? lines(openBy: id) + queues(callingBy: id) : []
         case .serviceLine(let id, let line): return line.map { missing(in: $0, id) } ?? []
@@ -208,7 +212,7 @@ extension CentreState {
             case .agentInGroups(_, _, let names):
                 queues.filter { !Set(names).isDisjoint(with: $0.value.document.routing.method.groups) }.map(\.key)
             case .skill, .agent, .utilization, .organization, .schedule, .serviceLine, .treatment, .eventType,
-                .wrapUpCode, .rules:
+                .wrapUpCode, .rules, .worktype, .workbin:
                 []
             }
         guard !touched.isEmpty else { return [] }

@@ -2,19 +2,25 @@ public import Primitives
 
 extension CentreState {
     /// The newest version of the state's form.
-    static let stateVersion: UInt8 = 3
+    static let stateVersion: UInt8 = 4
 
     /// Version 1: every document and every removal with its version, each kind by id.
     /// Version 2 (format 24) starts with the organization's settings, and is used once they have been written.
     /// Version 3 (format 24) adds schemas and tables after those settings, and is used while there are any.
+    /// Version 4 (format 24) adds worktypes and workbins after those, likewise.
     public func encodeState(into writer: inout ByteWriter) {
-        let stateVersion: UInt8 = !rules.isEmpty ? 3 : organization.version > 0 ? 2 : 1
+        let hasWork = !worktypes.isEmpty || !workbins.isEmpty
+        let stateVersion: UInt8 = hasWork ? 4 : !rules.isEmpty ? 3 : organization.version > 0 ? 2 : 1
         writer.write(stateVersion)
         if stateVersion >= 2 {
             writer.writeVariable(organization.version)
             writer.write(organization.document)
         }
         if stateVersion >= 3 { Self.write(rules, into: &writer) { $1.write($0) } }
+        if stateVersion >= 4 {
+            Self.write(worktypes, into: &writer) { $1.write($0) }
+            Self.write(workbins, into: &writer) { $1.write($0) }
+        }
         writer.writeVariable(version)
         writer.writeVariable(origin)
         Self.write(skills, into: &writer) { $1.write($0) }
@@ -64,7 +70,12 @@ extension CentreState {
         }
         if stateVersion >= 3 {
             rules = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(RuleRecord.self) }
-            guard !rules.isEmpty else { throw .unknownTag("number of schemas and tables", 0) }
+            guard !rules.isEmpty || stateVersion > 3 else { throw .unknownTag("number of schemas and tables", 0) }
+        }
+        if stateVersion >= 4 {
+            worktypes = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(Worktype.self) }
+            workbins = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(Workbin.self) }
+            if worktypes.isEmpty, workbins.isEmpty { throw .unknownTag("number of worktypes and workbins", 0) }
         }
         version = try reader.readVariable()
         origin = try reader.readVariable()

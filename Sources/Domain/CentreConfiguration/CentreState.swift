@@ -45,6 +45,8 @@ public struct CentreState: Entity, Equatable {
     public internal(set) var eventTypes: [String: Versioned<EventType>] = [:]
     public internal(set) var wrapUpCodes: [String: Versioned<WrapUpCode>] = [:]
     public internal(set) var rules: [RuleID: Versioned<RuleRecord>] = [:]
+    public internal(set) var worktypes: [String: Versioned<Worktype>] = [:]
+    public internal(set) var workbins: [String: Versioned<Workbin>] = [:]
     /// What holds for every agent whose own rules do not say otherwise.
     public internal(set) var utilization = Versioned(version: 0, document: UtilizationRules())
     public internal(set) var organization = Versioned(version: 0, document: OrganizationSettings())
@@ -86,6 +88,8 @@ public struct CentreState: Entity, Equatable {
         case .eventType(let id, let type): eventTypes[id] = type.map { Versioned(version: version, document: $0) }
         case .wrapUpCode(let id, let code): wrapUpCodes[id] = code.map { Versioned(version: version, document: $0) }
         case .rules(let id, let record): rules[id] = record.map { Versioned(version: version, document: $0) }
+        case .worktype(let id, let new): worktypes[id] = new.map { Versioned(version: version, document: $0) }
+        case .workbin(let id, let new): workbins[id] = new.map { Versioned(version: version, document: $0) }
         case .agentInGroups(let id, let document, let names):
             agents[id] = Versioned(version: version, document: document)
             for name in Set(names).symmetricDifference(groups(of: id)).sorted() {
@@ -167,14 +171,17 @@ public struct CentreState: Entity, Equatable {
         all += eventTypes.map { CentreChange(version: $0.value.version, what: .eventType($0.key, $0.value.document)) }
         all += wrapUpCodes.map { CentreChange(version: $0.value.version, what: .wrapUpCode($0.key, $0.value.document)) }
         all += rules.map { CentreChange(version: $0.value.version, what: .rules($0.key, $0.value.document)) }
+        all += worktypes.map { CentreChange(version: $0.value.version, what: .worktype($0.key, $0.value.document)) }
+        all += workbins.map { CentreChange(version: $0.value.version, what: .workbin($0.key, $0.value.document)) }
         all.append(CentreChange(version: utilization.version, what: .utilization(utilization.document)))
         all.append(CentreChange(version: organization.version, what: .organization(organization.document)))
         return all.filter { $0.version > since }.sorted { ($0.version, $0.what.name) < ($1.version, $1.what.name) }
     }
 
-    /// Every division that a queue or an agent names, sorted.
+    /// Every division that a queue, service line, worktype, workbin or agent names, sorted.
     public var divisions: [String] {
         let queues = queues.values.map(\.document.division) + serviceLines.values.map(\.document.division)
-        return Set(queues + agents.values.map(\.document.division)).sorted()
+        let work = worktypes.values.map(\.document.division) + workbins.values.map(\.document.division)
+        return Set(queues + work + agents.values.map(\.document.division)).sorted()
     }
 }

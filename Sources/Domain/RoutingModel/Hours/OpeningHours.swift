@@ -37,6 +37,31 @@ public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
         return (true, nil)
     }
 
+    /// Returns the open parts of a window, in order and without overlaps.
+    func ranges(in window: Range<Instant>, _ offsets: ZoneOffsets) -> [Range<Instant>] {
+        let first = offsets.wallClock(at: window.lowerBound).seconds - CivilTime.dayLength
+        let last = CivilTime(seconds: offsets.wallClock(at: window.upperBound).seconds + CivilTime.dayLength)
+        var ranges: [Range<Instant>] = []
+        for opening in openings {
+            let length = opening.end.seconds - opening.start.seconds
+            opening.forEach(notBefore: CivilTime(seconds: first - length), until: last, in: offsets) { start in
+                let from = max(window.lowerBound, offsets.instant(of: start))
+                let to = min(window.upperBound, offsets.instant(of: CivilTime(seconds: start.seconds + length)))
+                if from < to { ranges.append(from..<to) }
+                return to < window.upperBound
+            }
+        }
+        var merged: [Range<Instant>] = []
+        for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+            if let previous = merged.last, range.lowerBound <= previous.upperBound {
+                merged[merged.count - 1] = previous.lowerBound..<max(previous.upperBound, range.upperBound)
+            } else {
+                merged.append(range)
+            }
+        }
+        return merged
+    }
+
     /// The latest end of what is open at this moment.
     private func end(of now: Instant, _ offsets: ZoneOffsets) -> Instant? {
         let clock = offsets.wallClock(at: now)

@@ -97,9 +97,9 @@ struct ApplyPlan {
             try principal.require(oneOf: kind.writers)
             try kind.authorize(what, after, principal)
         }
-        do { try kind.checkChange(what, after) } catch {
+        do { try kind.checkChange(what, after, services) } catch {
             // Single writes in another order reach this state, so exports can contain it.
-            let wasAllowed = (try? kind.checkChange(what, before)) != nil
+            let wasAllowed = (try? kind.checkChange(what, before, services)) != nil
             if wasAllowed { item.warnings += try Self.mistakes(error) } else { item.errors += try Self.mistakes(error) }
         }
         item.errors += after.stage(what, version: before.version + 1).map { FieldProblem($0.pointer, $0.detail) }

@@ -11,7 +11,7 @@ extension ConfigurationKind {
         organization, utilization, ConfigurationRoutes.skills, ConfigurationRoutes.groups, ConfigurationRoutes.agents,
         ServiceLineRoutes.schedules, ConfigurationRoutes.wrapUpCodes, ConfigurationRoutes.queues, members,
         ConfigurationKind(.schema), ConfigurationKind(.table), ServiceLineRoutes.lines, TreatmentRoutes.treatments,
-        EventTypeRoutes.types,
+        EventTypeRoutes.types, WorktypeRoutes.workbins, WorktypeRoutes.worktypes,
     ]
 
     /// The member list of each queue, under the queue's id. Deleting one empties it.

@@ -8,7 +8,7 @@ import Routing
 struct AuditedChangeBody {
     static let configurationKinds = [
         "agent", "decisionTable", "eventType", "group", "members", "organization", "queue", "rulesSchema", "schedule",
-        "serviceLine", "skill", "treatment", "utilization", "wrapUpCode",
+        "serviceLine", "skill", "treatment", "utilization", "workbin", "worktype", "wrapUpCode",
     ]
     static let kinds =
         configurationKinds + ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "shard"]
@@ -97,6 +97,8 @@ struct AuditedChangeBody {
         case .serviceLine: return view(ServiceLineRoutes.lines)
         case .treatment: return view(TreatmentRoutes.treatments)
         case .eventType: return view(EventTypeRoutes.types)
+        case .worktype: return view(WorktypeRoutes.worktypes)
+        case .workbin: return view(WorktypeRoutes.workbins)
         case .rules(let id, let record): return record.map { RuleBody.audited(id, $0) }
         }
     }

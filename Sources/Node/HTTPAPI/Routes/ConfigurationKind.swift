@@ -24,11 +24,13 @@ struct ConfigurationKind: Sendable {
     let change: @Sendable (String, JSONValue, APIServices) throws(Problem) -> CentreChange.What
     let removal: @Sendable (String) -> CentreChange.What
     /// Throws a 422 problem for what no client may write, although a backup may bring it.
-    var checkChange: @Sendable (CentreChange.What, CentreState) throws -> Void = { _, _ in }
+    var checkChange: @Sendable (CentreChange.What, CentreState, APIServices) throws -> Void = { _, _, _ in }
     /// Throws when the document must stay.
     var checkRemoval: @Sendable (String, CentreState, APIServices) async throws -> Void = { _, _, _ in }
     /// Adds what the entity itself knows.
     var enrich: (@Sendable (JSONValue, String, APIServices) async throws -> JSONValue)?
+    /// Roles that may list and read the documents of their divisions.
+    var listers: [Role] = .configurationReaders
     /// Roles that may read, beside those that read everything.
     var readers: [Role] = []
     var writers: [Role] = [.admin]
@@ -42,11 +44,11 @@ struct ConfigurationKind: Sendable {
 
     var routes: [Route] {
         let one = "\(Route.base)/\(plural)/{id}"
-        let readers = [Role].configurationReaders + readers
+        let readers = listers + readers
         return [
             Route(
                 method: "GET", template: "\(Route.base)/\(plural)", summary: "List \(plural)",
-                roles: .configurationReaders,
+                roles: listers,
                 query: Route.QueryParameter.page, answers: [.init(status: 200, note: "A page.", schema: .page(view))],
                 handler: list),
             Route(
@@ -112,7 +114,7 @@ struct ConfigurationKind: Sendable {
         let what = try change(id, request.body, services)
         let expected = try request.expectedVersion(current: find(centre, id)?.version)
         try authorize(what, centre, request.principal)
-        try checkChange(what, centre)
+        try checkChange(what, centre, services)
         let reply = try await services.change(what, expected: expected, by: request)
         guard case .stored(let version, let created) = reply else { throw Problem(reply, missing: missing(id)) }
         centre.apply(CentreChange(version: version, what: what), at: services.now)

@@ -25,7 +25,7 @@ enum ConfigurationRoutes {
             .queue(QueueID(id), try QueueSettings.json.document(body, services))
         },
         removal: { .queue(QueueID($0), nil) },
-        checkChange: checkCodes,
+        checkChange: { what, centre, _ in try checkCodes(what, centre) },
         checkRemoval: { try await QueueRemoval.check(QueueID($0), in: $1, $2.system) },
         removalQuery: [
             .init(

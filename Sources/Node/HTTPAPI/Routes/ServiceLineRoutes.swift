@@ -8,7 +8,8 @@ import RuleDocuments
 enum ServiceLineRoutes {
     static let schedules = ConfigurationKind(
         plural: "schedules", singular: "schedule", ScheduleDocument.json,
-        documents: { $0.schedules }, change: { .schedule($0, $1) }, check: ScheduleBody.checkZone)
+        documents: { $0.schedules }, change: { .schedule($0, $1) }, check: ScheduleBody.checkZone,
+        configure: { $0.checkChange = WorktypeRoutes.checkCalendars })
 
     static let lines = ConfigurationKind(
         plural: "service-lines", singular: "service line", ServiceLine.json, view: .serviceLineView,

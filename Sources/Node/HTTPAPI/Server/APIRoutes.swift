@@ -9,7 +9,7 @@ package enum APIRoutes {
             ConfigurationRoutes.agents.routes, ConfigurationRoutes.wrapUpCodes.routes,
             ConfigurationRoutes.groups.routes, ServiceLineRoutes.schedules.routes,
             ServiceLineRoutes.lines.routes + [ServiceLineRoutes.evaluation, ServiceLineRoutes.emergency],
-            TreatmentRoutes.treatments.routes,
+            TreatmentRoutes.treatments.routes, WorktypeRoutes.worktypes.routes, WorktypeRoutes.workbins.routes,
             RuleRoutes(kind: .schema).routes, RuleRoutes(kind: .table).routes, TableRoutes.routes,
             TableFileRoutes.routes,
             EventTypeRoutes.types.routes,
