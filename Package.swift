@@ -219,7 +219,9 @@ let package = Package(
         feature(
             "Flows", ["ConfigurationBatches", "DataActions", "FlowEngine", "TextFiles", "YAMLDocuments", hummingbird]),
         feature("Desktop", ["Messaging"]),
-        feature("ReportExports", ["Alerts", "CPDFCanvas", "Cryptography", "CXlsxWriter", "Reporting", hummingbird]),
+        feature(
+            "ReportExports",
+            ["Alerts", "CPDFCanvas", "Cryptography", "CXlsxWriter", "Reporting", "TextFiles", hummingbird]),
         feature("FlowRuns", ["Alerts", "FlowEngine", "Flows"]),
         feature("WebChat", ["FlowEngine", "FlowRuns", "Messaging"]),
         feature("AgentScripts", ["DataActions", "Desktop", "Expressions"]),

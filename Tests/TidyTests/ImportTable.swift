@@ -111,7 +111,8 @@ enum ImportTable {
         "Desktop": Row(9, feature + " Messaging"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "Reporting": Row(8, feature + " Hummingbird"),
-        "ReportExports": Row(9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting"),
+        "ReportExports": Row(
+            9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
         "FlowRuns": Row(11, feature + " Alerts FlowEngine Flows"),
         "WebChat": Row(12, feature + " FlowEngine FlowRuns Messaging"),
         "Supervision": Row(9, feature + " Alerts"),

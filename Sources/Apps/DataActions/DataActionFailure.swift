@@ -14,7 +14,7 @@ package struct DataActionFailure: Error, Sendable {
     /// Whether the other system is failing, whatever the inputs are. The circuit breaker counts these.
     var isOutage: Bool
     /// The least seconds before another attempt; nil if that would not help.
-    var retryAfter: Int?
+    package internal(set) var retryAfter: Int?
 
     init(_ kind: Kind, _ message: String, mayHaveRun: Bool = false) {
         (self.kind, self.message, self.mayHaveRun) = (kind, message, mayHaveRun)

@@ -18,13 +18,15 @@ package struct DataActionRunner: Sendable {
     }
 
     /// Returns an object with every declared output, within the action's time limit. Do not call it in a transaction.
+    /// - Parameter attemptSeconds: makes one attempt with this time limit, for a caller that retries by itself.
     /// - Throws: `CancellationError`, or an error of Tandem's own database before anything was sent.
     package func run(
-        _ id: String, from division: String?, inputs: JSONValue
+        _ id: String, from division: String?, inputs: JSONValue, attemptSeconds: Double? = nil
     ) async throws -> Result<JSONValue, DataActionFailure> {
-        guard let action = try await actions.document(id, usableFrom: division) else {
+        guard var action = try await actions.document(id, usableFrom: division) else {
             return .failure(DataActionFailure(.missing, "There is no data action '\(id)' in this division."))
         }
+        if let attemptSeconds { (action.timeoutSeconds, action.retries) = (attemptSeconds, 0) }
         let health = ActionHealth(id: id, action: action, services: services)
         let began = ContinuousClock.now
         let result: Result<JSONValue, DataActionFailure>

@@ -77,17 +77,6 @@ package struct FlowLookups: Sendable {
     }
 }
 
-extension TandemClient {
-    /// Reads from a path below the API's base, or posts to it under an idempotency key, by default a random one.
-    package func json(_ path: String, posting body: JSONValue? = nil, key: String? = nil) async throws -> JSONValue {
-        let response = try await send(
-            body == nil ? "GET" : "POST", "\(Self.basePath)/\(path)", body: body?.encoded,
-            headers: body == nil ? [] : [("Idempotency-Key", key ?? UUID().uuidString)])
-        guard response.status < 300 else { throw TandemError(response) }
-        return try JSONParser.parse(response.body, valueLimit: response.body.count)
-    }
-}
-
 extension JSONValue {
     fileprivate func picking(_ names: [String]) -> JSONValue { .object(names.map { .init($0, self[$0] ?? .null) }) }
 }

@@ -2,7 +2,8 @@
 public struct CSVRow: Sendable {
     /// The line of the file on which the row starts, counted from 1.
     public let line: Int
-    let cells: [String]
+    /// In the order of the table's columns, without trailing empty cells.
+    public let cells: [String]
     let positions: [String: Int]
     let delimiter: Character
 

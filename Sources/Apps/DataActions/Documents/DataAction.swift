@@ -79,8 +79,8 @@ struct DataAction: ConfigurationKind {
     let graphql: GraphQLRequest?
     let sql: SQLRequest?
     let outputs: [Output]
-    let timeoutSeconds: Double
-    let retries: Int
+    var timeoutSeconds: Double
+    var retries: Int
     let safeToRepeat: Bool?
     let breakerFailures: Int
     let breakerSeconds: Int

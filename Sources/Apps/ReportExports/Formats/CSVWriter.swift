@@ -1,11 +1,10 @@
 import Foundation
 import Reporting
+import TextFiles
 
 /// Writes the header and the rows as RFC 4180 text in UTF-8.
 final class CSVWriter: ReportWriter {
     private static let bufferSize = 64 << 10
-    /// Spreadsheets in East Asian locales also start a formula with the full-width forms.
-    private static let formulaStarts = Set("=+-@＝＋－＠".unicodeScalars)
 
     private let file: FileHandle
     private let timeStyle: Date.ISO8601FormatStyle
@@ -30,21 +29,10 @@ final class CSVWriter: ReportWriter {
 
     private func field(_ value: ReportValue) -> String {
         switch value {
-        case .text(let text): Self.quoted(text)
+        case .text(let text): CSVCell.quoted(text)
         case .time(let time): timeStyle.format(time)
         case .number(let number): Int(exactly: number)?.description ?? number.description
         case .none: ""
         }
-    }
-
-    /// Works on scalars, because a combining mark would hide a sign or a quote from a comparison of characters.
-    private static func quoted(_ text: String) -> String {
-        let first = text.unicodeScalars.first { $0 > " " && !$0.properties.isWhitespace }
-        var field = first.map(formulaStarts.contains) == true ? "\"'" : "\""
-        for scalar in text.unicodeScalars {
-            if scalar == "\"" { field += "\"" }
-            field.unicodeScalars.append(scalar)
-        }
-        return field + "\""
     }
 }
