@@ -180,6 +180,14 @@ public protocol Entity: Sendable {
     var isGone: Bool { get }
     /// The terms under which the shard's index lists this entity.
     var indexTerms: [IndexTerm] { get }
+    /// The values by which lists are sorted, with `Int64.max` for a missing one; empty if only keys order its lists.
+    ///
+    /// All entities that have values have equally many, and distinct keys even if their kinds differ.
+    var sortValues: [Int64] { get }
+    /// True for a kind whose timers can come due in great numbers. They fire at a limited rate, and so can be late.
+    static var hasPacedTimers: Bool { get }
+    /// Nil unless the state is large at present. Always nil for a kind that ``rests``.
+    var largeState: LargeState? { get }
     /// Nil until it has ended. Only a kind that ``rests`` may have one, and is then listed under ``IndexTerm/ended``.
     var lifetime: Lifetime? { get }
     init(key: String)
@@ -210,6 +218,9 @@ extension Entity {
     public static var rests: Bool { false }
     public var isGone: Bool { false }
     public var indexTerms: [IndexTerm] { [] }
+    public var sortValues: [Int64] { [] }
+    public static var hasPacedTimers: Bool { false }
+    public var largeState: LargeState? { nil }
     public var lifetime: Lifetime? { nil }
     /// Short enough for the eyes of whoever watches.
     public static var companyTime: Span { .milliseconds(20) }

@@ -20,8 +20,8 @@ public struct IndexTerm: Sendable, Hashable, WireValue {
 
 /// Selects the entities that have at least one term of every clause.
 public struct IndexQuery: Sendable, Equatable, WireValue {
-    public static let clauseLimit = 16
-    public static let termLimit = 64
+    public static let clauseLimit = 32
+    public static let termLimit = 4_096
 
     public private(set) var clauses: [[IndexTerm]] = []
     /// Evicted entities that were created in an earlier second are left out.

@@ -122,6 +122,9 @@ extension TreeMap: Equatable where Value: Equatable {
         max(8, min(32, 1_024 / (MemoryLayout<Key>.stride + MemoryLayout<Value>.stride)))
     }
 
+    /// Elements by which a full leaf grows. An array's own doubling would leave half of a large map's memory unused.
+    @inlinable static var growth: Int { 4 }
+
     // Nobody can change a node while its one map is changed: what the runtime would check at each access holds by the proof above.
     @exclusivity(unchecked) @usableFromInline var keys: [Key]
     @exclusivity(unchecked) @usableFromInline var values: [Value]
@@ -223,6 +226,8 @@ extension TreeMap: Equatable where Value: Equatable {
                 values[index] = value
                 return old
             }
+            if keys.count == keys.capacity { keys.reserveCapacity(keys.count + Self.growth) }
+            if values.count == values.capacity { values.reserveCapacity(values.count + Self.growth) }
             keys.insert(key, at: index)
             values.insert(value, at: index)
             count += 1
@@ -271,13 +276,13 @@ extension TreeMap: Equatable where Value: Equatable {
         let right: TreeNode
         if isLeaf {
             right = TreeNode(keys: Array(keys[middle...]), values: Array(values[middle...]))
-            values.removeSubrange(middle...)
+            values = Array(values[..<middle])
         } else {
             let half = Array(children[middle...])
             right = TreeNode(keys: Array(keys[middle...]), children: half, count: half.reduce(0) { $0 + $1.count })
             children.removeSubrange(middle...)
         }
-        keys.removeSubrange(middle...)
+        keys = Array(keys[..<middle])
         count -= right.count
         return right
     }

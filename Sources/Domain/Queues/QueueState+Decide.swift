@@ -328,7 +328,7 @@ struct QueueTurn {
     /// Who is no member any more loses what rings; connected work stays (routing-semantics 5).
     private mutating func withdrawOffers(from removed: Set<AgentID>) {
         guard !removed.isEmpty else { return }
-        let losing = state.tickets.values.filter { queued in
+        let losing = state.offered().filter { queued in
             queued.assignment == nil && queued.offered.map { removed.contains($0.agent) } ?? false
         }
         for queued in losing.sorted(by: { $0.rank < $1.rank }) {

@@ -3,16 +3,50 @@ public import Primitives
 extension QueueState {
     /// The newest version of the state's form.
     static let stateVersion: UInt8 = 1
+    /// Tickets in one piece of a large state. A change alters the hashes that replicas compare, and needs a new format.
+    private static let pieceSize = 1_024
 
     /// Version 1: the settings, the last sequence number, the tickets in order, a reranking under way, since when
     /// the first is first, the figures, the numbers to call. Ranks follow from the settings, and the line and the timers from the
     /// tickets; none of them is written.
     public func encodeState(into writer: inout ByteWriter) {
+        encodeHead(into: &writer)
+        for queued in tickets.values { queued.encodeState(into: &writer) }
+        encodeTail(into: &writer)
+    }
+
+    public var largeState: LargeState? {
+        guard tickets.count > Self.pieceSize else { return nil }
+        var next: TicketKey? = .least
+        let pieces = AnyIterator<[UInt8]> {
+            guard let start = next else { return nil }
+            let found = tickets.first(Self.pieceSize + 1, from: start)
+            next = found.count > Self.pieceSize ? found.last?.key : nil
+            return encoded(found.prefix(Self.pieceSize), withHead: start == .least, withTail: next == nil)
+        }
+        return LargeState(pieces: pieces) {
+            // The sample moves with each arrival and departure, so that in time every ticket is compared.
+            let start = TicketKey(hash: StableHash.combine(lastSequence, UInt64(tickets.count)), sequence: 0)
+            return encoded(tickets.first(Self.pieceSize, from: start)[...], withHead: true, withTail: true)
+        }
+    }
+
+    private func encoded(_ some: ArraySlice<QueuedTicket>, withHead: Bool, withTail: Bool) -> [UInt8] {
+        var writer = ByteWriter()
+        if withHead { encodeHead(into: &writer) }
+        for queued in some { queued.encodeState(into: &writer) }
+        if withTail { encodeTail(into: &writer) }
+        return writer.bytes
+    }
+
+    private func encodeHead(into writer: inout ByteWriter) {
         writer.write(Self.stateVersion)
         writer.write(settings)
         writer.writeVariable(lastSequence)
         writer.writeCount(tickets.count)
-        for queued in tickets.values { queued.encodeState(into: &writer) }
+    }
+
+    private func encodeTail(into writer: inout ByteWriter) {
         writer.write(reranking != nil)
         reranking?.value.encodeState(into: &writer)
         writer.write(firstSince)

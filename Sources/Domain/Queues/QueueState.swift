@@ -58,7 +58,7 @@ public struct QueueState: Entity, Equatable {
         self.tickets = tickets
         self.lastSequence = lastSequence
         sharedRoster = Shared(Roster(settings))
-        for queued in tickets.values {
+        for queued in tickets.lazyValues {
             if queued.isInLine { line.enter(queued) }
             if let due = queued.timer { timers.set(queued.key, due: due) }
         }
@@ -87,6 +87,11 @@ public struct QueueState: Entity, Equatable {
     /// Tickets whose timer has run out.
     func expired(at now: Instant) -> [Ticket] {
         timers.due(at: now, limit: Self.timersPerDecision).compactMap { tickets[$0]?.ticket }
+    }
+
+    /// The tickets that are held for an agent or alerting, if the offer ends by `time`.
+    func offered(endingBy time: Instant = .distantFuture) -> [QueuedTicket] {
+        timers.due(at: time, limit: .max).compactMap { key in tickets[key].flatMap { $0.offered == nil ? nil : $0 } }
     }
 
     /// The first `limit` of the line.
@@ -216,7 +221,7 @@ public struct QueueState: Entity, Equatable {
 
     private mutating func follow(_ status: LineStatus, at time: Instant) {
         let (settings, roster) = (settings, roster)
-        for queued in tickets.values where queued.routing.line?.id == status.id {
+        for queued in tickets.fromServiceLines where queued.routing.line?.id == status.id {
             let hasJustMoved = queued.ticket.number > 1 && time - queued.entered < LineStatus.clockTolerance
             change(queued.ticket) {
                 $0.routing.follow(status, at: time, mayClose: !hasJustMoved)
@@ -281,8 +286,8 @@ public struct QueueState: Entity, Equatable {
         guard isForAll || roster != known else { return }
         let roster = roster
         // The queue's own stage asks who belongs to it only when it looks for somebody.
-        for queued in tickets.values where isForAll || queued.progress.stage < .own {
-            change(queued.ticket) { $0.follow(settings, roster) }
+        for ticket in isForAll ? tickets.keys : tickets.aimed.map(\.ticket) {
+            change(ticket) { $0.follow(settings, roster) }
         }
     }
 }

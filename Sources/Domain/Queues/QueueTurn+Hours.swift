@@ -5,7 +5,7 @@ extension QueueTurn {
     mutating func follow(_ lines: LineStatuses) {
         guard lines != view.lines, lines.version >= view.lines?.version ?? 0 else { return }
         view.lines = lines
-        let known = Dictionary(grouping: state.tickets.values.compactMap(\.routing.line), by: \.id)
+        let known = Dictionary(grouping: state.tickets.fromServiceLines.compactMap(\.routing.line), by: \.id)
         for (id, statuses) in known.sorted(by: { $0.key < $1.key }) {
             let (status, now) = (lines[id], context.now)
             if statuses.contains(where: { status.supersedes($0, at: now) }) { log(.lineChanged(status)) }

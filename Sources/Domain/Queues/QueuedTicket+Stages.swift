@@ -151,7 +151,9 @@ extension QueuedTicket {
         for ring in left { asked.removeAll { ring.dropSkills.contains($0.skill) } }
         for step in rules.cascade where entered + step.after <= asOf { asked = step.relaxed(asked) }
         for place in asked.indices { asked[place].isSupplementary = false }
-        return asked.sorted()
+        asked.sort()
+        // Equal lists share their storage.
+        return asked == routing.skills ? routing.skills : asked
     }
 
     /// The times at which a rule changes something.

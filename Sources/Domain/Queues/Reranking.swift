@@ -104,6 +104,6 @@ struct Reranking: Sendable, Equatable {
         due = try reader.readInstant()
         next = TicketKey(hash: try reader.read(UInt64.self), sequence: try reader.readVariable())
         spentCount = try reader.readVariable32()
-        for queued in tickets.values { follow(queued.key, queued) }
+        for queued in tickets.lazyValues { follow(queued.key, queued) }
     }
 }

@@ -19,6 +19,9 @@ struct TicketKey: Sendable, Hashable, Comparable {
 /// The tickets of a queue. Each stands behind a reference, so that a change of one does not copy its neighbours.
 public struct TicketTable: Sendable, Equatable {
     private var tickets = TreeMap<TicketKey, Shared<QueuedTicket>>()
+    /// These counts spare a backlog of work items a scan at each change of hours or members.
+    private var serviceLineCount = 0
+    private var aimedCount = 0
 
     init() {}
 
@@ -36,9 +39,25 @@ public struct TicketTable: Sendable, Equatable {
 
     public var isEmpty: Bool { tickets.isEmpty }
     public var count: Int { tickets.count }
-    public var keys: [Ticket] { values.map(\.ticket) }
+    public var keys: [Ticket] { lazyValues.map(\.ticket) }
     /// In an order that is the same for whoever reads the queue's log.
     public var values: [QueuedTicket] { tickets.values.map { $0.value } }
+
+    /// The same tickets, each copied only when it is read.
+    var lazyValues: some Sequence<QueuedTicket> { tickets.values.lazy.map { $0.value } }
+    /// The tickets that arrived at a service line.
+    var fromServiceLines: [QueuedTicket] { serviceLineCount == 0 ? [] : filter { $0.routing.line != nil } }
+    /// The tickets that wait for named agents.
+    var aimed: [QueuedTicket] { aimedCount == 0 ? [] : filter { $0.progress.stage < .own } }
+
+    private func filter(_ isWanted: (QueuedTicket) -> Bool) -> [QueuedTicket] {
+        var found: [QueuedTicket] = []
+        tickets.forEach { _, queued in
+            if isWanted(queued.value) { found.append(queued.value) }
+            return true
+        }
+        return found
+    }
 
     /// Visits what this conversation has here, oldest first, until `body` returns false.
     func forEach(of conversation: ConversationID, _ body: (QueuedTicket) -> Bool) {
@@ -71,6 +90,17 @@ public struct TicketTable: Sendable, Equatable {
         }
     }
 
-    mutating func set(_ queued: QueuedTicket) { tickets.set(queued.key, Shared(queued)) }
-    mutating func remove(_ queued: QueuedTicket) { tickets.remove(queued.key) }
+    mutating func set(_ queued: QueuedTicket) {
+        if let old = tickets.set(queued.key, Shared(queued)) { count(old.value, as: -1) }
+        count(queued, as: 1)
+    }
+
+    mutating func remove(_ queued: QueuedTicket) {
+        if let old = tickets.remove(queued.key) { count(old.value, as: -1) }
+    }
+
+    private mutating func count(_ queued: QueuedTicket, as step: Int) {
+        if queued.routing.line != nil { serviceLineCount += step }
+        if queued.progress.stage < .own { aimedCount += step }
+    }
 }

@@ -291,6 +291,11 @@ extension ClusterNode {
         case .load(let entity, let entry, let key): load(entity, entry: entry, key: key, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .goOn: comeBack(to: source) { $0.goOn() }
+        case .goOnLater:
+            guard let shard = shard(source) else { return }
+            shard.executor.loop.schedule(after: .milliseconds(1)) {
+                shard.enter { $0.input { core, _ in core.goOn() } }
+            }
         case .seal: comeBack(to: source) { $0.seal() }
         case .restored(let index): events.restored(source, epoch: epoch, index: index)
         case .compared(let index, let differs):

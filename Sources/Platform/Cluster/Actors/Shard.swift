@@ -104,7 +104,10 @@ actor Shard {
         core.areTimersPaused = false
         wakes = []
         for _ in 0..<Self.catchUpRounds {
-            input { $0.wake(at: $1) }
+            input {
+                $0.wake(at: $1)
+                $0.timers.skipPause()
+            }
             guard core.isLeading, let next = core.nextDue, next <= clock.now else { return }
         }
     }

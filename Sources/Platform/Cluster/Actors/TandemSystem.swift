@@ -122,6 +122,14 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         try await node.keys(of: kind, matching: query, after: after, limit: limit, through: port)
     }
 
+    /// Lists or counts, over all shards, the entities that have sort values. The caller checks each row of a page.
+    /// - Parameter limit: the most rows to return, up to ``KeyList/limit``; 0 for a tally.
+    /// - Throws: ``FormatUnavailable`` below format 24; ``CallError`` when a shard does not answer.
+    public func rows(matching terms: IndexQuery, _ query: RowQuery, limit: Int) async throws -> RowList {
+        guard node.format >= .v24 else { throw FormatUnavailable(required: .v24, current: node.format) }
+        return try await node.rows(matching: terms, query, limit: limit, through: port)
+    }
+
     /// Sleeps on the node's clock.
     /// - Throws: `CancellationError` after the sleep, if the task was cancelled.
     public func sleep(for length: Span) async throws {

@@ -11,20 +11,24 @@ public struct KeyList: EntityMessage, Equatable {
     package struct Request: WireValue, Equatable {
         let limit: Int
         let query: IndexQuery
+        /// Asks for a ``RowList`` instead. Since format 24.
+        let rows: RowQuery?
 
-        package init(limit: Int, query: IndexQuery = IndexQuery()) {
+        package init(limit: Int, query: IndexQuery = IndexQuery(), rows: RowQuery? = nil) {
             self.limit = min(max(0, limit), KeyList.limit)
-            self.query = query
+            (self.query, self.rows) = (query, rows)
         }
 
         package func encode(into writer: inout ByteWriter) {
             writer.writeCount(limit)
-            if !query.clauses.isEmpty { writer.write(query) }
+            if !query.clauses.isEmpty || rows != nil { writer.write(query) }
+            if let rows { writer.write(rows) }
         }
 
         package init(from reader: inout ByteReader) throws(WireError) {
             let limit = try reader.readCount(each: 0)
-            self.init(limit: limit, query: reader.remaining > 0 ? try reader.read() : IndexQuery())
+            let query = reader.remaining > 0 ? try reader.read() : IndexQuery()
+            self.init(limit: limit, query: query, rows: reader.remaining > 0 ? try reader.read(RowQuery.self) : nil)
         }
     }
 
@@ -60,19 +64,30 @@ extension ClusterNode {
         of kind: EntityKind, matching query: IndexQuery, after: String, limit: Int, through port: any CallPort
     ) async throws -> [String] {
         let request = KeyList.Request(limit: limit, query: query)
-        var all: [String] = []
-        try await withThrowingTaskGroup(of: [String].self) { group in
-            for shard in kind == .keys ? [settings.map.keyStore] : settings.map.shards {
-                group.addTask { try await self.keys(of: kind, after: after, request, on: shard, through: port) }
-            }
-            for try await some in group { all += some }
-        }
-        return Array(all.sorted().prefix(limit))
+        let shards = kind == .keys ? [settings.map.keyStore] : settings.map.shards
+        let lists: [KeyList] = try await lists(of: kind, after: after, request, on: shards, through: port)
+        return Array(lists.flatMap(\.keys).sorted().prefix(limit))
     }
 
-    private func keys(
+    /// Sends a request to several shards at once, and returns their replies in the same order.
+    func lists<List: EntityMessage>(
+        of kind: EntityKind, after: String, _ request: KeyList.Request, on shards: [ShardID], through port: any CallPort
+    ) async throws -> [List] {
+        var lists = [List?](repeating: nil, count: shards.count)
+        try await withThrowingTaskGroup(of: (Int, List).self) { group in
+            for (index, shard) in shards.enumerated() {
+                group.addTask {
+                    (index, try await self.list(of: kind, after: after, request, on: shard, through: port))
+                }
+            }
+            for try await (index, list) in group { lists[index] = list }
+        }
+        return lists.compactMap { $0 }
+    }
+
+    private func list<List: EntityMessage>(
         of kind: EntityKind, after: String, _ request: KeyList.Request, on shard: ShardID, through port: any CallPort
-    ) async throws -> [String] {
+    ) async throws -> List {
         let answer: CallAnswer = try await withUnsafeThrowingContinuation { continuation in
             let trace = CallContext.current.trace
             port.submitList(kind, after: after, request, on: shard, trace: trace) { result in
@@ -80,9 +95,11 @@ extension ClusterNode {
             }
         }
         switch answer {
-        case .typed(let message): return (message as? KeyList)?.keys ?? []
+        case .typed(let message):
+            guard let list = message as? List else { throw CallError.malformed("the reply is not the list requested") }
+            return list
         case .bytes(let bytes):
-            do { return try KeyList(decoding: bytes).keys } catch { throw CallError.malformed("\(error)") }
+            do { return try List(decoding: bytes) } catch { throw CallError.malformed("\(error)") }
         }
     }
 

@@ -113,7 +113,9 @@ extension ShardCore {
         let terms =
             value.indexTerms + lifetime.dependencies.map { IndexTerm.dependency(on: settings.map.shard(of: $0)) }
         let key = settings.sealer.newShortKey()
-        guard let stub = Stub(entity, lifetime: lifetime, terms: terms, key: key) else { return nil }
+        guard let stub = Stub(entity, lifetime: lifetime, terms: terms, values: value.sortValues, key: key) else {
+            return nil
+        }
         return .evict(stub, sealedState: settings.sealer.seal(bytes, with: key))
     }
 }

@@ -2,12 +2,12 @@ package import Primitives
 
 /// The in-memory record of an evicted entity: enough to list it, and to find and decrypt its state.
 ///
-/// A stub is a view of packed bytes, which are also its encoding (docs/log-format.md). Three one-byte lengths come first,
-/// then three 32-bit numbers, the name, the encryption key and the term fingerprints.
+/// A stub is a view of packed bytes, which are also its encoding (docs/log-format.md). Four one-byte lengths come first,
+/// then three 32-bit numbers, the name, the encryption key, the term fingerprints and the sort values.
 package struct Stub: WireValue, Equatable {
-    private static let lengthsSize = 3
-    private static let headerSize = 15
-    private static let entryOffset = 11
+    private static let lengthsSize = 4
+    private static let headerSize = 16
+    private static let entryOffset = 12
 
     private let storage: [UInt8]
     let range: Range<Int>
@@ -19,17 +19,18 @@ package struct Stub: WireValue, Equatable {
     }
 
     /// Returns nil if the name, the key or the terms do not fit a one-byte length.
-    package init?(_ entity: EntityID, lifetime: Lifetime, terms: [IndexTerm], key: [UInt8]) {
+    package init?(_ entity: EntityID, lifetime: Lifetime, terms: [IndexTerm], values: [Int64] = [], key: [UInt8]) {
         let name = Self.name(of: entity)
         let fingerprints = Set(terms.filter { $0 != .ended }.map(Self.fingerprint)).sorted()
         var writer = ByteWriter()
-        for count in [name.count, key.count, fingerprints.count] {
+        for count in [name.count, key.count, fingerprints.count, values.count] {
             guard let length = UInt8(exactly: count) else { return nil }
             writer.write(length)
         }
         for number in [Self.seconds(lifetime.created), Self.seconds(lifetime.ended), 0] { writer.write(number) }
         writer.write(raw: name + key)
         for fingerprint in fingerprints { writer.write(fingerprint) }
+        for value in values { writer.write(value) }
         self.init(in: writer.bytes, at: 0)
     }
 
@@ -67,7 +68,8 @@ package struct Stub: WireValue, Equatable {
     }
 
     private static func size(in storage: [UInt8], at start: Int) -> Int {
-        headerSize + Int(storage[start]) + Int(storage[start + 1]) + 4 * Int(storage[start + 2])
+        let numbers: Int = 4 * Int(storage[start + 2]) + 8 * Int(storage[start + 3])
+        return headerSize + Int(storage[start]) + Int(storage[start + 1]) + numbers
     }
 
     var bytes: ArraySlice<UInt8> { storage[range] }
@@ -78,8 +80,19 @@ package struct Stub: WireValue, Equatable {
     var name: ArraySlice<UInt8> { storage[range.lowerBound + Self.headerSize..<keyStart] }
     var key: [UInt8] { Array(storage[keyStart..<termsStart]) }
     var fingerprints: some Sequence<UInt32> {
-        stride(from: termsStart, to: range.upperBound, by: 4).lazy.map { number(at: $0) }
+        stride(from: termsStart, to: valuesStart, by: 4).lazy.map { number(at: $0) }
     }
+
+    var valueCount: Int { Int(storage[range.lowerBound + 3]) }
+
+    /// Returns a sort value, or `Int64.max` if it has none in this column.
+    func value(in column: Int) -> Int64 {
+        guard column < valueCount else { return .max }
+        let offset = valuesStart + 8 * column
+        return Int64(number(at: offset + 4)) << 32 | Int64(number(at: offset))
+    }
+
+    func matches(_ clauses: [[UInt32]]) -> Bool { clauses.allSatisfy { fingerprints.contains(where: $0.contains) } }
 
     var entity: EntityID {
         guard let kind = name.first.flatMap(EntityKind.init) else { preconditionFailure("a stub has no entity kind") }
@@ -94,6 +107,7 @@ package struct Stub: WireValue, Equatable {
     }
 
     private var keyStart: Int { range.lowerBound + Self.headerSize + Int(storage[range.lowerBound]) }
+    private var valuesStart: Int { range.upperBound - 8 * valueCount }
     private var termsStart: Int { keyStart + Int(storage[range.lowerBound + 1]) }
 
     private func number(at offset: Int) -> UInt32 {

@@ -7,6 +7,8 @@ struct StubPage {
     private(set) var bytes: [UInt8] = []
     private(set) var lastCreated: UInt32 = 0
     private(set) var firstEnded = UInt32.max
+    /// For each column of sort values, the first value in ascending and in descending order.
+    private(set) var extremes: [(lowest: Int64, highest: Int64)] = []
     /// A Bloom filter of the terms. The four bits of a term are in one word.
     private var filter = [UInt64](repeating: 0, count: StubPage.filterWords)
 
@@ -28,7 +30,15 @@ struct StubPage {
         }
     }
 
-    func mayContain(_ fingerprint: UInt32) -> Bool {
+    func mayMatch(_ clauses: [[UInt32]]) -> Bool { clauses.allSatisfy { $0.contains(where: mayContain) } }
+
+    /// Returns the value of its first stub in an order by a column.
+    func firstValue(in column: Int, isDescending: Bool) -> Int64 {
+        guard column < extremes.count else { return .max }
+        return isDescending ? extremes[column].highest : extremes[column].lowest
+    }
+
+    private func mayContain(_ fingerprint: UInt32) -> Bool {
         let (word, mask) = Self.bits(of: fingerprint)
         return filter[word] & mask == mask
     }
@@ -54,6 +64,13 @@ struct StubPage {
     private mutating func summarize(_ stub: Stub) {
         lastCreated = max(lastCreated, stub.created)
         firstEnded = min(firstEnded, stub.ended)
+        let descending = RowOrder(column: 0, isDescending: true)
+        for column in 0..<stub.valueCount {
+            let value = stub.value(in: column)
+            if column == extremes.count { extremes.append((value, value)) }
+            extremes[column].lowest = min(extremes[column].lowest, value)
+            if descending.precedes(value, extremes[column].highest) { extremes[column].highest = value }
+        }
         for fingerprint in stub.fingerprints {
             let (word, mask) = Self.bits(of: fingerprint)
             filter[word] |= mask

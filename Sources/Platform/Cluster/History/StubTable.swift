@@ -47,17 +47,57 @@ package struct StubTable {
 
     /// Returns the first matching entities that follow `after` and are of its kind.
     package func entities(matching query: IndexQuery, after: EntityID, limit: Int) -> [EntityID] {
-        // Every stub has the term `ended` without storing it, and none is open.
-        guard !query.clauses.contains([.open]) else { return [] }
-        let clauses = query.clauses.filter { !$0.contains(.ended) }.map { $0.map(Stub.fingerprint) }
-        let (start, created) = (Stub.name(of: after) + [0], Stub.seconds(query.createdFrom))
+        guard let clauses = Self.fingerprints(of: query) else { return [] }
+        let created = Stub.seconds(query.createdFrom)
+        return entities(after: after, limit: limit, inPages: { $0.lastCreated >= created && $0.mayMatch(clauses) }) {
+            $0.created >= created && $0.matches(clauses)
+        }
+    }
+
+    /// Merges the matching stubs that have sort values into sorted rows, and keeps the first `limit`.
+    package func addRows(matching terms: IndexQuery, _ query: RowQuery, to rows: inout [IndexRow], limit: Int) {
+        guard let clauses = Self.fingerprints(of: terms) else { return }
+        let (order, keys) = (query.order, Set(query.keys))
+        func mayMatch(_ page: StubPage) -> Bool { !page.extremes.isEmpty && page.mayMatch(clauses) }
+        func matches(_ stub: Stub) -> Bool {
+            stub.valueCount > 0 && query.intervals.allSatisfy { $0.contains(stub.value(in: Int($0.column))) }
+                && stub.matches(clauses) && (keys.isEmpty || keys.contains(stub.entity.key))
+        }
+        guard let column = order.column.map({ Int($0) }) else {
+            for kind in EntityKind.allCases {
+                let start = EntityID(kind, query.after?.key ?? "")
+                for entity in entities(after: start, limit: limit, inPages: mayMatch, where: matches) {
+                    order.insert(IndexRow(value: 0, key: entity.key), into: &rows, limit: limit)
+                }
+            }
+            return
+        }
+        func mayEnter(_ value: Int64) -> Bool { rows.count < limit || !order.precedes(rows[limit - 1].value, value) }
+        for page in pages where mayEnter(page.firstValue(in: column, isDescending: order.isDescending)) {
+            guard mayMatch(page) else { continue }
+            for stub in page.stubs() where mayEnter(stub.value(in: column)) && matches(stub) {
+                let row = IndexRow(value: stub.value(in: column), key: stub.entity.key)
+                if query.isAfterCursor(row) { order.insert(row, into: &rows, limit: limit) }
+            }
+        }
+    }
+
+    /// Returns nil if no stub can match. Every stub has the term `ended` without storing it, and none is open.
+    private static func fingerprints(of query: IndexQuery) -> [[UInt32]]? {
+        guard !query.clauses.contains([.open]) else { return nil }
+        return query.clauses.filter { !$0.contains(.ended) }.map { $0.map(Stub.fingerprint) }
+    }
+
+    private func entities(
+        after: EntityID, limit: Int, inPages mayMatch: (StubPage) -> Bool, where matches: (Stub) -> Bool
+    ) -> [EntityID] {
+        guard !pages.isEmpty else { return [] }
+        let start = Stub.name(of: after) + [0]
         var found: [EntityID] = []
-        for index in pageIndex(of: start)..<pages.count where pages[index].lastCreated >= created {
-            guard clauses.allSatisfy({ $0.contains { pages[index].mayContain($0) } }) else { continue }
-            for stub in pages[index].stubs(from: start) where stub.created >= created {
-                guard clauses.allSatisfy({ stub.fingerprints.contains(where: $0.contains) }) else { continue }
+        for index in pageIndex(of: start)...pageIndex(of: [after.kind.rawValue + 1]) where mayMatch(pages[index]) {
+            for stub in pages[index].stubs(from: start) {
                 guard found.count < limit, stub.name.first == after.kind.rawValue else { return found }
-                found.append(stub.entity)
+                if matches(stub) { found.append(stub.entity) }
             }
         }
         return found

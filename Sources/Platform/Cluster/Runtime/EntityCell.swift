@@ -43,6 +43,9 @@ struct EntityCell {
     /// The committed state in its binary form.
     var encoded: [UInt8] { kind.encode(storage) }
 
+    /// The committed state, if it is large.
+    var largeState: LargeState? { kind.rests ? nil : committed.largeState }
+
     /// Takes a committed state in place of what was here.
     func restore(_ bytes: [UInt8], key: String) throws(WireError) { try kind.restore(storage, key, bytes) }
 

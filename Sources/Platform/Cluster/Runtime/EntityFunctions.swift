@@ -46,6 +46,7 @@ public import Primitives
     let isLogged: Bool
     /// Whether idle ones are kept as bytes.
     let rests: Bool
+    let hasPacedTimers: Bool
     let companyTime: Span
     let make: @Sendable (String) -> AnyObject
     /// The command in these bytes; nil when they are none.
@@ -68,7 +69,8 @@ public import Primitives
     let committed: @Sendable (AnyObject) -> any Entity
 
     @usableFromInline init(
-        method: UInt16, isLogged: Bool, rests: Bool, companyTime: Span, make: @escaping @Sendable (String) -> AnyObject,
+        method: UInt16, isLogged: Bool, rests: Bool, hasPacedTimers: Bool, companyTime: Span,
+        make: @escaping @Sendable (String) -> AnyObject,
         command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?,
         areReadable: @escaping @Sendable ([UInt8]) -> Bool, decide: @escaping Decide,
         decideDue: @escaping @Sendable (AnyObject, UInt64, inout DecisionContext) -> CellDecision,
@@ -85,6 +87,7 @@ public import Primitives
         self.method = method
         self.isLogged = isLogged
         self.rests = rests
+        self.hasPacedTimers = hasPacedTimers
         self.companyTime = companyTime
         self.make = make
         self.command = command
@@ -113,8 +116,8 @@ extension EntityFunctions {
     /// `make` returned it (``cell(key:)``), so its class is `EntityStorage<E>`.
     @inlinable static func of<E: Entity>(_ type: E.Type) -> EntityFunctions {
         EntityFunctions(
-            method: E.Command.method, isLogged: E.isLogged, rests: E.rests, companyTime: E.companyTime,
-            make: { EntityStorage<E>(key: $0) },
+            method: E.Command.method, isLogged: E.isLogged, rests: E.rests, hasPacedTimers: E.hasPacedTimers,
+            companyTime: E.companyTime, make: { EntityStorage<E>(key: $0) },
             command: { bytes in
                 guard let command = try? E.Command(decoding: bytes) else { return nil }
                 return command

@@ -6,6 +6,13 @@ enum Resident {
     /// Nothing of it is under way, and it has no soft state.
     case resting(EntityFunctions, [UInt8])
 
+    var kind: EntityFunctions {
+        switch self {
+        case .awake(let cell): cell.kind
+        case .resting(let kind, _): kind
+        }
+    }
+
     /// True once an event is committed.
     var isCommitted: Bool {
         switch self {
@@ -110,5 +117,5 @@ extension ShardCore {
 
 extension [UInt8] {
     /// The same without spare room.
-    fileprivate var trimmed: [UInt8] { capacity > count + 16 ? [UInt8](self[...]) : self }
+    fileprivate var trimmed: [UInt8] { capacity > count + 16 ? withUnsafeBufferPointer { [UInt8]($0) } : self }
 }

@@ -6,21 +6,43 @@ extension ShardCore {
     func list(_ kind: EntityKind, after: String, _ request: KeyList.Request, slot: ReplySlot) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
         let (query, limit) = (request.query, request.limit)
+        if let rows = request.rows { return answer(.reply(slot, .success(.typed(list(query, rows, limit: limit))))) }
         var keys: [String]
         if query.clauses.isEmpty {
             keys = KeyList.select(from: cells.keys, kind: kind, after: after, limit: limit).keys
         } else {
             refreshIndexes()
             keys = indexes.byKind[kind]?.keys(matching: query, after: after, limit: limit) ?? []
+            var (terms, rows) = (query, RowQuery())
+            terms.require(.kind(kind))
+            rows.after = IndexRow(value: 0, key: after)
+            keys += indexes.rows.list(matching: terms, rows, limit: limit).rows.map(\.key)
         }
         keys += state.history.stubs.entities(matching: query, after: EntityID(kind, after), limit: limit).map(\.key)
         answer(.reply(slot, .success(.typed(KeyList(keys: Array(keys.sorted().prefix(limit)))))))
     }
 
+    private func list(_ terms: IndexQuery, _ query: RowQuery, limit: Int) -> RowList {
+        refreshIndexes()
+        var list = indexes.rows.list(matching: terms, query, limit: limit)
+        if limit > 0 { state.history.stubs.addRows(matching: terms, query, to: &list.rows, limit: limit) }
+        return list
+    }
+
     /// Call before the committed state of an entity changes.
     func markIndexStale(_ id: EntityID) {
         guard indexes.stale[id] == nil else { return }
-        indexes.stale[id] = ShardIndexes.Listing(committed(id))
+        let listing = ShardIndexes.Listing(committed(id))
+        indexes.stale[id] = listing
+        if !listing.values.isEmpty { indexes.staleRows.append(id) }
+    }
+
+    /// Updates changed rows with each record. Timers change thousands a second, which the next list should not pay for.
+    func refreshRows() {
+        while let id = indexes.staleRows.popLast() {
+            guard let old = indexes.stale.removeValue(forKey: id) else { continue }
+            indexes.update(id, from: old, to: .init(committed(id)))
+        }
     }
 
     func refreshIndexes() {
@@ -33,5 +55,6 @@ extension ShardCore {
         var rebuilt = ShardIndexes()
         for id in cells.keys { rebuilt.update(id, from: .init(nil), to: .init(committed(id))) }
         return indexes.byKind.filter { $0.value != EntityIndex() } == rebuilt.byKind
+            && indexes.rows.hasSameContent(as: rebuilt.rows)
     }
 }

@@ -181,6 +181,8 @@ extension ShardCore {
         let before = state.index
         state.apply(record, index: index, map: settings.map, planted: isLeading ? nil : settings.planted)
         for change in record.history { apply(change) }
+        refreshRows()
+        if case .format = record.cause { rehashLargeStates() }
         checkState(since: before)
         for kept in record.kept { overlay.requests[kept.key.scope] = nil }
         if !record.notices.isEmpty { publish(record.notices, index: index) }

@@ -12,6 +12,10 @@ struct SnapshotInSlices {
     var left: ArraySlice<EntityID>
     /// Entities that have changed since, as they were.
     var early: [EntityID: [UInt8]] = [:]
+    /// The pieces still to encode of large states, as of ``index``.
+    var large: [EntityID: AnyIterator<[UInt8]>] = [:]
+    /// The pieces encoded so far of the first entity to come. They are kept apart, since their length precedes them.
+    var pieces: [[UInt8]] = []
 }
 
 /// The committed state of a shard as bytes: the same on every replica that has taken in the same records.
@@ -45,23 +49,34 @@ extension ShardCore {
             return log.snapshot(state, slices.index)
         }
         self.slices = slices
-        effects.append(.goOn)
+        effects.append(slices.pieces.isEmpty ? .goOn : .goOnLater)
     }
 
     private func write(into slices: inout SnapshotInSlices, bytes: Int, entities: Int) {
         let start = slices.writer.count
         let count = slices.left.count
         while let id = slices.left.first, slices.writer.count - start < bytes, count - slices.left.count < entities {
+            if slices.large[id] == nil, slices.early[id] == nil { slices.large[id] = awake(id)?.largeState?.pieces }
+            if slices.large[id] != nil { return writePiece(of: id, into: &slices) }
             slices.left.removeFirst()
             slices.writer.write(id)
             slices.writer.write(bytes: slices.early.removeValue(forKey: id) ?? cells[id]?.encoded ?? [])
         }
     }
 
+    private func writePiece(of id: EntityID, into slices: inout SnapshotInSlices) {
+        if let piece = slices.large[id]?.next() { return slices.pieces.append(piece) }
+        slices.large[id] = nil
+        slices.left.removeFirst()
+        slices.writer.write(id)
+        slices.writer.writeCount(slices.pieces.reduce(0) { $0 + $1.count })
+        for piece in exchange(&slices.pieces, with: []) { slices.writer.write(raw: piece) }
+    }
+
     /// A hash over the committed state, to compare replicas by.
     var digest: ShardDigest {
         var slices = sliced(through: state.index)
-        write(into: &slices, bytes: .max, entities: .max)
+        while !slices.left.isEmpty { write(into: &slices, bytes: .max, entities: .max) }
         return ShardDigest(
             shard: settings.id, index: state.index, hash: StableHash.of(slices.writer.bytes),
             hasCorrectIndexes: hasCorrectIndexes())
@@ -72,9 +87,13 @@ extension ShardCore {
         if isChecked { stateHash.touch(entity) }
         markIndexStale(entity)
         guard let first = slices?.left.first, entity >= first, slices?.early[entity] == nil,
-            let cell = awake(entity), cell.isCommitted
+            slices?.large[entity] == nil, let cell = awake(entity), cell.isCommitted
         else { return }
-        slices?.early[entity] = cell.encoded
+        if let large = cell.largeState {
+            slices?.large[entity] = large.pieces
+        } else {
+            slices?.early[entity] = cell.encoded
+        }
     }
 
     /// Takes a committed state in place of what was here.
@@ -98,6 +117,8 @@ extension ShardCore {
             stateHash.add(id, bytes, isAtRest: cell.isAtRest)
         }
         try reader.finish()
+        rehashLargeStates()
+        warm = []
         slices = nil
         if differs { effects.append(.compared(index: index, differs: false)) }
         differs = false

@@ -90,6 +90,8 @@ final class ShardCore {
 
     /// Parts that may wait for their files before requests that put more aside are refused as overloaded.
     static let unwrittenLimit = 16
+    /// Uncommitted records at which paced timers wait.
+    static let busyRecords = 256
     /// Orphans kept; of the oldest beyond it the outcome stays unknown.
     static let orphanLimit = 20_000
     /// Ticks for which an orphan waits for the next leader's word: 4 s, twice what a failover takes at worst.
@@ -110,13 +112,11 @@ final class ShardCore {
     var warm: Set<EntityID> = []
     var cooling: Set<EntityID> = []
     var ticks = 0
-    private var due = TimerTable<EntityID>()
-    /// Kept beside the table, since it is asked for after every input.
-    private var timerDue: Instant?
+    var timers: ShardTimers
     /// When ``wake(at:)`` is next needed.
     var nextDue: Instant? {
-        guard let draft else { return timerDue }
-        return timerDue.map { min($0, draft.due) } ?? draft.due
+        guard let draft else { return timers.next }
+        return timers.next.map { min($0, draft.due) } ?? draft.due
     }
     /// See ``forgetTimers()``.
     private var hasLostTimers = false
@@ -156,6 +156,7 @@ final class ShardCore {
         self.settings = settings
         self.log = log
         random = SeededRandom(seed: seed)
+        timers = ShardTimers(shard: settings.id, of: settings.map.shardCount)
         overlay = ShardOverlay(over: state)
         nextNumber = random.next() & 0xFFFF_FFFF_0000_0000
     }
@@ -263,7 +264,8 @@ final class ShardCore {
         guard let term else { return }
         if let draft, draft.due <= now(clock) { seal() }
         if areTimersPaused { return }
-        for entity in due.due(at: now(clock), limit: 256) {
+        let isBusy = pending.count >= Self.busyRecords || unwrittenCount(of: .feed) >= Self.unwrittenFeedLimit
+        for entity in timers.fire(at: now(clock), isBusy: isBusy) {
             guard let cell = cell(entity) else { continue }
             var context = context(at: clock)
             let decision = cell.decideDue(leadingIn: term, in: &context)
@@ -320,9 +322,8 @@ final class ShardCore {
     }
 
     func forget(_ entity: EntityID) {
-        cells[entity] = nil
-        due.clear(entity)
-        timerDue = due.earliest
+        guard let kind = cells.removeValue(forKey: entity)?.kind else { return }
+        timers.set(entity, due: nil, isPaced: kind.hasPacedTimers)
     }
 
     func collect(
@@ -347,20 +348,12 @@ final class ShardCore {
 
     func arm(_ id: EntityID, _ cell: EntityCell) {
         if hasLostTimers { return }
-        if let next = cell.nextDue, next < .distantFuture {
-            due.set(id, due: next)
-        } else if timerDue != nil {
-            due.clear(id)
-        } else {
-            return
-        }
-        timerDue = due.earliest
+        timers.set(id, due: cell.nextDue, isPaced: cell.kind.hasPacedTimers)
     }
 
     /// The planted bug ``PlantedBug/loseTimersOnHandOff``.
     func forgetTimers() {
-        due = TimerTable()
-        timerDue = nil
+        timers = ShardTimers(shard: settings.id, of: settings.map.shardCount)
         hasLostTimers = true
     }
 

@@ -17,6 +17,8 @@ enum ShardEffect {
     case restored(index: UInt64)
     /// Come back for ``ShardCore/goOn()`` after what waits already.
     case goOn
+    /// The same after a pause, in which the loop also serves its connections.
+    case goOnLater
     /// The same for ``ShardCore/seal()``.
     case seal
     /// This replica holds something else after this index than its leader did, or the same again.

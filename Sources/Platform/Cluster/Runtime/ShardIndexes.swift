@@ -5,9 +5,17 @@ struct ShardIndexes {
     /// The indexed properties of one entity.
     struct Listing {
         let terms: [IndexTerm]
+        let values: [Int64]
         let ended: Instant?
 
-        init(_ entity: (any Entity)?) { (terms, ended) = (entity?.indexTerms ?? [], entity?.lifetime?.ended) }
+        init(_ entity: (any Entity)?) {
+            (terms, values) = (entity?.indexTerms ?? [], entity?.sortValues ?? [])
+            ended = entity?.lifetime?.ended
+        }
+
+        fileprivate var keyTerms: [IndexTerm] { values.isEmpty ? terms : [] }
+
+        fileprivate func rowTerms(_ kind: EntityKind) -> [IndexTerm] { values.isEmpty ? [] : terms + [.kind(kind)] }
     }
 
     struct Ending: Comparable {
@@ -17,17 +25,31 @@ struct ShardIndexes {
         static func < (left: Self, right: Self) -> Bool { (left.time, left.entity) < (right.time, right.entity) }
     }
 
+    /// The entities without sort values.
     var byKind: [EntityKind: EntityIndex] = [:]
+    /// The entities with sort values.
+    var rows = RowIndex()
     /// The candidates for eviction, oldest first.
     var endings = TreeSet<Ending>()
     /// Entities that changed since the last refresh, as they are still listed.
     var stale: [EntityID: Listing] = [:]
+    /// The stale entities that are in ``rows``.
+    var staleRows: [EntityID] = []
 
     mutating func update(_ id: EntityID, from old: Listing, to new: Listing) {
-        if old.terms != new.terms {
-            byKind[id.kind, default: EntityIndex()].update(id.key, from: old.terms, to: new.terms)
+        if old.keyTerms != new.keyTerms {
+            byKind[id.kind, default: EntityIndex()].update(id.key, from: old.keyTerms, to: new.keyTerms)
+        }
+        if new.values.isEmpty {
+            if !old.values.isEmpty { rows.remove(id.key, terms: old.rowTerms(id.kind)) }
+        } else if old.values != new.values || old.terms != new.terms {
+            rows.set(id.key, values: new.values, terms: new.rowTerms(id.kind), replacing: old.rowTerms(id.kind))
         }
         if let time = old.ended { endings.remove(Ending(time: time, entity: id)) }
         if let time = new.ended { endings.insert(Ending(time: time, entity: id)) }
     }
+}
+
+extension IndexTerm {
+    static func kind(_ kind: EntityKind) -> IndexTerm { IndexTerm("entity kind", kind.description) }
 }

@@ -107,6 +107,12 @@ extension ShardCore {
         if differs != wasDifferent { effects.append(.compared(index: check.index, differs: differs)) }
     }
 
+    /// Drops the cached hashes of large states, which depend on the shard's format.
+    func rehashLargeStates() {
+        guard isChecked else { return }
+        for case (let id, .awake(let cell)) in cells where cell.largeState != nil { stateHash.touch(id) }
+    }
+
     /// The hash of the whole committed state.
     func currentHash() -> UInt64 {
         var writer = ByteWriter(reserving: 1 << 10)
@@ -117,6 +123,7 @@ extension ShardCore {
         let rest = StableHash.combine(StableHash.of(writer.bytes), state.requests.hash)
         let entities = stateHash.value { id in
             guard let resident = cells[id], resident.isCommitted else { return nil }
+            if state.format >= .v24, let large = awake(id)?.largeState { return large.sample() }
             return resident.encoded
         }
         return StableHash.combine(rest, entities)
