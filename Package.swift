@@ -125,7 +125,8 @@ let package = Package(
         library("Domain", "Customers", ["Primitives", "RoutingProtocol"]),
         library("Domain", "Conversations", ["Primitives", "PhoneNumbers", "Customers"]),
         library("Domain", "CentreConfiguration", ["Primitives", "PhoneNumbers", "Customers"]),
-        library("Domain", "Routing", ["Agents", "CentreConfiguration", "Conversations", "Queues"]),
+        library("Domain", "WorkItems", ["Primitives", "Conversations"]),
+        library("Domain", "Routing", ["Agents", "CentreConfiguration", "Conversations", "Queues", "WorkItems"]),
         library(
             "Domain", "ContactCentre",
             [

@@ -41,7 +41,8 @@ enum ImportTable {
         "Customers": Row(1, "Primitives RoutingProtocol"),
         "Conversations": Row(1, "Primitives PhoneNumbers Customers"),
         "CentreConfiguration": Row(1, "Primitives PhoneNumbers Customers"),
-        "Routing": Row(1, "Agents CentreConfiguration Conversations Queues"),
+        "WorkItems": Row(1, "Primitives Conversations"),
+        "Routing": Row(1, "Agents CentreConfiguration Conversations Queues WorkItems"),
         "Consensus": Row(1, "Primitives"),
         "NodeLog": Row(1, "CLZ4 CShims"),
         "Membership": Row(1, "Primitives"),
@@ -134,14 +135,14 @@ enum ImportTable {
         "Primitives", "Routing", "Consensus", "NodeLog", "Membership", "Linearizability", "JSONDocuments",
         "RuleDocuments", "Scenarios", "TextFiles", "ConfigurationBatches", "PhoneNumbers",
         "RoutingModel", "RoutingProtocol", "Queues", "Agents", "Customers",
-        "Conversations", "CentreConfiguration", "DecisionTables", "DecisionDocuments",
+        "Conversations", "WorkItems", "CentreConfiguration", "DecisionTables", "DecisionDocuments",
     ]
 
     private static let edgesInARow: Set<String> = [
         "ContactCentre Cluster", "Scenarios RuleDocuments", "RoutingProtocol RoutingModel", "Queues RoutingProtocol",
         "Agents RoutingProtocol", "Customers RoutingProtocol", "Conversations Customers",
         "CentreConfiguration Customers", "Routing Agents", "Routing CentreConfiguration", "Routing Conversations",
-        "Routing Queues", "DecisionDocuments DecisionTables",
+        "Routing Queues", "Routing WorkItems", "WorkItems Conversations", "DecisionDocuments DecisionTables",
     ]
 
     /// Entries that contradict the rows.

@@ -53,7 +53,11 @@ public struct BackupReader: Sendable {
             return try await entities(.customer, place, then: nil) { key in try await customer(CustomerID(key)) }
         case .conversations:
             // Before their customers: whoever has one in the backup is there with it, and with what the journey says of it.
-            return try await entities(.conversation, place, then: BackupPlace(.customers)) { key in
+            let next = BackupPlace(node.format >= .v24 ? .workItems : .customers)
+            return try await entities(.conversation, place, then: next) { try await conversation(ConversationID($0)) }
+        case .workItems:
+            guard node.format >= .v24 else { throw CallError.notExecuted(.overloaded) }
+            return try await entities(.workItem, place, then: BackupPlace(.customers)) { key in
                 try await conversation(ConversationID(key))
             }
         }
@@ -104,7 +108,9 @@ public struct BackupReader: Sendable {
         _ kind: EntityKind, _ place: BackupPlace, then next: BackupPlace?,
         read: @escaping @Sendable (String) async throws -> Part
     ) async throws -> (records: [BackupRecord], next: BackupPlace?) {
-        let keys = try await node.keys(of: kind, after: place.after, limit: Self.entities)
+        // A listing without a query scans the shard for each page.
+        let query = kind == .workItem ? IndexQuery(.workItem) : IndexQuery()
+        let keys = try await node.keys(of: kind, matching: query, after: place.after, limit: Self.entities)
         guard !keys.isEmpty else { return ([], next) }
         var (records, size): ([BackupRecord], Int) = ([], 0)
         for start in stride(from: 0, to: keys.count, by: Self.width) {
@@ -197,7 +203,13 @@ public struct BackupReader: Sendable {
         // Again, since it forgets before keys go: those that are made after an erasure seal nothing.
         guard let copy = try await system.copy(of: id) else { return ([], nil) }
         let owner = copy.state.isForgotten ? nil : sealing
-        let own = rest == nil ? [record(.conversation, of: id.key, copy.bytes, owner)] : []
+        let own =
+            rest == nil ? [record(id.isTypedWorkItem ? .workItem : .conversation, of: id.key, copy.bytes, owner)] : []
+        if id.isTypedWorkItem {
+            let end = rest ?? .init(time: .max, number: .max)
+            let history = try await archive(.workItemHistory, of: id.entity, before: end, owner)
+            return (own + history.records, history.rest)
+        }
         guard let transcript = copy.state.transcript else { return (own, nil) }
         // No message that the copy has not counted: its number would be given again.
         let end = rest ?? .init(time: transcript.last.microseconds, number: .max)

@@ -14,6 +14,10 @@ public struct BackupRecord: Sendable, Equatable {
         case conversation
         /// Some of the messages of a conversation, the oldest first.
         case transcript
+        /// A work item with a worktype. Since format 24.
+        case workItem
+        /// Some entries of a work item's history, oldest first.
+        case workItemHistory
     }
 
     public let kind: Kind
@@ -35,6 +39,7 @@ public struct BackupPlace: Sendable, Equatable, WireValue {
         case customers = 1
         case conversations = 2
         case ruleData = 3
+        case workItems = 4
     }
 
     public var part: Part

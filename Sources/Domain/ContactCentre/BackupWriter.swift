@@ -27,6 +27,9 @@ public struct BackupWriter: Sendable {
         if case .conversation(let id) = record.holder, try await system.copy(of: id)?.state.isForgotten ?? false {
             return .forgotten
         }
+        if record.kind == .workItem || record.kind == .workItemHistory, system.node.format < .v24 {
+            return .refused("Work items with a worktype need format 24. Raise the cluster's version floor first")
+        }
         switch record.kind {
         case .document:
             guard let what = try? CentreChange.What(decoding: record.content) else { return Self.unreadable }
@@ -59,7 +62,7 @@ public struct BackupWriter: Sendable {
             if items.isEmpty { return .known }
             let isRestored = try await system.customer(id).restoreJourney(items)
             return isRestored ? .restored : .refused("There is no such customer, or these are not its events")
-        case .transcript:
+        case .transcript, .workItemHistory:
             guard let content = content(of: record, keys) else { return Self.sealed }
             let id = ConversationID(record.id)
             guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
@@ -69,7 +72,7 @@ public struct BackupWriter: Sendable {
             case .view: return .known
             default: return .refused("There is no such conversation, or these are not its messages")
             }
-        case .conversation:
+        case .conversation, .workItem:
             guard let state = content(of: record, keys) else { return Self.sealed }
             switch try await system.conversation(ConversationID(record.id)).restore(state) {
             case .done: return .restored

@@ -16,7 +16,7 @@ public struct ConversationDirectory: Sendable {
         // Retention can delete a conversation between the listing of its key and the read.
         while views.count < limit {
             let wanted = limit - views.count
-            let keys = try await system.keys(of: .conversation, matching: query, after: last, limit: wanted)
+            let keys = try await keys(matching: query, after: last, limit: wanted)
             views += try await read(keys)
             guard keys.count == wanted, let key = keys.last else { break }
             last = key
@@ -29,6 +29,19 @@ public struct ConversationDirectory: Sendable {
     func startedLeased(in queue: QueueID, limit: Int) async throws -> [ConversationView] {
         let views = try await list(matching: IndexQuery(.open, .startedLeased, .queue(queue)), limit: limit, after: nil)
         return views.filter { $0.ended == nil && $0.work.lease != nil && $0.work.queue == queue }
+    }
+
+    /// Returns open work items of a queue that are in a bin or paused. The queue has no ticket for them.
+    func shelved(in queue: QueueID, limit: Int) async throws -> [ConversationView] {
+        let views = try await list(matching: IndexQuery(.shelved, .queue(queue)), limit: limit, after: nil)
+        return views.filter { $0.ended == nil && $0.work.queue == queue }
+    }
+
+    /// The ids of typed work items sort after those of conversations.
+    private func keys(matching query: IndexQuery, after: String, limit: Int) async throws -> [String] {
+        let keys = try await system.keys(of: .conversation, matching: query, after: after, limit: limit)
+        guard keys.count < limit, system.node.format >= .v24 else { return keys }
+        return try await keys + system.keys(of: .workItem, matching: query, after: after, limit: limit - keys.count)
     }
 
     private func read(_ keys: [String]) async throws -> [ConversationView] {

@@ -7,6 +7,7 @@ extension TandemSystem {
     func copy(of id: ConversationID) async throws -> (bytes: [UInt8], state: ConversationState)? {
         guard let bytes = try await conversation(id).exportState() else { return nil }
         var reader = ByteReader(bytes)
+        if id.isTypedWorkItem { return (bytes, try WorkItemState(key: id.key, decodingState: &reader).conversation) }
         return (bytes, try ConversationState(key: id.key, decodingState: &reader))
     }
 }

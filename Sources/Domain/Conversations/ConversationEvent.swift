@@ -65,4 +65,7 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     /// The message with this number goes to the customer.
     case deliveryPending(UInt64)  // wire: tag=38 since=24 0.as=varint
     indirect case deliveryReported(DeliveryReport)  // wire: tag=39 since=24
+    /// A work item has no ticket until it issues the next one, in this queue.
+    case shelved(QueueID)  // wire: tag=40 since=24
+    case subjectSet(String)  // wire: tag=41 since=24
 }

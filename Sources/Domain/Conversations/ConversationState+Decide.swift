@@ -7,31 +7,37 @@ extension ConversationState {
     ) -> Decision<ConversationState> {
         var turn = ConversationTurn(self, context: context)
         let reply = turn.take(command)
-        if !turn.events.isEmpty { turn.tellCustomer(since: self) }
-        turn.tellIdentifiers(since: self)
-        turn.tellAdded(since: self)
-        return Decision(
-            reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices,
-            archived: turn.archived,
-            forgetsAnswers: turn.events.contains { if case .erased = $0 { true } else { false } })
+        return turn.decision(reply, since: self)
     }
 }
 
 /// One decision of a conversation while it is being made.
-struct ConversationTurn {
-    private(set) var state: ConversationState
+package struct ConversationTurn {
+    package private(set) var state: ConversationState
     let context: DecisionContext
     var events: [ConversationEvent] = []
     var outgoing: [Outgoing] = []
     var notices: [Notice] = []
     var archived: [Archived] = []
 
-    init(_ state: ConversationState, context: DecisionContext) {
+    package init(_ state: ConversationState, context: DecisionContext) {
         self.state = state
         self.context = context
     }
 
-    mutating func take(_ command: ConversationCommand) -> ConversationReply {
+    /// Ends the turn that started with the state `before`.
+    package mutating func decision(
+        _ reply: ConversationReply, since before: ConversationState
+    ) -> Decision<ConversationState> {
+        if !events.isEmpty { tellCustomer(since: before) }
+        tellIdentifiers(since: before)
+        tellAdded(since: before)
+        return Decision(
+            reply, events: events, after: state, outgoing: outgoing, notices: notices, archived: archived,
+            forgetsAnswers: events.contains { if case .erased = $0 { true } else { false } })
+    }
+
+    package mutating func take(_ command: ConversationCommand) -> ConversationReply {
         switch command {
         case .create(let work): return create(work)
         case .follow(let work, let window): return follow(work, within: window)
@@ -88,7 +94,7 @@ struct ConversationTurn {
         return .done
     }
 
-    mutating func log(_ event: ConversationEvent) {
+    package mutating func log(_ event: ConversationEvent) {
         events.append(event)
         state.apply(event, at: context.now)
     }
@@ -124,7 +130,15 @@ struct ConversationTurn {
     private static let clockDifference = Span.milliseconds(500)
 
     /// The next ticket: where a withdrawal leads, or else where the last one was.
+    ///
+    /// A typed work item is shelved instead, and then decides itself whether it needs a ticket.
     mutating func issueTicket() {
+        guard state.id.isTypedWorkItem else { return enqueue(for: nil) }
+        log(.shelved(state.pending?.destination?.queue ?? state.line))
+    }
+
+    /// Sends the next ticket to its queue. With an assignment, the ticket closes unless that agent connects.
+    package mutating func enqueue(for assignment: Assignment?) {
         guard let work = state.work else { return }
         let destination = state.pending?.destination
         let isFirst = state.ticketNumber == 0
@@ -141,7 +155,7 @@ struct ConversationTurn {
                     ticket: state.ticket, media: work.media, label: work.label, routing: routing,
                     waitingSince: keepsAge ? state.waitingSince : nil,
                     exclusions: state.exclusions(at: context.now),
-                    assignment: isFirst ? work.outboundBy.map { Assignment($0, .own) } : nil,
+                    assignment: assignment ?? (isFirst ? work.outboundBy.map { Assignment($0, .own) } : nil),
                     number: state.isToBeCalled ? work.callback?.number : nil)))
         notice("conversation.waiting", [.init("ticket", .number(Double(state.lastTicket)))] + state.noticeFields)
     }
@@ -164,9 +178,10 @@ struct ConversationTurn {
     }
 
     /// Abandon, end and cancel always take effect; during a pending withdrawal only the wish is noted.
-    mutating func wishEnd(_ reason: EndReason) {
+    package mutating func wishEnd(_ reason: EndReason) {
         guard state.wish == nil else { return }
         if state.isLeased { return endSelfService(as: reason) }
+        if state.isShelved { return close(as: reason) }
         log(.endWished(reason))
         dismissAll(.end)
         if state.pending == nil { withdraw(reason == .abandoned ? .abandon : .end, to: nil) }
@@ -208,7 +223,7 @@ struct ConversationTurn {
     }
 
     /// What keeps the owner from giving the customer away, or from putting it aside; nil: nothing.
-    private func hindrance(for agent: AgentID?) -> ConversationReply? {
+    package func hindrance(for agent: AgentID?) -> ConversationReply? {
         guard state.work != nil else { return .unknown }
         guard state.isOpen, state.wish == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
@@ -344,7 +359,7 @@ struct ConversationTurn {
         withdrawn(state.ticket, wasConnected: state.owner != nil, triedDirect: false, [])
     }
 
-    mutating func notice(_ name: String, _ fields: [Notice.Pair]) {
+    package mutating func notice(_ name: String, _ fields: [Notice.Pair]) {
         notices.append(
             Notice(name, of: state.id.entity, division: state.work?.division ?? "", at: context.now, fields))
     }
@@ -352,7 +367,7 @@ struct ConversationTurn {
 
 extension ConversationState {
     /// A conversation that reopened under a lease still has the number of its last, withdrawn ticket.
-    fileprivate func isLive(_ ticket: Ticket) -> Bool { ticket == self.ticket && isOpen && !isLeased }
+    fileprivate func isLive(_ ticket: Ticket) -> Bool { ticket == self.ticket && hasTicket }
 
     /// Who is not asked in the next line: those whom it never asks, and whom its offers so far leave behind.
     fileprivate func exclusions(at now: Instant) -> Exclusions {

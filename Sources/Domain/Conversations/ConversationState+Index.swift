@@ -7,6 +7,8 @@ extension IndexTerm {
     public static let workItem = IndexTerm("work item")
     /// Open, and started under a lease, which may have been released since.
     public static let startedLeased = IndexTerm("started leased")
+    /// An open work item without a ticket.
+    public static let shelved = IndexTerm("shelved")
     /// Open, with a callback.
     public static let openCallback = IndexTerm("open callback")
 
@@ -30,6 +32,7 @@ extension ConversationState {
         if isOpen, owner == nil { terms.append(.unowned) }
         if isOpen, work.callback != nil { terms.append(.openCallback) }
         if isOpen, work.lease != nil { terms.append(.startedLeased) }
+        if isOpen, isShelved { terms.append(.shelved) }
         if work.media == .workitem { terms.append(.workItem) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
         if let name = work.externalID { terms.append(.externalID(name)) }

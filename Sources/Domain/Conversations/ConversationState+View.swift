@@ -1,5 +1,5 @@
 extension ConversationView {
-    init(_ state: ConversationState, work: NewConversation) {
+    package init(_ state: ConversationState, work: NewConversation) {
         self.init(state.id, work, created: state.created)
         began = state.began
         waitingSince = state.waitingSince

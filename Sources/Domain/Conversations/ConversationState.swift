@@ -76,7 +76,7 @@ public struct ConversationState: Entity, Equatable {
     public var line: QueueID { work?.queue ?? QueueID("") }
     public var ticket: Ticket { Ticket(id, ticketNumber) }
     /// Who has talked with the customer last.
-    var lastAgent: AgentID? {
+    package var lastAgent: AgentID? {
         let talked = segments.filter { $0.connected != nil && !$0.role.isSilent && $0.role != .consult }
         return talked.max { ($0.ended ?? .distantFuture) < ($1.ended ?? .distantFuture) }?.agent
     }
@@ -120,14 +120,14 @@ public struct ConversationState: Entity, Equatable {
             (began, waitingSince) = (time, time)
         case .ticketIssued(let number, let queue):
             if ticketNumber == 0 { waitingSince = max(time, work?.callback?.due ?? time) }
-            if pending?.destination?.keepsAge == false { waitingSince = time }
-            leavers = leavers.suffix(Self.leaverLimit - 1).filter { $0.since + Exclusions.length > time }
-            if let agent = pending?.destination?.leaver { leavers.append(Leaver(agent: agent, since: time)) }
             (ticketNumber, lastTicket) = (number, number)
-            if work?.queue != queue { work?.queue = queue }
-            pending = nil
-            owner = nil
-            endListening(at: time)
+            if isShelved { work?.isShelved = false }
+            arrive(in: queue, at: time)
+        case .shelved(let queue):
+            if ticketNumber == 0 { waitingSince = created }
+            work?.isShelved = true
+            arrive(in: queue, at: time)
+        case .subjectSet(let subject): work?.subject = subject
         case .connected(let ticket, let connection, let attempts):
             for attempt in attempts { finish(ticket, attempt) }
             let agent = ConnectedAgent(agent: connection.agent, attempt: connection.attempt)
@@ -225,6 +225,17 @@ public struct ConversationState: Entity, Equatable {
             // The word of the end may be under way.
             if segments[index].state == .wrapUp { segments[index].state = .completed }
         }
+    }
+
+    /// Completes the pending withdrawal, if there is one.
+    private mutating func arrive(in queue: QueueID, at time: Instant) {
+        if pending?.destination?.keepsAge == false { waitingSince = time }
+        leavers = leavers.suffix(Self.leaverLimit - 1).filter { $0.since + Exclusions.length > time }
+        if let agent = pending?.destination?.leaver { leavers.append(Leaver(agent: agent, since: time)) }
+        if work?.queue != queue { work?.queue = queue }
+        pending = nil
+        owner = nil
+        endListening(at: time)
     }
 
     private mutating func setLease(_ state: Lease.State, until: Instant) {

@@ -7,7 +7,7 @@ extension ConversationTurn {
     /// The line in which it waits hears whose it is, too: offers name the customer.
     mutating func identify(_ customer: CustomerID) {
         log(.identified(customer))
-        guard let work = state.work, state.isOpen, state.owner == nil, !state.isLeaving, !state.isLeased else { return }
+        guard let work = state.work, state.isWaiting else { return }
         tellQueue(.change(state.ticket, work.routing))
     }
 
@@ -75,7 +75,7 @@ extension ConversationTurn {
     /// What it would have heard, had it been known from the beginning, as far as the segments tell.
     private var missed: [JourneyEvent] {
         // The tickets of those who took part may be withdrawn only after the end.
-        let current: [Ticket] = state.isOpen && !state.isLeased ? [state.ticket] : []
+        let current: [Ticket] = state.hasTicket ? [state.ticket] : []
         let live = current + state.participants.map { Ticket(state.id, $0.ticket) }
         let offered = state.segments.filter { !$0.role.isSilent }
         var news: [JourneyEvent] = []

@@ -158,7 +158,10 @@ struct QueueTurn {
         }
         countRemovedSkills(of: queued, changingTo: routing)
         log(.changed(ticket, routing, callsBack: number != nil))
-        noticeRouting("queue.changed", ticket)
+        var previous = queued.routing
+        previous.recall = routing.recall
+        if previous != routing || number != nil { noticeRouting("queue.changed", ticket) }
+        if routing.recall != nil, answerRecall(of: ticket) { return }
         advance(ticket)
         push(ticket)
     }

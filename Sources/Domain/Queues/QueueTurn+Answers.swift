@@ -48,6 +48,18 @@ extension QueueTurn {
         return .done
     }
 
+    /// Lets a work item escalate if its ticket is waiting. Returns whether that closed the ticket.
+    mutating func answerRecall(of ticket: Ticket) -> Bool {
+        guard let queued = state.tickets[ticket], queued.isInLine, let recall = queued.routing.recall else {
+            return false
+        }
+        switch recall {
+        case .report: outgoing.append(.logged(WorkItemCommand.waiting(ticket), to: ticket.conversation.key))
+        case .release: close(queued)
+        }
+        return recall == .release
+    }
+
     mutating func decline(_ offer: OfferID, _ agent: AgentID) -> QueueReply {
         guard offer.queue == state.id, let queued = state.tickets[offer.ticket], let attempt = queued.offered,
             attempt.agent == agent,

@@ -219,6 +219,7 @@ extension QueueTurn {
         // Who was consulted and then given the customer is no consult any more.
         let isForOne = queued.assignment != nil || queued.role != .owner && queued.isConnected
         if isForOne, let over = state.tickets[ticket] { return close(over) }
+        if queued.routing.recall != nil, answerRecall(of: ticket) { return }
         let isAimedAt = queued.attempt?.agent == queued.routing.targets.direct
         advanceWithin(ticket, isRefused: outcome != .withdrawn && isAimedAt)
         if let agent = queued.attempt?.agent, view.isAway(agent) {

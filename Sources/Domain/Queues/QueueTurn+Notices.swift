@@ -27,7 +27,8 @@ extension QueueTurn {
         guard let queued = state.tickets[ticket] else { return }
         var fields = Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill))
         if !queued.isCounted {
-            fields.append(.init("role", .text(queued.role == .owner ? "outbound" : queued.role.rawValue)))
+            let direct = ticket.conversation.isTypedWorkItem ? "pulled" : "outbound"
+            fields.append(.init("role", .text(queued.role == .owner ? direct : queued.role.rawValue)))
         }
         if let target = state.settings.answerTime(of: queued.rankedMedia) {
             fields.append(.init("targetSeconds", .number(target.seconds)))

@@ -2,3 +2,4 @@
 @_exported public import CentreConfiguration
 @_exported public import Conversations
 @_exported public import Queues
+@_exported public import WorkItems

@@ -28,7 +28,7 @@ package struct ReportDimension: Sendable {
     static let direction = Self("direction", "Direction", choices: ["inbound", "outbound"])
     static let endReason = Self(
         "endReason", "End reason", column: "reason",
-        choices: ["completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted", "transferredOut"])
+        choices: ["completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted", "transferredOut", "expired"])
 
     let description: Description
     let column: String

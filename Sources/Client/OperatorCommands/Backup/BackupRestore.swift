@@ -86,7 +86,9 @@ struct BackupRestore: AsyncParsableCommand {
 /// Sends the records of a backup, kind after kind, so that each finds what it needs.
 struct RestoreRun {
     /// In this order.
-    static let kinds = ["document", "ruleData", "customer", "journey", "conversation", "transcript"]
+    static let kinds = [
+        "document", "ruleData", "customer", "journey", "conversation", "transcript", "workItem", "workItemHistory",
+    ]
     private static let lines = 500
     /// Of one request; a record alone may have more.
     private static let bytes = 256 << 10

@@ -210,5 +210,8 @@ public distributed actor Conversation: EntityActor {
 
 extension TandemSystem {
     /// Returns the conversation with this id, whichever node leads its shard.
-    public func conversation(_ id: ConversationID) -> Conversation { activate(id.entity) }
+    public func conversation(_ id: ConversationID) -> Conversation {
+        // Nodes of format 23 do not know the work item kind. The conversation with such an id replies `unknown`.
+        activate(id.isTypedWorkItem && node.format < .v24 ? id.entity.subject : id.entity)
+    }
 }

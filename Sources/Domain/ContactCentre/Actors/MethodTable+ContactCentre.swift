@@ -10,6 +10,7 @@ extension MethodTable {
         table.register(QueueState.self)
         table.register(AgentState.self)
         table.register(ConversationState.self)
+        table.register(WorkItemState.self)
         table.register(ThreadState.self)
         table.register(CustomerState.self)
         table.register(IdentifierState.self)

@@ -122,15 +122,16 @@ public struct QueueDrain: Sendable {
         if count > 0 { throw Leftovers(count: count, obstacles: obstacles, isTimedOut: context.realNow >= deadline) }
     }
 
-    /// Makes the target the fallback of the conversations in self-service. Returns how many of them remain.
+    /// Moves the conversations in self-service and the work items without a ticket. Returns how many of them remain.
     private func moveFallbacks(
         until deadline: Instant, _ obstacles: inout [ConversationID: Obstacle]
     ) async throws -> Int {
         while true {
-            let views = try await ConversationDirectory(system: system).startedLeased(
-                in: source, limit: Int(Self.pageSize))
+            let (directory, limit) = (ConversationDirectory(system: system), Int(Self.pageSize))
+            var views = try await directory.startedLeased(in: source, limit: limit)
+            views += try await directory.shelved(in: source, limit: limit)
             if context.realNow >= deadline || views.allSatisfy({ obstacles[$0.id] != nil }) {
-                return views.count { $0.work.isLeased }
+                return views.count { $0.work.isLeased || $0.isShelved }
             }
             try await move(views.map(\.id), until: deadline, &obstacles)
         }

@@ -11,6 +11,8 @@ public enum QueueRemoval {
         case agentsBusy
         /// A conversation in self-service would enter the queue if its lease expired.
         case fallback(of: ConversationID)
+        /// A work item that is in a bin or paused needs the queue for its next ticket.
+        case shelved(ConversationID)
     }
 
     private static let concurrentReads = 16
@@ -24,6 +26,9 @@ public enum QueueRemoval {
             .first
         {
             throw Refusal.fallback(of: leased.id)
+        }
+        if let item = try await ConversationDirectory(system: system).shelved(in: id, limit: concurrentReads).first {
+            throw Refusal.shelved(item.id)
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (index, member) in (centre.effective(id)?.members ?? []).enumerated() {

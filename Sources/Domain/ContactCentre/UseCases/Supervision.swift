@@ -83,7 +83,7 @@ public struct Supervision {
         case .conversation(let view, let ticket):
             let reason = try await store(request.reason, in: view)
             return Intervention(
-                entry(for: request, at: context.now), with: view.id.entity, division: view.work.division,
+                entry(for: request, at: context.now), with: view.id.entity.subject, division: view.work.division,
                 reason: reason,
                 before: standing(of: view, ticket), asked: request.asked)
         }

@@ -6,7 +6,7 @@ extension TandemSystem {
     /// Reads a conversation's ticket from its queue. If the ticket has left, reads the conversation again instead.
     public func withTicket(_ view: ConversationView) async throws -> (view: ConversationView, ticket: QueuedTicketView?)
     {
-        guard view.ended == nil, !view.work.isLeased else { return (view, nil) }
+        guard view.ended == nil, !view.work.isLeased, !view.isShelved else { return (view, nil) }
         if let ticket = try await queue(view.work.queue).ticket(Ticket(view.id, view.ticket)) { return (view, ticket) }
         return (try await conversation(view.id).view() ?? view, nil)
     }
@@ -24,7 +24,7 @@ extension ConversationView {
         case .alerting: return "alerting"
         case .waiting, .held: return "waiting"
         case .scheduled: return "scheduled"
-        case nil: return segments.isEmpty ? "new" : "waiting"
+        case nil: return segments.isEmpty && !isShelved ? "new" : "waiting"
         }
     }
 }

@@ -135,6 +135,14 @@ extension ConversationEvent {
             writer.require(.v24)
             writer.write(39 as UInt8)
             value0.encode(into: &writer)
+        case .shelved(let value0):
+            writer.require(.v24)
+            writer.write(40 as UInt8)
+            value0.encode(into: &writer)
+        case .subjectSet(let value0):
+            writer.require(.v24)
+            writer.write(41 as UInt8)
+            writer.write(value0)
         }
     }
 
@@ -189,6 +197,8 @@ extension ConversationEvent {
         case 37: self = .divisionSet(try reader.readString())
         case 38: self = .deliveryPending(try reader.readVariable())
         case 39: self = .deliveryReported(try reader.read())
+        case 40: self = .shelved(try reader.read())
+        case 41: self = .subjectSet(try reader.readString())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

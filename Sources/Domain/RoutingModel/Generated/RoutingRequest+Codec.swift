@@ -10,6 +10,7 @@ extension RoutingRequest {
         if self.line != nil { added.insert(0) }
         if self.opening != nil { added.insert(1) }
         if !self.decisions.isEmpty { added.insert(2) }
+        if self.recall != nil { added.insert(3) }
         added.write(.beforeField, into: &writer)
         writer.write(self.skills)
         SignedSpan.write(self.ageOffset, into: &writer)
@@ -30,6 +31,10 @@ extension RoutingRequest {
             writer.require(.v24)
             writer.write(self.decisions)
         }
+        if added.contains(3) {
+            writer.require(.v24)
+            writer.write(self.recall)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -45,6 +50,22 @@ extension RoutingRequest {
         self.line = added.take(0) ? try reader.readOptional() : nil
         self.opening = added.take(1) ? try reader.readOptional() : nil
         self.decisions = added.take(2) ? try reader.readList(limit: TableDecision.limit) : []
+        self.recall = added.take(3) ? try reader.readOptional() : nil
         try added.finish("added field of routing request")
+    }
+}
+
+extension RoutingRequest.Recall {
+    public func encode(into writer: inout ByteWriter) {
+        writer.require(.v24)
+        writer.write(rawValue)
+    }
+
+    public init(from reader: inout ByteReader) throws(WireError) {
+        switch try reader.read(UInt8.self) {
+        case 0: self = .report
+        case 1: self = .release
+        case let tag: throw .unknownTag("routing request recall", Int(tag))
+        }
     }
 }

@@ -22,6 +22,16 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
     public var opening: Instant?  // wire: since=24
     /// The decision tables that chose its queue, skills or priority, in order of evaluation.
     public var decisions: [TableDecision] = []  // wire: since=24 limit=TableDecision.limit
+    /// Set while a work item has an escalation due.
+    public var recall: Recall?  // wire: since=24
+
+    /// The queue's action as soon as the ticket is waiting: at once, or when its offer ends unaccepted.
+    public enum Recall: UInt8, Sendable, WireValue {  // wire: since=24
+        /// Notifies the work item, and keeps the ticket.
+        case report = 0
+        /// Closes the ticket before it can be offered again.
+        case release = 1
+    }
 
     package static let skillLimit = 100
 

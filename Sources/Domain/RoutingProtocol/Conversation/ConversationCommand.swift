@@ -87,6 +87,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
 
     public typealias Reply = ConversationReply
     public static var kind: EntityKind { .conversation }
+    public static func target(_ key: String) -> EntityID { ConversationID(key).entity }
     public static var method: UInt16 { 4 }
     public var isRead: Bool { self == .view || self == .copy }
     public var isRepeatable: Bool { if case .reportDelivery = self { true } else { isRead } }
@@ -119,6 +120,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var partOf: ConversationID?
     /// The lease under which the interaction started. It stays here after its release.
     public var lease: Lease?  // wire: since=24
+    /// It has no ticket, because it is a work item in a bin or paused.
+    public package(set) var isShelved = false  // wire: since=24
 
     /// Agents whom one interaction excludes.
     public static let excludedLimit = 100
@@ -285,6 +288,8 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {  //
     case exhausted = 5
     /// Its owner gave it to a number outside.
     case transferredOut = 6
+    /// A work item passed its expiration date without an agent.
+    case expired = 7  // wire: since=24
 
     public var description: String {
         switch self {
@@ -295,6 +300,7 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {  //
         case .flowOut: "flowOut"
         case .exhausted: "exhausted"
         case .transferredOut: "transferredOut"
+        case .expired: "expired"
         }
     }
 }

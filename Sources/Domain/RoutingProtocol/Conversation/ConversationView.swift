@@ -32,6 +32,9 @@ public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since
     /// The owner asks somebody; true once they talk.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
 
+    /// An open work item without a ticket.
+    public var isShelved: Bool { work.isShelved && ended == nil }
+
     /// The customer is not on the line yet.
     public var isToBeCalled: Bool { work.callback.map { !$0.isReached } ?? false }
 

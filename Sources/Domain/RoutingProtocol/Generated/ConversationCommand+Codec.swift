@@ -227,6 +227,7 @@ extension NewConversation {
         self.queue.encode(into: &writer)
         var added = AddedFields()
         if self.lease != nil { added.insert(0) }
+        if self.isShelved != false { added.insert(1) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -246,6 +247,10 @@ extension NewConversation {
         if added.contains(0) {
             writer.require(.v24)
             writer.write(self.lease)
+        }
+        if added.contains(1) {
+            writer.require(.v24)
+            writer.write(self.isShelved)
         }
     }
 
@@ -268,6 +273,7 @@ extension NewConversation {
         self.thread = try reader.readOptional()
         self.partOf = try reader.readOptional()
         self.lease = added.take(0) ? try reader.readOptional() : nil
+        self.isShelved = added.take(1) ? try reader.readFlag() : false
         try added.finish("added field of new conversation")
     }
 }
@@ -400,6 +406,7 @@ extension ConversationReply {
 
 extension EndReason {
     public func encode(into writer: inout ByteWriter) {
+        if case .expired = self { writer.require(.v24) }
         writer.write(rawValue)
     }
 
@@ -412,6 +419,7 @@ extension EndReason {
         case 4: self = .flowOut
         case 5: self = .exhausted
         case 6: self = .transferredOut
+        case 7: self = .expired
         case let tag: throw .unknownTag("end reason", Int(tag))
         }
     }

@@ -334,7 +334,7 @@ extension Replay {
             switch reason {
             case .completed: result.completed[id] = clock
             case .abandoned: result.abandoned.append(.init(clock, id))
-            case .cancelled, .failed, .flowOut, .exhausted, .transferredOut: break
+            case .cancelled, .failed, .flowOut, .exhausted, .transferredOut, .expired: break
             }
             result.ended[id] = .init(clock, ScenarioResult.EndReason(reason))
         default: break
@@ -389,6 +389,7 @@ extension ScenarioResult.EndReason {
         case .flowOut: self = .flowOut
         case .exhausted: self = .exhausted
         case .transferredOut: self = .transferredOut
+        case .expired: self = .expired
         }
     }
 }

@@ -119,6 +119,7 @@ final class SimulatedCluster: @unchecked Sendable {
         table.register(OrderCheckedQueue.self)
         table.register(OrderCheckedAgent.self)
         table.register(Counted<ConversationState>.self)
+        table.register(Counted<WorkItemState>.self)
         table.register(Counted<RegisterState>.self)
         table.register(Counted<CustomerState>.self)
         table.register(Counted<IdentifierState>.self)

@@ -84,7 +84,7 @@ enum AuditRoutes {
 
     private static func isMeant(_ deed: Intervention, by request: APIRequest) -> Bool {
         if let who = request.query["who"], deed.entry.who != who { return false }
-        if let id = request.query["conversation"], deed.subject != ConversationID(id).entity { return false }
+        if let id = request.query["conversation"], deed.subject != ConversationID(id).entity.subject { return false }
         if let agent = request.query["agent"], deed.subject != AgentID(agent).entity,
             ![deed.before.agent, deed.asked.agent, deed.after?.agent].contains(agent)
         {

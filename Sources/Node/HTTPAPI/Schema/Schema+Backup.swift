@@ -5,7 +5,12 @@ extension Schema {
     private static let content = Schema.text(0...1_048_576, "^[A-Za-z0-9_-]*$")
     private static let storageFormat = Schema.integer(23...Int64(UInt32.max))
     private static let recordFields: [Field] = [
-        .required("kind", .choice(["document", "ruleData", "customer", "journey", "conversation", "transcript"])),
+        .required(
+            "kind",
+            .choice([
+                "document", "ruleData", "customer", "journey", "conversation", "transcript", "workItem",
+                "workItemHistory",
+            ])),
         .required("id", .text(1...512)),
         .optional("customer", .text(1...64), "With whose key the content is sealed, or whose journey it is."),
         .optional("conversation", .text(1...64), "In place of customer: it was nobody's, and has a key of its own."),

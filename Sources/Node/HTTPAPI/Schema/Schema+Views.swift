@@ -154,7 +154,9 @@ extension Schema {
         .required("state", .choice(conversationStates)),
         .optional(
             "endReason",
-            .choice(["completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted", "transferredOut"])),
+            .choice([
+                "completed", "abandoned", "cancelled", "failed", "flowOut", "exhausted", "transferredOut", "expired",
+            ])),
         .optional("transferredTo", anyText, "The number outside to which whoever carries the call is to take it."),
         .required("mediaType", anyText), .required("direction", anyText), .required("queue", anyText),
         .optional("waitingSince", .time), .optional("position", count),

@@ -48,6 +48,10 @@ extension Problem {
             self = .conflict(
                 "The queue is the fallback of conversations in self-service, such as \(id). Set drainTo to give them another one"
             )
+        case .shelved(let id):
+            self = .conflict(
+                "The queue has work items that are in a workbin or paused, such as \(id). Set drainTo to give them another queue"
+            )
         case .agentsBusy: self = .conflict("Agents have work of the queue in hand")
         }
     }
