@@ -1,13 +1,11 @@
 import copyIcon from "icons/files.svg";
 import { api, useLoad, useSession, type Versioned } from "../api";
 import type { DataAction, Integration } from "../api/generated";
+import { EditorForm, EditorPage, FlagField, newId, Rows, SelectField, TextField, useEditor } from "../editing";
 import { navigate, useQueryParameter } from "../router";
 import { IconButton, Section, Tabs, WhenLoaded } from "../ui";
 import { Activity } from "./Activity";
-import { managePermission, newId, pathOf, readIntegrations } from "./documents";
-import { EditorForm, EditorPage } from "./form/EditorPage";
-import { FlagField, Rows, SelectField, TextField } from "./form/fields";
-import { useEditor } from "./form/useEditor";
+import { documentKind, managePermission, pathOf, readIntegrations } from "./documents";
 import { RequestFields } from "./RequestFields";
 import { TestPanel } from "./TestPanel";
 import { t } from "./texts";
@@ -47,10 +45,10 @@ export function ActionEditor({ id }: { id: string }) {
 }
 
 function LoadedEditor({ initial, integrations }: { initial: Versioned<Draft>; integrations: Integration[] }) {
-  const editor = useEditor("data-actions", initial);
+  const editor = useEditor(documentKind("data-actions"), initial);
   const [tab, setTab] = useQueryParameter("tab");
   const definition = (
-    <div className={editor.readOnly ? "actions-narrow" : "actions-split"}>
+    <div className={editor.readOnly ? "editing-narrow" : "actions-split"}>
       <EditorForm editor={editor} general={<TextField at="/description" label={t("description")} optional />}>
         <Section title={t("inputs")} description={t("inputsAbout")}>
           <Contract noun="input" />
@@ -82,7 +80,7 @@ function LoadedEditor({ initial, integrations }: { initial: Versioned<Draft>; in
 
 function Contract({ noun }: { noun: "input" | "output" }) {
   return (
-    <Rows at={`/${noun}s`} noun={noun} blank={{ required: true }}>
+    <Rows at={`/${noun}s`} noun={t(`row.${noun}`)} divided={noun === "output"} blank={{ required: true }}>
       {(at) => (
         <>
           <TextField at={`${at}/name`} label={t("name")} hideLabel code />
@@ -99,12 +97,12 @@ function Contract({ noun }: { noun: "input" | "output" }) {
 function Limits() {
   return (
     <Section title={t("limits")} description={t("limitsAbout")}>
-      <div className="actions-row">
+      <div className="editing-row">
         <TextField at="/timeoutSeconds" type="number" label={t("timeoutSeconds")} />
         <TextField at="/retries" type="number" label={t("retries")} />
         <SelectField at="/safeToRepeat" label={t("safeToRepeat")} options={repetitions} />
       </div>
-      <div className="actions-row">
+      <div className="editing-row">
         <TextField at="/breakerFailures" type="number" label={t("breakerFailures")} />
         <TextField at="/breakerSeconds" type="number" label={t("breakerSeconds")} />
       </div>

@@ -2,12 +2,13 @@ import actionsIcon from "icons/arrow-left-right.svg";
 import addIcon from "icons/plus-lg.svg";
 import { api, largestPage, readPages, usePolled, useSession } from "../api";
 import type { DataAction, DataActionStatistics } from "../api/generated";
+import { newId } from "../editing";
 import { matchPath, usePath, useQueryParameter } from "../router";
 import { formatNumber } from "../text";
 import { Badge, type Column, EmptyState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../ui";
 import { ActionEditor } from "./ActionEditor";
 import { failureCount, formatMilliseconds, refreshMs } from "./Activity";
-import { listPaths, managePermission, newId, pathOf } from "./documents";
+import { listPaths, managePermission, pathOf } from "./documents";
 import { t } from "./texts";
 
 type Row = DataAction & { statistics?: DataActionStatistics };
@@ -80,7 +81,7 @@ function ActionList() {
   };
   return (
     <Page title={t("data-actions")} actions={create}>
-      <div className="actions-toolbar">
+      <div className="editing-toolbar">
         <SearchInput label={t("search")} value={search} onChange={(event) => setSearch(event.target.value)} />
       </div>
       <WhenLoaded result={actions}>{(rows) => list(rows.filter(matches))}</WhenLoaded>

@@ -1,12 +1,10 @@
 import { api, errorMessage, useLoad, type Versioned } from "../api";
 import type { Integration } from "../api/generated";
+import { type Editor, EditorForm, EditorPage, newId, SelectField, TextField, useEditor } from "../editing";
 import { Link, useQueryParameter } from "../router";
 import { formatList } from "../text";
 import { Banner, Section, toast, WhenLoaded } from "../ui";
-import { isDatabase, listPaths, newId } from "./documents";
-import { EditorForm, EditorPage } from "./form/EditorPage";
-import { SelectField, TextField } from "./form/fields";
-import { type Editor, useEditor } from "./form/useEditor";
+import { documentKind, isDatabase, listPaths } from "./documents";
 import { createActions, placeholder, type Template, templates } from "./templates";
 import { t } from "./texts";
 
@@ -39,7 +37,7 @@ function remainingPlaceholders(document: Draft) {
 }
 
 function LoadedEditor({ initial, template }: { initial: Versioned<Draft>; template?: Template }) {
-  const editor = useEditor("integrations", initial, {
+  const editor = useEditor(documentKind("integrations"), initial, {
     check: remainingPlaceholders,
     afterCreate: async (id, { division }) =>
       template &&
@@ -56,7 +54,7 @@ function LoadedEditor({ initial, template }: { initial: Versioned<Draft>; templa
   };
   return (
     <EditorPage editor={editor}>
-      <div className="actions-narrow stack">
+      <div className="editing-narrow stack">
         {template && (
           <Banner>{t("templateNote", { actions: formatList(template.actions.map(({ name }) => `“${name}”`)) })}</Banner>
         )}
@@ -89,7 +87,7 @@ function Credentials({ editor }: { editor: Editor<Draft> }) {
         />
       )}
       {method !== "none" && (
-        <div className="actions-row">
+        <div className="editing-row">
           {method === "header" ? (
             <TextField at="/headerName" label={t("headerName")} placeholder="Authorization" code />
           ) : (

@@ -1,10 +1,9 @@
 import { useRef, useState } from "react";
 import type { DataAction, Integration } from "../api/generated";
+import type { Editor } from "../editing";
+import { FlagField, Rows, SelectField, TextField, useValue } from "../editing";
 import { Field, Input, Section, Select } from "../ui";
 import { isDatabase } from "./documents";
-import { useValue } from "./form/context";
-import { FlagField, Rows, SelectField, TextField } from "./form/fields";
-import type { Editor } from "./form/useEditor";
 import { t } from "./texts";
 
 type Draft = Partial<DataAction>;
@@ -43,7 +42,7 @@ export function RequestFields({ editor, integrations }: { editor: Editor<Draft>;
       title={t("request")}
       description={kind === "graphql" ? t("about.graphql") : t(`about.${kind}`, { example })}
     >
-      <div className="actions-row">
+      <div className="editing-row">
         {readOnly ? (
           <TextField at="/integration" label={t("integration")} />
         ) : (
@@ -80,7 +79,7 @@ export function RequestFields({ editor, integrations }: { editor: Editor<Draft>;
 
 function Pairs({ at, noun }: { at: string; noun: "parameter" | "header" | "formField" }) {
   return (
-    <Rows at={at} noun={noun} title={t(`list.${noun}`)}>
+    <Rows at={at} noun={t(`row.${noun}`)} title={t(`list.${noun}`)}>
       {(row) => (
         <>
           <TextField at={`${row}/name`} label={t("name")} hideLabel code />

@@ -2,9 +2,9 @@ import runIcon from "icons/play-fill.svg";
 import { useState } from "react";
 import { ApiError, api, hasStatus, useAction } from "../api";
 import type { DataAction, DataActionInputField, DataActionTest } from "../api/generated";
+import type { Editor } from "../editing";
 import { idProblem } from "../editing";
 import { Button, Field, Form, Input, rejectFields, Section } from "../ui";
-import type { Editor } from "./form/useEditor";
 import { TestResult } from "./TestResult";
 import { t } from "./texts";
 
@@ -45,7 +45,7 @@ export function TestPanel({ editor }: { editor: Editor<Partial<DataAction>> }) {
     <section className="actions-test" aria-label={t("test")}>
       <Section title={t("test")} description={t("testAbout")}>
         <Form onSubmit={test.run} error={test.error}>
-          <div className="actions-row">
+          <div className="editing-row">
             {fields.map((input) => (
               <Field
                 key={input.name}

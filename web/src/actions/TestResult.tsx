@@ -15,7 +15,7 @@ export function TestResult({ result }: { result: DataActionTest }) {
       {outputs.length > 0 && (
         <details open aria-label={t("outputs")}>
           <summary>{t("outputs")}</summary>
-          <dl className="actions-code">
+          <dl className="editing-code">
             {outputs.map(({ name, value, note, isValid }) => (
               <div key={name}>
                 <dt>{name}</dt>
@@ -43,7 +43,7 @@ function Message({ title, line, headers, body }: { title: string } & NonNullable
   return (
     <details open aria-label={title}>
       <summary>{title}</summary>
-      <div className="actions-code">
+      <div className="editing-code">
         {line && <strong>{line}</strong>}
         {head.length > 0 && <p className="muted">{head.join("\n")}</p>}
         {body !== undefined && <p>{typeof body === "string" ? body : JSON.stringify(body, null, 2)}</p>}

@@ -1,13 +1,21 @@
 import { api, largestPage, readPages } from "../api";
 import type { Integration } from "../api/generated";
+import type { DocumentKind } from "../editing";
+import { t } from "./texts";
 
 export const listPaths = { "data-actions": "/automation/actions", integrations: "/automation/integrations" };
 export type Kind = keyof typeof listPaths;
 
 export const managePermission = "dataActions.manage";
 
-/** Stands for a new document in a URL. No ID contains "~". */
-export const newId = "~new";
+export const documentKind = (id: Kind): DocumentKind => ({
+  id,
+  path: listPaths[id],
+  title: t(id),
+  newTitle: t(`new.${id}`),
+  deleteDescription: t(`delete.${id}`),
+  canManage: ({ permissions }) => permissions.includes(managePermission),
+});
 
 export const pathOf = (kind: Kind, id: string) => `${listPaths[kind]}/${id}`;
 

@@ -4,6 +4,7 @@ import { lazy } from "react";
 import type { AreaSection } from "../shell";
 import { listPaths, managePermission } from "./documents";
 import { t } from "./texts";
+import "./actions.css";
 
 export const actionsSection: AreaSection = {
   path: listPaths["data-actions"],

@@ -1,5 +1,8 @@
 import { t } from "./texts";
 
+/** Stands for a new document in a URL. No ID contains "~". */
+export const newId = "~new";
+
 /** Suggests an ID for a name: "Café orders" gives "cafe-orders". */
 export function suggestId(name: string): string {
   const plain = name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();

@@ -1,3 +1,4 @@
+import upIcon from "icons/arrow-up.svg";
 import addIcon from "icons/plus-lg.svg";
 import removeIcon from "icons/x-lg.svg";
 import type { ChangeEvent, ReactNode } from "react";
@@ -5,7 +6,7 @@ import { Button, Checkbox, Field, IconButton, Input, Select, TextArea } from "..
 import { t } from "../texts";
 import { useValue } from "./context";
 
-interface BoundProps {
+export interface BoundProps {
   /** The value's JSON pointer. */
   at: string;
   label: string;
@@ -30,7 +31,7 @@ export function TextField({ at, type, code, multiline, placeholder, onChange, ..
     value,
     readOnly,
     placeholder: placeholder ?? (field.hideLabel ? field.label : undefined),
-    className: code ? "actions-code" : "",
+    className: code ? "editing-code" : "",
     spellCheck: !code,
     autoComplete: type === "password" ? "new-password" : "off",
     onChange: ({ target: { value: text } }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => {
@@ -74,33 +75,42 @@ export function FlagField({ at, ...choice }: Pick<BoundProps, "at" | "label" | "
 
 interface RowsProps {
   at: string;
-  noun: "input" | "output" | "parameter" | "header" | "formField";
+  /** The name of one row, such as "Header". */
+  noun: string;
+  /** Lets rows be moved. */
+  ordered?: boolean;
+  /** Draws a rule between rows, for those that take several lines. */
+  divided?: boolean;
   title?: string;
   blank?: object;
   /** Draws the fields of the row at a pointer. */
   children: (at: string) => ReactNode;
 }
 
-export function Rows({ at, noun, title, blank = {}, children }: RowsProps) {
+export function Rows({ at, noun, ordered, divided, title, blank = {}, children }: RowsProps) {
   const { value: rows = [], error, readOnly, set } = useValue<object[]>(at);
   if (readOnly && rows.length === 0) return null;
   return (
-    <div className="actions-rows" data-noun={noun}>
+    <div className="editing-rows" data-divided={divided}>
       {title && <h3>{title}</h3>}
-      {rows.map((_, index) => {
-        const label = t(`row.${noun}`, { number: index + 1 });
-        const remove = () => set(rows.filter((_, other) => other !== index));
+      {rows.map((row, index) => {
+        const label = t("row", { noun, number: index + 1 });
+        const others = rows.filter((_, other) => other !== index);
+        const moveUp = () => set([...others.slice(0, index - 1), row, ...others.slice(index - 1)]);
         return (
           <fieldset key={label} aria-label={label}>
-            <div className="actions-row">{children(`${at}/${index}`)}</div>
-            {!readOnly && <IconButton icon={removeIcon} label={t("remove", { label })} onClick={remove} />}
+            <div className="editing-row">{children(`${at}/${index}`)}</div>
+            {ordered && !readOnly && (
+              <IconButton icon={upIcon} label={t("moveUp", { label })} disabled={index === 0} onClick={moveUp} />
+            )}
+            {!readOnly && <IconButton icon={removeIcon} label={t("remove", { label })} onClick={() => set(others)} />}
           </fieldset>
         );
       })}
       {error && <p className="ui-field-error">{error}</p>}
       {!readOnly && (
         <Button size="small" icon={addIcon} onClick={() => set([...rows, blank])}>
-          {t(`add.${noun}`)}
+          {t("addRow", { noun: noun.toLowerCase() })}
         </Button>
       )}
     </div>

@@ -1,17 +1,17 @@
 import deleteIcon from "icons/trash.svg";
 import { type ReactNode, useState } from "react";
 import { hasStatus } from "../../api";
-import { ConflictBanner, LeaveGuard } from "../../editing";
 import { navigate } from "../../router";
 import { Badge, Button, ConfirmDialog, Form, IconButton, Page, Section } from "../../ui";
-import { listPaths } from "../documents";
+import { ConflictBanner } from "../ConflictBanner";
+import { LeaveGuard } from "../LeaveGuard";
 import { t } from "../texts";
 import { FormContext } from "./context";
 import { SelectField, TextField } from "./fields";
 import type { Editor } from "./useEditor";
-import "../actions.css";
+import "./form.css";
 
-const formId = "actions-form";
+const formId = "editing-form";
 
 interface EditorPageProps {
   editor: Editor;
@@ -28,7 +28,7 @@ export function EditorPage({ editor, actions, showsForm = true, children }: Edit
   const { kind, isNew, isChanged, title, save } = editor;
   const remove = async () => {
     await editor.remove();
-    navigate(listPaths[kind], { force: true });
+    navigate(kind.path, { force: true });
   };
   const controls = (
     <>
@@ -45,7 +45,7 @@ export function EditorPage({ editor, actions, showsForm = true, children }: Edit
   return (
     <Page
       title={title}
-      parent={{ label: t(kind), to: listPaths[kind] }}
+      parent={{ label: kind.title, to: kind.path }}
       actions={editor.readOnly ? <Badge>{t("viewOnly")}</Badge> : controls}
     >
       {hasStatus(editor.error, 412) && <ConflictBanner onReload={editor.reload} onOverwrite={() => save.run(true)} />}
@@ -54,7 +54,7 @@ export function EditorPage({ editor, actions, showsForm = true, children }: Edit
       {isDeleting && (
         <ConfirmDialog
           title={t("deleteTitle", { title })}
-          description={t(`delete.${kind}`)}
+          description={kind.deleteDescription}
           confirmLabel={t("delete")}
           danger
           onConfirm={remove}
@@ -79,7 +79,7 @@ export function EditorForm({
   return (
     <Form id={formId} error={hasStatus(error, 412) ? undefined : error} onSubmit={() => editor.save.run(false)}>
       <Section title={t("general")}>
-        <div className="actions-row">
+        <div className="editing-row">
           <TextField at="/name" label={t("name")} hint={editor.isNew ? undefined : t("idIs", { id: editor.id })} />
           {editor.isNew && <TextField at="/id" label={t("id")} placeholder={editor.id} />}
           {divisions && !readOnly ? (

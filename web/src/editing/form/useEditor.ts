@@ -1,11 +1,23 @@
 import { useState } from "react";
 import { ApiError, hasStatus, ownDivisions, request, useAction, useSession, type Versioned } from "../../api";
-import { idProblem, suggestId } from "../../editing";
+import type { Session } from "../../api/generated";
 import { navigate } from "../../router";
 import { rejectFields, toast } from "../../ui";
-import { type Kind, managePermission, pathOf } from "../documents";
+import { idProblem, suggestId } from "../identifiers";
 import { t } from "../texts";
 import { withValue } from "./context";
+
+/** A configuration kind with its own editor. */
+export interface DocumentKind {
+  /** The path of its documents in the API, without slashes. */
+  id: string;
+  /** The page of its list. The editors are below it. */
+  path: string;
+  title: string;
+  newTitle: string;
+  deleteDescription: string;
+  canManage: (session: Session) => boolean;
+}
 
 export interface Named {
   id?: string;
@@ -20,7 +32,11 @@ interface Steps<Document> {
 }
 
 /** Edits and saves a document. One without an ETag is new. */
-export function useEditor<Document extends Named>(kind: Kind, initial: Versioned<Document>, steps?: Steps<Document>) {
+export function useEditor<Document extends Named>(
+  kind: DocumentKind,
+  initial: Versioned<Document>,
+  steps?: Steps<Document>,
+) {
   const session = useSession();
   const divisions = ownDivisions(session);
   const isNew = initial.etag === undefined;
@@ -31,7 +47,7 @@ export function useEditor<Document extends Named>(kind: Kind, initial: Versioned
   const [error, setError] = useState<unknown>();
   const id = document.id ?? suggestId(document.name ?? "");
   const send = (method: string, options = {}) =>
-    request<Document>(method, `/${kind}/{id}`, { path: { id }, ...options });
+    request<Document>(method, `/${kind.id}/{id}`, { path: { id }, ...options });
 
   const create = async () => {
     rejectFields({ "/id": idProblem(id), ...steps?.check?.(document) });
@@ -40,7 +56,7 @@ export function useEditor<Document extends Named>(kind: Kind, initial: Versioned
       throw failure;
     });
     await steps?.afterCreate?.(id, document);
-    navigate(pathOf(kind, id), { replace: true, force: true });
+    navigate(`${kind.path}/${id}`, { replace: true, force: true });
   };
   const adopt = (version: Versioned<Document>) => {
     setStored(version);
@@ -52,7 +68,7 @@ export function useEditor<Document extends Named>(kind: Kind, initial: Versioned
     try {
       if (isNew) await create();
       else adopt(await send("PUT", { body: document, ifMatch: overwrite ? undefined : stored.etag }));
-      toast(t("saved"));
+      toast(t("documentSaved"));
     } catch (failure) {
       setError(failure);
     }
@@ -65,9 +81,9 @@ export function useEditor<Document extends Named>(kind: Kind, initial: Versioned
     isNew,
     divisions,
     document,
-    title: isNew ? t(`new.${kind}`) : (stored.data.name ?? id),
+    title: isNew ? kind.newTitle : (stored.data.name ?? id),
     isChanged: JSON.stringify(document) !== JSON.stringify(stored.data),
-    readOnly: !(isOwn && session.permissions.includes(managePermission)),
+    readOnly: !(isOwn && kind.canManage(session)),
     error,
     setError,
     errors: error instanceof ApiError ? error.fieldErrors : {},
