@@ -141,6 +141,8 @@ extension GoldenBytes {
           0c32000000
         queue command openTickets
           19
+        queue command alertingWorkItems
+          24
         queue command ticket
           0d02633101
         queue command whyWaiting

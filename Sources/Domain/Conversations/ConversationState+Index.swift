@@ -26,14 +26,22 @@ extension ConversationState {
         return Lifetime(created: created, ended: ended, dependencies: mentioned.sorted().map(\.entity))
     }
 
-    public var indexTerms: [IndexTerm] {
+    public var indexTerms: [IndexTerm] { conversationTerms + (listing(with: nil)?.terms ?? []) }
+    public var sortValues: [Int64] { listing(with: nil)?.sortValues ?? [] }
+
+    /// Nil unless it is a work item.
+    package func listing(with item: WorkItemRecord?) -> WorkItemListing? {
+        guard work?.media == .workitem, let work else { return nil }
+        return WorkItemListing(ConversationView(self, work: work), item)
+    }
+
+    package var conversationTerms: [IndexTerm] {
         guard let work else { return [] }
         var terms: [IndexTerm] = [isOpen ? .open : .ended, .queue(work.queue), .division(work.division)]
         if isOpen, owner == nil { terms.append(.unowned) }
         if isOpen, work.callback != nil { terms.append(.openCallback) }
         if isOpen, work.lease != nil { terms.append(.startedLeased) }
         if isOpen, isShelved { terms.append(.shelved) }
-        if work.media == .workitem { terms.append(.workItem) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
         if let name = work.externalID { terms.append(.externalID(name)) }
         let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy].compactMap(\.self)

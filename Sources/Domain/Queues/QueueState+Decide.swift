@@ -88,6 +88,7 @@ struct QueueTurn {
         case .waiting(let limit): return waiting(limit)
         case .openTickets: return .openTickets(UInt32(clamping: state.tickets.count))
         case .interactions(let conversation, let limit): return interactions(after: conversation, limit)
+        case .alertingWorkItems: return alertingWorkItems()
         case .ticket(let ticket): return .ticket(view(of: ticket))
         case .whyWaiting(let ticket): return .reason(whyWaiting(ticket))
         case .configure(let settings): configure(settings)

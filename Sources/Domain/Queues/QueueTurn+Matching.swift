@@ -267,6 +267,11 @@ extension QueueTurn {
         return .interactions(tickets, next: next)
     }
 
+    func alertingWorkItems() -> QueueReply {
+        let offered = state.offered().filter { $0.media == .workitem }.map { view($0, position: 0) }
+        return .interactions(Array(offered.filter { $0.state == .alerting }.prefix(1_000)), next: nil)
+    }
+
     mutating func view(of ticket: Ticket) -> QueuedTicketView? {
         guard let queued = state.tickets[ticket] else { return nil }
         var shown = view(queued, position: state.position(of: ticket) ?? 0)

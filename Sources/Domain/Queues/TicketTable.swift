@@ -19,6 +19,7 @@ struct TicketKey: Sendable, Hashable, Comparable {
 /// The tickets of a queue. Each stands behind a reference, so that a change of one does not copy its neighbours.
 public struct TicketTable: Sendable, Equatable {
     private var tickets = TreeMap<TicketKey, Shared<QueuedTicket>>()
+    public private(set) var census = TicketCensus()
     /// These counts spare a backlog of work items a scan at each change of hours or members.
     private var serviceLineCount = 0
     private var aimedCount = 0
@@ -100,6 +101,7 @@ public struct TicketTable: Sendable, Equatable {
     }
 
     private mutating func count(_ queued: QueuedTicket, as step: Int) {
+        census.add(step, in: queued.state)
         if queued.routing.line != nil { serviceLineCount += step }
         if queued.progress.stage < .own { aimedCount += step }
     }

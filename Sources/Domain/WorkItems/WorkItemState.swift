@@ -11,6 +11,7 @@ public struct WorkItemState: Entity, Equatable {
 
     public static var kind: EntityKind { .workItem }
     public static var rests: Bool { true }
+    public static var hasPacedTimers: Bool { true }
     public static var dueCommand: WorkItemCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> WorkItemCommand { .conversation(.recovered(shard)) }
     public static func freshSoft() -> Soft { ConversationState.freshSoft() }
@@ -28,7 +29,10 @@ public struct WorkItemState: Entity, Equatable {
     }
 
     public var lifetime: Lifetime? { conversation.lifetime }
-    public var indexTerms: [IndexTerm] { conversation.indexTerms }
+    public var indexTerms: [IndexTerm] {
+        conversation.conversationTerms + (conversation.listing(with: item)?.terms ?? [])
+    }
+    public var sortValues: [Int64] { conversation.listing(with: item)?.sortValues ?? [] }
 
     public var view: WorkItemView? {
         guard let item, let work = conversation.work else { return nil }

@@ -66,6 +66,14 @@ public distributed actor Queue: EntityActor {
         return (tickets, next)
     }
 
+    /// Returns up to 1,000 work items that ring at an agent.
+    public distributed func alertingWorkItems() async throws -> [ConversationID] {
+        guard case .interactions(let tickets, _) = try await send(.alertingWorkItems) else {
+            throw CallError.unexpectedReply
+        }
+        return tickets.map(\.ticket.conversation)
+    }
+
     /// Counts the tickets that are waiting, scheduled or with agents.
     public distributed func openTicketCount() async throws -> Int {
         guard case .openTickets(let count) = try await send(.openTickets) else { throw CallError.unexpectedReply }

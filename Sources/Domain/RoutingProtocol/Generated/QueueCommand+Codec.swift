@@ -118,6 +118,9 @@ extension QueueCommand {
             writer.write(29 as UInt8)
             writer.write(value0)
             writer.write(value1)
+        case .alertingWorkItems:
+            writer.require(.v24)
+            writer.write(36 as UInt8)
         case .ticket(let value0):
             writer.write(13 as UInt8)
             value0.encode(into: &writer)
@@ -195,6 +198,7 @@ extension QueueCommand {
         case 12: self = .waiting(limit: try reader.read(UInt32.self))
         case 25: self = .openTickets
         case 29: self = .interactions(after: try reader.readOptional(), limit: try reader.read(UInt32.self))
+        case 36: self = .alertingWorkItems
         case 13: self = .ticket(try reader.read())
         case 26: self = .whyWaiting(try reader.read())
         case 22:

@@ -50,6 +50,8 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     case openTickets  // wire: tag=25
     /// A page of the interactions that it has, wherever they stand.
     case interactions(after: ConversationID?, limit: UInt32)  // wire: tag=29
+    /// The first 1,000 work items that ring at an agent.
+    case alertingWorkItems  // wire: tag=36 since=24
     case ticket(Ticket)  // wire: tag=13
     case whyWaiting(Ticket)  // wire: tag=26
     /// What a new interaction would wait.
@@ -70,6 +72,7 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     public var isRead: Bool {
         switch self {
         case .waiting, .openTickets, .interactions, .ticket, .whyWaiting, .expectedWait, .figures, .settings: true
+        case .alertingWorkItems: true
         default: false
         }
     }

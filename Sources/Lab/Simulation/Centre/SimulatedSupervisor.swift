@@ -41,7 +41,7 @@ final class SimulatedSupervisor: @unchecked Sendable {
         let ticket = Ticket(conversation, UInt32(dice.pick(1...3)))
         let number = "+49\(dice.pick(1...9))"
         let questions: [QueueCommand] = [
-            .figures, .openTickets, .ticket(ticket), .whyWaiting(ticket),
+            .figures, .openTickets, .alertingWorkItems, .ticket(ticket), .whyWaiting(ticket),
             .expectedWait(.chat, dice.chance(500) ? [SkillRequest(skill: "billing", minimum: 5)] : []),
             .claim(number: number, ticket.conversation), .interactions(after: nil, limit: 5), .settings,
             .turnedAway(.voice, line: "main"),

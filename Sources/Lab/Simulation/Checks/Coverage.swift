@@ -104,6 +104,7 @@ struct Counted<E: Entity>: Entity {
     static var kind: EntityKind { E.kind }
     static var isLogged: Bool { E.isLogged }
     static var rests: Bool { E.rests }
+    static var hasPacedTimers: Bool { E.hasPacedTimers }
     static var companyTime: Span { E.companyTime }
     static var dueCommand: Command { E.dueCommand }
     static func recoveredCommand(_ shard: ShardID) -> Command { E.recoveredCommand(shard) }
@@ -113,6 +114,8 @@ struct Counted<E: Entity>: Entity {
     private(set) var state: E
     var isGone: Bool { state.isGone }
     var indexTerms: [IndexTerm] { state.indexTerms }
+    var sortValues: [Int64] { state.sortValues }
+    var largeState: LargeState? { state.largeState }
     var lifetime: Lifetime? { state.lifetime }
 
     init(key: String) { self.init(key, E(key: key)) }

@@ -10,7 +10,7 @@ import Routing
 actor CentreMetrics {
     /// The most queues with a label of their own, in order of id. The rest share one.
     private static let queueLimit = 1_000
-    /// A reading visits every ticket and agent, and `/metrics` needs no token, so scrapes share one for this long.
+    /// A reading visits every waiting list and agent, and `/metrics` needs no token, so scrapes share one for this long.
     private static let reuse = Span.seconds(1)
 
     private struct Load {
@@ -20,16 +20,11 @@ actor CentreMetrics {
         var longestWait = 0.0
 
         mutating func add(_ queue: QueueState, at now: Instant) {
-            for ticket in queue.tickets.values {
-                switch ticket.state {
-                case .waiting, .held:
-                    waiting += 1
-                    longestWait = max(longestWait, (now - ticket.waitingSince).seconds)
-                case .alerting: alerting += 1
-                case .connected: connected += 1
-                case .scheduled: break
-                }
-            }
+            let census = queue.tickets.census
+            waiting += Double(census.waiting)
+            alerting += Double(census.alerting)
+            connected += Double(census.connected)
+            longestWait = max(longestWait, (now - queue.oldestWaitingSince(at: now)).seconds)
         }
     }
 
