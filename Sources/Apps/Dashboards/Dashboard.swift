@@ -40,7 +40,7 @@ struct DashboardWidget: APIModel {
     let thresholds: DashboardThresholds?
 
     func problem(at pointer: String) -> FieldProblem? {
-        if query.view == "interactions" || query.drillDown != nil {
+        if ReportView.isList(query.view) || query.drillDown != nil {
             return FieldProblem("\(pointer)/query", "must return metrics, not a list of interactions")
         }
         let metrics = query.columns?.count ?? 0

@@ -78,4 +78,36 @@ extension Reporting {
         CREATE INDEX ON report_outcome_quarters (quarter);
         CREATE INDEX ON report_status_quarters (quarter);
         """
+
+    /// The columns are documented at ``TaskFact`` and ``BacklogChange``.
+    static let taskSchema = """
+        CREATE TABLE report_tasks (
+            began timestamptz NOT NULL, updated timestamptz NOT NULL, seen timestamptz NOT NULL, ended timestamptz,
+            due timestamptz, deadline timestamptz, paused timestamptz, breached timestamptz, escalated timestamptz,
+            value float8 NOT NULL, wait float8, handle float8, number integer, priority integer NOT NULL,
+            escalations integer NOT NULL, outcome text NOT NULL, division text NOT NULL, worktype text NOT NULL,
+            queue text NOT NULL, workbin text NOT NULL, agent text NOT NULL, source text NOT NULL, segment text NOT NULL,
+            category text NOT NULL, band text NOT NULL, status text NOT NULL, conversation text COLLATE "C",
+            PRIMARY KEY (conversation, number)
+        );
+        CREATE INDEX ON report_tasks (began);
+        CREATE INDEX ON report_tasks USING gist (tstzrange(began, updated, '[]')) WHERE updated - began > '1 hour';
+        CREATE TABLE report_backlog (
+            began timestamptz, open integer NOT NULL, open_overdue integer NOT NULL, open_breached integer NOT NULL,
+            open_paused integer NOT NULL, open_value numeric NOT NULL, division text, worktype text, queue text,
+            workbin text, source text, segment text, category text, band text,
+            PRIMARY KEY (began, division, worktype, queue, workbin, source, segment, category, band)
+        );
+        CREATE TABLE report_resource_quarters (
+            quarter timestamptz NOT NULL, division text, worktype text, queue text, created float8, completed float8,
+            cancelled float8, expired float8, escalated float8, breached float8, created_value float8,
+            completed_value float8, lost_value float8, within_sla float8, with_sla float8, on_time float8,
+            with_due_date float8, duration_ms float8, longest_ms float8, worked float8, wait_ms float8, handle_ms float8
+        );
+        CREATE TABLE report_task_quarters (
+            LIKE report_resource_quarters, workbin text, source text, segment text, category text, band text);
+        ALTER TABLE report_resource_quarters ADD agent text;
+        CREATE INDEX ON report_task_quarters (quarter);
+        CREATE INDEX ON report_resource_quarters (quarter);
+        """
 }

@@ -4,10 +4,12 @@ import AppCore
 package enum Reporting: Feature {
     package static let name = "reporting"
     package static let permissions = [Permission.readReports, .readAllReports, .manageRollUps]
-    package static let migrations = [factSchema, rollUpSchema]
+    package static let migrations = [factSchema, rollUpSchema, taskSchema]
 
     package static var automaticTables: [String] {
-        let facts = [FactSource.legs, .interactions, .statuses].flatMap { [$0.table] + $0.rollUps.map(\.table) }
+        let facts = [FactSource.legs, .interactions, .statuses, .tasks, .backlog].flatMap {
+            [$0.table] + $0.rollUps.map(\.table)
+        }
         return facts + ["report_names", "report_gaps", "report_stale_quarters"]
     }
 

@@ -109,6 +109,7 @@ final class XLSXWriter: ReportWriter {
         case .text: "@"
         case .time: "yyyy-mm-dd hh:mm:ss"
         case .count: "#,##0"
+        case .number: "#,##0.00"
         case .seconds: "[h]:mm:ss"
         case .ratio: "0.0%"
         }

@@ -27,6 +27,9 @@ package struct FactSource: Sendable {
         /// Rows that meet the condition last from `began` to `ended`, or until now. Measures see them cut into
         /// quarter-hours, with the columns `quarter` and `duration`.
         case periods(where: String)
+        /// Rows hold the change of each measure in the quarter-hour `began`, and a report shows the resulting level.
+        /// A last row of each group, at infinity, brings its level back to 0.
+        case levels
     }
 
     let table: String
@@ -38,6 +41,10 @@ package struct FactSource: Sendable {
 
     package init(_ table: String, _ grain: Grain, columns: [String], rollUps: [RollUp] = []) {
         (self.table, self.grain, self.columns, self.rollUps) = (table, grain, columns, rollUps)
+    }
+
+    var hasLevels: Bool {
+        if case .levels = grain { true } else { false }
     }
 
     var interactionColumn: String? {

@@ -5,6 +5,12 @@ extension Metric {
     static let ofQueues = ofWaits + ofHandling + ofHandOffs
     static let ofAgents = ofOffers + ofHandling + ofHandOffs
     static let ofStatuses = ofRoutingStatuses + presences.map(time)
+    static let requests = started.named("requests", "Requests", "Conversations and work items that started.")
+    static let ofRequests: [Metric] = [
+        offered, answered.named("accepted", "Accepted", "Offers that an agent accepted."),
+        declined.named("rejected", "Rejected", "Offers that an agent rejected. One request can have several."),
+        unanswered, abandoned, averageSpeedOfAnswerSeconds, longestWaitSeconds, handled, averageHandleSeconds,
+    ]
     private static let ofWaits: [Metric] = [
         offered, answered, abandoned, abandonRate, serviceLevel, averageSpeedOfAnswerSeconds, longestWaitSeconds,
         waitSeconds, answeredInTarget, leftQueue, rated, shortAbandons, abandonedWithoutOffer, abandonedAfterOffer,

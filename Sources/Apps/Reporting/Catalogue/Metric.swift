@@ -6,7 +6,8 @@ package struct Measure: Sendable, Equatable {
     let time: String
     let condition: String
     /// Nil counts the rows.
-    let milliseconds: String?
+    private var value: String?
+    private(set) var type: ReportColumn.Kind
     let isMaximum: Bool
 
     package init(
@@ -14,11 +15,17 @@ package struct Measure: Sendable, Equatable {
         isMaximum: Bool = false
     ) {
         (self.name, self.time, self.condition) = (name, time, condition)
-        (self.milliseconds, self.isMaximum) = (milliseconds, isMaximum)
+        (value, type, self.isMaximum) = (milliseconds, milliseconds == nil ? .count : .seconds, isMaximum)
     }
 
-    var type: ReportColumn.Kind { milliseconds == nil ? .count : .seconds }
-    var overFacts: String { "\(function)(\(milliseconds ?? "1::float8")) FILTER (WHERE \(condition))" }
+    /// Returns a measure that adds up a value of the same rows. For the type `seconds` the value is in milliseconds.
+    func summing(_ value: String, as type: ReportColumn.Kind) -> Measure {
+        var measure = self
+        (measure.value, measure.type) = (value, type)
+        return measure
+    }
+
+    var overFacts: String { "\(function)(\(value ?? "1::float8")) FILTER (WHERE \(condition))" }
     var overSubtotals: String { "\(function)(\(name))" }
 
     private var function: String { isMaximum ? "max" : "sum" }
@@ -44,12 +51,18 @@ package struct Metric: Sendable {
         (measure, self.divisor) = (dividend.measure, divisor.measure)
     }
 
+    /// Returns the same total under the name that another view gives it.
+    func named(_ id: String, _ title: String, _ description: String) -> Metric {
+        Metric(id, title, description, measure)
+    }
+
     fileprivate var measures: [Measure] { [measure, divisor].compactMap { $0 } }
 
     /// The value over subtotals of its measures.
     var sql: String {
         let total = measure.isMaximum ? measure.overSubtotals : "coalesce(\(measure.overSubtotals), 0)"
         let value = divisor.map { "\(total) / nullif(\($0.overSubtotals), 0)" } ?? total
+        if column.type == .number { return "round((\(value))::numeric, 2)" }
         return column.type == .seconds ? "round(\(value)) / 1000" : value
     }
 }

@@ -19,7 +19,7 @@ extension FactSource {
 }
 
 extension ReportView {
-    static let standard = [queues, agents, skills, wrapUpCodes, outcomes, interactions]
+    static let standard = [queues, agents, skills, wrapUpCodes, outcomes, sources, interactions] + ofTasks
 
     static let interactions = ReportView(
         "interactions", "Interactions", "The interactions that started in the period.", parts: [],
@@ -52,6 +52,13 @@ extension ReportView {
         parts: [(.interactions, Metric.ofOutcomes)],
         dimensions: [.endReason, .queue, .mediaType, .channel, .direction, .division],
         defaultColumns: ["started", "ended", "averageDurationSeconds", "longInteractions", "reopened"])
+    private static let sources = ReportView(
+        "sources", "Requests by source", "Requests and their offers by case system, capture point or message type.",
+        parts: [(.interactions, [Metric.requests]), (.legs, Metric.ofRequests)],
+        dimensions: [ReportDimension("source", "Source", column: "channel"), .queue, .mediaType, .division],
+        defaultColumns: [
+            "requests", "accepted", "rejected", "unanswered", "averageSpeedOfAnswerSeconds", "longestWaitSeconds",
+        ])
 
     private static let queueColumns = [
         "offered", "answered", "abandoned", "abandonRate", "serviceLevel", "averageSpeedOfAnswerSeconds",

@@ -5,11 +5,13 @@ import Synchronization
 package struct ReportView: Sendable {
     struct Description: APIModel {
         static let schemaName = "ReportView"
+        static let rules = ["list": FieldRule(note: "The view whose columns a drill-down has.")]
 
         let id: String
         let title: String
         let description: String
         let isList: Bool
+        let list: String
         let dimensions: [ReportDimension.Description]
         let defaultGroupBy: [String]
         let columns: [ReportColumn]
@@ -23,20 +25,24 @@ package struct ReportView: Sendable {
     let id: String
     let title: String
     let summary: String
-    /// Empty for the list of interactions.
+    /// Empty for a list.
     private(set) var parts: [Part]
-    /// The first is the default grouping.
+    /// The first `defaultGroups` of them are the default grouping.
     let dimensions: [ReportDimension]
     let defaultColumns: [String]
     /// Whether agents may read it, restricted to their own rows.
     let isForAgents: Bool
+    private let defaultGroups: Int
+    /// The id of the list that a drill-down shows.
+    let list: String
 
     package init(
         _ id: String, _ title: String, _ summary: String, parts: [Part], dimensions: [ReportDimension],
-        defaultColumns: [String], isForAgents: Bool = false
+        defaultColumns: [String], isForAgents: Bool = false, defaultGroups: Int = 1, list: String = "interactions"
     ) {
         (self.id, self.title, self.summary, self.parts) = (id, title, summary, parts)
         (self.dimensions, self.defaultColumns, self.isForAgents) = (dimensions, defaultColumns, isForAgents)
+        (self.defaultGroups, self.list) = (defaultGroups, list)
     }
 
     /// Adds a feature's view. Call it from the feature's `install`.
@@ -51,10 +57,16 @@ package struct ReportView: Sendable {
 
     static var all: [ReportView] { catalogue.withLock { $0 } }
 
+    package static func isList(_ id: String) -> Bool { all.contains { $0.id == id && $0.parts.isEmpty } }
+
+    var listsTasks: Bool { list == Self.taskDetail.id }
+
     func isReadable(by user: Principal) -> Bool { isForAgents || user.has(.readAllReports) }
 
     var columns: [ReportColumn] {
-        guard !parts.isEmpty else { return InteractionList.columns }
+        guard !parts.isEmpty else {
+            return listsTasks ? InteractionList.ofTasks.map(\.column) : InteractionList.columns
+        }
         return parts.flatMap { source, metrics in
             metrics.map { metric in
                 var column = metric.column
@@ -64,11 +76,11 @@ package struct ReportView: Sendable {
         }
     }
 
-    var defaultGroupBy: [String] { parts.isEmpty ? [] : dimensions.prefix(1).map(\.id) }
+    var defaultGroupBy: [String] { parts.isEmpty ? [] : dimensions.prefix(defaultGroups).map(\.id) }
 
     var description: Description {
         Description(
-            id: id, title: title, description: summary, isList: parts.isEmpty,
+            id: id, title: title, description: summary, isList: parts.isEmpty, list: list,
             dimensions: dimensions.map(\.description), defaultGroupBy: defaultGroupBy, columns: columns,
             defaultColumns: defaultColumns)
     }

@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 
 /// The rows of one conversation.
 ///
@@ -11,15 +12,27 @@ package struct ConversationFacts: Encodable {
     let id: String
     var interactions: [Interaction] = []
     var legs: [Leg] = []
+    var tasks: [TaskFact] = []
+    /// The changes that are not stored yet.
+    var backlog: [BacklogChange] = []
 
     package init(id: String) { self.id = id }
 
     package mutating func apply(_ event: FactEvent) {
-        if event.entity == "queue" { applyToLeg(event) } else { applyToInteraction(event) }
+        switch event.entity {
+        case "queue": applyToLeg(event)
+        case "workitem":
+            let ends = ["completed", "cancelled"].contains(event.name) || event.data["terminal"]?.flag == true
+            applyToTask(event.data, division: event.division, at: event.time, outcome: ends ? event.name : nil)
+        default: applyToInteraction(event)
+        }
     }
 
     /// Copies to each leg what only the conversation's own events state.
     package mutating func link() {
+        if let source = tasks.last?.source, !source.isEmpty, let last = interactions.indices.last {
+            interactions[last].channel = source
+        }
         for (index, leg) in legs.enumerated() {
             guard let found = interaction(of: leg.ticket, at: leg.began + Self.clockTolerance) else { continue }
             (legs[index].interaction, legs[index].channel) = (found, interactions[found].channel)
@@ -27,6 +40,7 @@ package struct ConversationFacts: Encodable {
                 legs[index].code = code
             }
         }
+        linkTask()
     }
 
     /// The time matters because the id of a deleted conversation can be used again, with the same ticket numbers.
@@ -65,7 +79,7 @@ package struct ConversationFacts: Encodable {
         if !interactions.isEmpty { interactions[interactions.count - 1].apply(event) }
     }
 
-    private mutating func startIfNew(_ ticket: Int, at time: Date) {
+    mutating func startIfNew(_ ticket: Int, at time: Date) {
         var new = Interaction(
             conversation: id, number: interactions.count, first: ticket, last: ticket, began: time, updated: time)
         if let previous = interactions.last {

@@ -16,7 +16,7 @@ struct FactConsumer: FeedConsumer {
         var periods: [StatusPeriod] = []
         for event in events.compactMap(FactEvent.init) where !Self.ignored.contains(event.name) {
             switch event.entity {
-            case "conversation": byConversation[event.subject, default: []].append(event)
+            case "conversation", "workitem": byConversation[event.subject, default: []].append(event)
             case "queue": if let id = event["conversation"] { byConversation[id, default: []].append(event) }
             case "agent" where event.name == "status":
                 periods.append(

@@ -24,18 +24,28 @@ struct FactWriter {
             $0.conversation
         }
         let oldLegs = Dictionary(grouping: try await Leg.read(wanted, in: transaction)) { $0.conversation }
+        let hasTasks = ids.contains { $0.hasPrefix("w-") }
+        let oldTasks = Dictionary(grouping: hasTasks ? try await TaskFact.read(wanted, in: transaction) : []) {
+            $0.conversation
+        }
+        var (tasks, backlog) = (Changes<TaskFact>(), [BacklogChange]())
         var (interactions, legs) = (Changes<Interaction>(), Changes<Leg>())
         for id in ids {
             var old = ConversationFacts(id: id)
             (old.interactions, old.legs) = (oldInteractions[id] ?? [], oldLegs[id] ?? [])
+            old.tasks = oldTasks[id] ?? []
             var new = old
             change(&new)
             new.link()
             interactions.add(from: old.interactions, to: new.interactions)
             legs.add(from: old.legs, to: new.legs)
+            tasks.add(from: old.tasks, to: new.tasks)
+            backlog += new.backlog
         }
         try await save(interactions)
         try await save(legs)
+        try await save(tasks)
+        try await add(backlog)
     }
 
     /// - Parameter periods: in order for each agent.
@@ -51,6 +61,25 @@ struct FactWriter {
             changes.add(from: open[agent] ?? [], to: rows)
         }
         try await save(changes)
+    }
+
+    /// Adds each change to its quarter-hour, and subtracts it from its group's row at infinity.
+    private func add(_ changes: [BacklogChange]) async throws {
+        guard !changes.isEmpty else { return }
+        let (dimensions, measures) = (BacklogChange.dimensions, Metric.ofBacklog.measures.map(\.name))
+        let values: [String] =
+            dimensions.indices.map { "keys[\($0 + 1)]" } + measures.indices.map { "sum(sign * amounts[\($0 + 1)])" }
+        let sums = measures.map { "\($0) = report_backlog.\($0) + excluded.\($0)" }
+        try await transaction.query(
+            """
+            INSERT INTO report_backlog (began, \(raw: (dimensions + measures).joined(separator: ", ")))
+            SELECT quarter, \(raw: values.joined(separator: ", "))
+            FROM json_to_recordset(\(String(decoding: try TandemJSON.encode(changes), as: UTF8.self)))
+                    AS change (began timestamptz, keys text[], amounts numeric[]),
+                LATERAL (VALUES (began, 1), ('infinity', -1)) AS entry (quarter, sign)
+            GROUP BY quarter, keys
+            ON CONFLICT ON CONSTRAINT report_backlog_pkey DO UPDATE SET \(raw: sums.joined(separator: ", "))
+            """)
     }
 
     private func save<Row>(_ changes: Changes<Row>) async throws {

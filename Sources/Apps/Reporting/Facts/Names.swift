@@ -2,7 +2,7 @@ import AppCore
 import Database
 import TandemSDK
 
-/// A copy of the names of queues, agents, skills and wrap-up codes, which outlives their deletion.
+/// A copy of the names of queues, agents, skills, wrap-up codes, worktypes and workbins, which outlives their deletion.
 struct Names {
     struct Document: Codable {
         let id: String
@@ -13,7 +13,10 @@ struct Names {
     }
 
     /// The cluster's list route of each kind.
-    static let paths = ["queue": "queues", "agent": "agents", "skill": "skills", "wrapUpCode": "wrap-up-codes"]
+    static let paths = [
+        "queue": "queues", "agent": "agents", "skill": "skills", "wrapUpCode": "wrap-up-codes", "worktype": "worktypes",
+        "workbin": "workbins",
+    ]
     private static let jobName = "reports.readName"
 
     let services: Services

@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import JSONDocuments
 import TandemSDK
 
 /// Catches up without a feed position: exactly from the events that the cluster retains, and by estimate from its lists.
@@ -26,7 +27,10 @@ struct Resynchronization {
         let oldestEvent = try await replayFeed()
         if oldestEvent > known + 1 { try await endStatuses(at: known) }
         try await estimateConversations(since: known)
-        for (kind, path) in Names.paths {
+        // An older cluster has no worktypes.
+        let hasTasks = try await cluster.send("GET", "\(TandemClient.basePath)/worktypes?limit=1").status != 404
+        if hasTasks, oldestEvent > known + 1 { try await estimateTasks() }
+        for (kind, path) in Names.paths where hasTasks || !kind.hasPrefix("work") {
             try await eachPage(path) { (documents: [Names.Document]) in
                 try await Names.store(documents, as: kind, in: database)
                 for agent in documents where kind == "agent" { try await readStatus(of: agent) }
@@ -78,6 +82,26 @@ struct Resynchronization {
                     listed[$0.id]?.first?.complete(&$0, before: start)
                 }
             }
+        }
+    }
+
+    /// Takes each item's present state. Its changes during the gap count at the gap's end, or at the item's.
+    private func estimateTasks() async throws {
+        var cursor: String? = ""
+        while let position = cursor {
+            let response = try await cluster.send(
+                "GET", "\(TandemClient.basePath)/workitems?includeTerminated=true&limit=\(Self.pageSize)\(position)")
+            guard response.status == 200 else { throw TandemError(response) }
+            let page = try JSONParser.parse(response.body, valueLimit: response.body.count)
+            let typed = (page["items"]?.list ?? []).filter { $0["worktype"] != nil }
+            let items = Dictionary(grouping: typed) { $0["id"]?.text ?? "" }
+            try await database.transaction { transaction in
+                try await FactWriter(transaction: transaction, now: start).change(conversations: Array(items.keys)) {
+                    facts in
+                    if let item = items[facts.id]?.first { facts.applyListedTask(item, before: start) }
+                }
+            }
+            cursor = page["nextCursor"]?.text.map { "&cursor=\($0)" }
         }
     }
 

@@ -27,7 +27,7 @@ package struct ReportPage: APIModel {
 
 package struct ReportColumn: APIModel {
     package enum Kind: String, Choice {
-        case text, time, count, seconds, ratio
+        case text, time, count, number, seconds, ratio
     }
 
     package let id: String
@@ -40,6 +40,8 @@ package struct ReportColumn: APIModel {
 
 /// The cells of a row by column id. A cell without data is absent.
 package struct ReportRow: APIModel {
+    package static let rules = ["numbers": FieldRule(.number(-1e18...1e18, step: nil))]
+
     /// The ids behind the row: its interval and dimensions, or its conversation.
     package var key: [String: String] = [:]
     package var texts: [String: String] = [:]

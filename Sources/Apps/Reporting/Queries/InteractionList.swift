@@ -2,9 +2,9 @@ import AppCore
 import Database
 import Foundation
 
-/// Lists the interactions that started in a period, or those behind a figure.
+/// Lists the interactions or tasks that started in a period, or those behind a figure.
 struct InteractionList {
-    private struct Column {
+    struct Column {
         let column: ReportColumn
         let sql: String
         /// Whether `sql` is an aggregate over the entries that the user may see.
@@ -59,6 +59,7 @@ struct InteractionList {
     let run: QueryRun
 
     private var plan: QueryPlan { run.plan }
+    private var source: FactSource { plan.view.listsTasks ? .tasks : .interactions }
 
     func fill(_ page: inout ReportPage) async throws {
         let matches = try await matches()
@@ -100,7 +101,7 @@ struct InteractionList {
     private func matches() async throws -> SQL {
         var period = run.period
         guard let figure = plan.figure, let number = figure.source.interactionColumn else {
-            try await run.requireFewFacts(of: .interactions, in: period.sql)
+            try await run.requireFewFacts(of: source, in: period.sql)
             return filtered("began >= \(period.from) AND began < \(period.to)")
         }
         let measure = figure.metric.measure
@@ -112,7 +113,7 @@ struct InteractionList {
         }
         try await run.requireFewFacts(of: figure.source, in: period.sql)
         return """
-            SELECT * FROM report_interactions JOIN (
+            SELECT * FROM \(raw: source.table) JOIN (
                 SELECT conversation, \(raw: number) AS number,
                     \(raw: measure.overFacts) / \(measure.type == .seconds ? 1_000 : 1) AS contribution
                 FROM \(sql: figure.source.rows(in: period.sql))
@@ -124,18 +125,20 @@ struct InteractionList {
 
     /// One leg must meet all filters on legs. An interaction belongs to its own division and to those of its queues.
     private func filtered(_ condition: SQL) -> SQL {
+        let rows: SQL = "SELECT *, NULL::float8 AS contribution FROM \(raw: source.table) AS i WHERE \(sql: condition)"
+        if plan.view.listsTasks { return "\(sql: rows) AND \(sql: plan.filters.sql)" }
         let own = ["media", "channel", "direction", "reason"]
         let ofLegs = plan.filters.filter { !own.contains($0.dimension.column) }
         let isOwnEnough = ofLegs.allSatisfy { $0.dimension.column == "division" }
         return """
-            SELECT *, NULL::float8 AS contribution FROM report_interactions AS i
-            WHERE \(sql: condition) AND \(sql: plan.filters.filter { own.contains($0.dimension.column) }.sql)
+            \(sql: rows) AND \(sql: plan.filters.filter { own.contains($0.dimension.column) }.sql)
                 AND (\(sql: isOwnEnough ? ofLegs.sql : "false") OR EXISTS (SELECT FROM \(raw: Self.legs) AND \(sql: ofLegs.sql)))
             """
     }
 
     private func select(_ columns: [ReportColumn], from interactions: SQL) -> SQL {
-        let chosen = Self.all.filter { column in columns.contains { $0.id == column.column.id } }
+        let available = plan.view.listsTasks ? Self.ofTasks : Self.all
+        let chosen = available.filter { column in columns.contains { $0.id == column.column.id } }
         let own = chosen.filter { !$0.isOfLegs }.map { ", " + $0.sql }.joined()
         let ofLegs = chosen.filter(\.isOfLegs).map { ", " + $0.sql }.joined()
         return """

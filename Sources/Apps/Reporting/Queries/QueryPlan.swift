@@ -86,7 +86,7 @@ struct QueryPlan {
             if query.interval != nil { columns = [ReportColumn(id: "interval", title: "Interval", type: .time)] }
             columns += groups.map { ReportColumn(id: $0.id, title: $0.description.title, type: .text) }
         }
-        let shown = isList ? ReportView.interactions : view
+        let shown: ReportView = isList ? view.listsTasks ? .taskDetail : .interactions : view
         let available = shown.columns
         for (index, id) in (query.columns ?? shown.defaultColumns).enumerated() {
             columns.append(try Self.find(id, in: available, \.id, at: "/columns/\(index)"))

@@ -13,7 +13,8 @@ struct QueryRun {
 
     func page(usingRollUps: Bool = true) async throws -> ReportPage {
         var page = ReportPage(
-            title: plan.figure.map { "Interactions: \($0.metric.column.title)" } ?? plan.view.title, from: period.from,
+            title: plan.figure.map { "\(plan.view.listsTasks ? "Tasks" : "Interactions"): \($0.metric.column.title)" }
+                ?? plan.view.title, from: period.from,
             to: period.to, timeZone: plan.query.timeZone ?? "UTC", gaps: try await period.gaps(in: transaction),
             columns: plan.columns)
         if plan.isList {

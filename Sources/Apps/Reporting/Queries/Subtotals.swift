@@ -1,4 +1,5 @@
 import Database
+import Foundation
 
 /// Builds queries that all have the same columns, for a UNION: `start`, the dimension columns, and the measures.
 struct Subtotals {
@@ -21,6 +22,33 @@ struct Subtotals {
         return select("\(sql: Self.each(periods)), \(raw: rollUp.table)", at: "quarter", where: counts) {
             present.contains($0) ? $0.overSubtotals : nil
         }
+    }
+
+    /// Returns each group's levels at the end of each interval that has begun: the negated sum of all later changes.
+    /// A group has a row while the first of `present` is not 0, and in the interval in which that becomes 0.
+    func ofLevels(in table: String, _ period: ReportPeriod, now: Date, present: [Measure]) -> SQL {
+        func each(_ text: (String) -> String) -> String { present.map { ", " + text($0.name) }.joined() }
+        let start = interval?.start(of: "began") ?? "NULL::timestamptz"
+        let group = columns.map { ", " + $0 }.joined()
+        let partition = columns.isEmpty ? "" : "PARTITION BY \(group.dropFirst())"
+        let values = measures.map { ", \(present.contains($0) ? $0.name : "NULL")::float8 AS \($0.name)" }.joined()
+        let levels = each { "sum(\($0)) - sum(sum(\($0))) OVER later AS \($0)" }
+        return """
+            (WITH change AS (
+                SELECT CASE WHEN began < \(period.to) THEN \(raw: start) ELSE 'infinity' END AS start \(raw: group),
+                    true AS is_change \(raw: each { "sum(\($0)) AS \($0)" })
+                FROM \(raw: table) WHERE began >= \(period.from) AND \(sql: filter) GROUP BY 1 \(raw: group)
+            ), grid AS (
+                SELECT start \(raw: group), false \(raw: each { _ in "0" })
+                FROM (SELECT DISTINCT is_change \(raw: group) FROM change) AS known, (
+                    SELECT DISTINCT \(raw: start) AS start
+                    FROM generate_series(\(period.from)::timestamptz, \(min(period.to - 1, now)), '15 minutes') AS began) AS begun)
+            SELECT start \(raw: group + values) FROM (
+                SELECT start \(raw: group), bool_or(is_change) AS is_change \(raw: levels)
+                FROM (TABLE change UNION ALL TABLE grid) AS step GROUP BY start \(raw: group)
+                WINDOW later AS (\(raw: partition) ORDER BY start DESC NULLS LAST)) AS level
+            WHERE start IS DISTINCT FROM 'infinity' AND (is_change OR \(raw: present[0].name) <> 0))
+            """
     }
 
     private func select(_ rows: SQL, at time: String, where condition: String, value: (Measure) -> String?) -> SQL {

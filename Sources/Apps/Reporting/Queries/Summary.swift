@@ -34,6 +34,9 @@ struct Summary {
     }
 
     private func queries(_ subtotals: Subtotals, of source: FactSource, _ present: [Measure]) async throws -> [SQL] {
+        if source.hasLevels {
+            return [subtotals.ofLevels(in: source.table, run.period, now: run.now, present: present)]
+        }
         var periods = run.period.sql
         var queries = source.openRows(in: periods, now: run.now).map { subtotals.ofFacts($0, present: present) } ?? []
         if usesRollUps, let rollUp = source.rollUps.first(where: { $0.covers(plan.usedColumns, present) }) {
@@ -51,10 +54,16 @@ struct Summary {
     }
 
     /// Totals come from the subtotals, in which an interaction with two skills still counts once.
+    /// The total of a level is its value in the last interval.
     private func statement(over queries: [SQL], _ metrics: [Metric], offset: Int) -> SQL {
-        let values = plan.columns.dropFirst(keys.count).map { column in
-            "\(metrics.first { $0.column.id == column.id }?.sql ?? "max(NULL::float8)") AS \"\(column.id)\""
-        }.joined(separator: ", ")
+        let levels = plan.view.parts.filter(\.source.hasLevels).flatMap(\.metrics).map(\.column.id)
+        var (values, totals) = ([String](), [String]())
+        for column in plan.columns.dropFirst(keys.count) {
+            let value = metrics.first { $0.column.id == column.id }?.sql ?? "max(NULL::float8)"
+            let last = "(SELECT \(value) FROM subtotal GROUP BY start ORDER BY start DESC LIMIT 1)"
+            values.append("\(value) AS \"\(column.id)\"")
+            totals.append("\(levels.contains(column.id) ? last : value) AS \"\(column.id)\"")
+        }
         let start = ReportRow.text(ofTime: "start")
         var (labels, grouping) = ("\(start) AS \"interval\", \(start) AS \"key.interval\"", "start")
         var order = plan.sort.map { "\"\($0.column)\" \($0.isDescending ? "DESC" : "") NULLS LAST, start" } ?? "start"
@@ -70,8 +79,9 @@ struct Summary {
         }
         return """
             WITH subtotal AS (\(sql: queries.joined(" UNION ALL ")))
-            SELECT \(raw: labels), \(raw: values), count(*) OVER () AS row_count,
-                (SELECT json_strip_nulls(to_json(total)) FROM (SELECT \(raw: values) FROM subtotal) AS total) AS totals
+            SELECT \(raw: labels), \(raw: values.joined(separator: ", ")), count(*) OVER () AS row_count,
+                (SELECT json_strip_nulls(to_json(total)) FROM (
+                    SELECT \(raw: totals.joined(separator: ", ")) FROM subtotal GROUP BY ()) AS total) AS totals
             FROM \(sql: tables.joined(" JOIN ")) GROUP BY \(raw: grouping)
             ORDER BY \(raw: order) OFFSET \(offset) LIMIT \(plan.limit)
             """

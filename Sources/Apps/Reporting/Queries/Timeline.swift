@@ -55,7 +55,9 @@ struct Timeline {
 
     private mutating func add(_ leg: Leg) {
         let (agent, queue) = (name("agent", leg.agent) ?? "", name("queue", leg.queue) ?? "")
-        if leg.part == 0 {
+        if leg.part == 0, leg.role == "pulled" {
+            add(leg.began, "queued", "Taken from a workbin")
+        } else if leg.part == 0 {
             add(leg.began, "queued", leg.role == "owner" ? "Entered \(queue)" : "\(leg.role.capitalized) in \(queue)")
         }
         add(leg.overflowed, "flowedOut", "Overflowed from \(queue)")
