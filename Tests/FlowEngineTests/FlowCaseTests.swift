@@ -23,7 +23,9 @@ struct FlowCaseTests {
     @Test func everyStepHasCasesAndAValidExample() throws {
         let files = try FlowCase.files()
         for item in StepCatalogue.json["items"]?.list ?? [] {
-            let flow = Flow(["name": "Example", "steps": [item["example"] ?? .null]])
+            let flow = Flow([
+                "name": "Example", "kind": item["kinds"]?.list?.first ?? .null, "steps": [item["example"] ?? .null],
+            ])
             let file = "\(item["type"]?.text ?? "").yaml"
             #expect(files.contains(file) && flow.obstacles.isEmpty, "\(file): \(flow.obstacles)")
         }

@@ -32,7 +32,7 @@ package struct FlowChannel: Sendable {
 
     /// Returns the latest published version of a flow, if conversations of this division may use it.
     package func program(_ id: String, for division: String?) async throws -> FlowProgram? {
-        try await library.program(id).flatMap { $0.flow.division == nil || $0.flow.division == division ? $0 : nil }
+        try await library.program(id, of: .conversation, for: division)
     }
 
     /// Starts one run for the conversation's lease, and returns its id; nil if the conversation has no such lease.

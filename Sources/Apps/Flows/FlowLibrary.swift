@@ -16,6 +16,12 @@ package struct FlowLibrary: Sendable {
         return try await link(flow, as: FlowVersion(id: id, version: version))
     }
 
+    /// Returns the latest version, if it is of this kind and this division may use it.
+    package func program(_ id: String, of kind: FlowKind, for division: String?) async throws -> FlowProgram? {
+        guard let program = try await program(id), program.flow.kind == kind else { return nil }
+        return program.flow.division == nil || program.flow.division == division ? program : nil
+    }
+
     /// Returns the versions with which a run has started, even if their flows have been deleted.
     package func program(for state: FlowState) async throws -> FlowProgram {
         guard let (_, flow) = try await load(state.root.id, version: state.root.version, includingDeleted: true) else {

@@ -85,9 +85,10 @@ struct FlowStore: Sendable {
         try user.requireOwningFlows(of: division)
         guard let old else { return document }
         try user.requireOwningFlows(of: old.summary.division)
-        guard old.published == nil || old.summary.division == division else {
-            throw Problem.invalid("/division", "cannot change after the flow is published; copy the flow instead")
-        }
+        guard let published = old.published else { return document }
+        let rule = "cannot change after the flow is published; copy the flow instead"
+        guard old.summary.division == division else { throw Problem.invalid("/division", rule) }
+        guard FlowKind(of: published) == FlowKind(of: document) else { throw Problem.invalid("/kind", rule) }
         return document
     }
 

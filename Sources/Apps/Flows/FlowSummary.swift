@@ -7,18 +7,20 @@ import JSONDocuments
 package struct FlowSummary: APIModel {
     package static let rules = [
         "size": FieldRule(note: "The number of steps."), "revision": FieldRule(note: "In quotes, the ETag."),
+        "kind": FieldRule(.choice(["conversation", "workItem"])),
         "state": FieldRule(
             .choice(["draft", "published", "changed"]), note: "Changed: the draft differs from the latest version."),
     ]
     static let columns: SQL = """
         id, division, name, description, flows.size, is_changed, published_version, revision, updated_at, updated_by,
-        author, published_at
+        author, published_at, CASE draft->>'kind' WHEN 'workItem' THEN 'workItem' ELSE 'conversation' END AS kind
         """
     /// Each flow with its latest version.
     static let source: SQL = "flows LEFT JOIN flow_versions ON flow = id AND version = published_version"
 
     let id: String
     package let name: String
+    let kind: String
     let description: String?
     package let division: String?
     let size: Int
@@ -33,6 +35,7 @@ package struct FlowSummary: APIModel {
     init(_ row: Row) throws {
         (id, name, size) = try (row.get("id"), row.get("name"), row.get("size"))
         (description, division) = try (row.optional("description"), row.optional("division"))
+        kind = try row.get("kind")
         publishedVersion = try row.optional("published_version")
         (publishedAt, publishedBy) = try (row.optional("published_at"), row.optional("author"))
         (updatedAt, updatedBy, revision) = try (row.get("updated_at"), row.get("updated_by"), row.get("revision"))

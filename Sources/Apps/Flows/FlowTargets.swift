@@ -39,7 +39,7 @@ struct FlowTargets {
             case .flows: targets[reference] = try await flow(reference, in: program)
             case .tables: targets[reference] = try await table(reference)
             case .actions: targets[reference] = try await action(reference.id, from: program.flow.division)
-            case .queues, .skills, .serviceLines:
+            case .queues, .skills, .serviceLines, .workbins:
                 guard let document = try await document(reference.name) else { continue }
                 var target = FlowTarget(division: document["division"]?.text)
                 if reference.kind == .serviceLines { target.outputs = FlowLookups.hoursFields.map { .init($0) } }

@@ -107,7 +107,8 @@ package struct WebDeployment: ConfigurationKind {
         }
         if let flow, try await FlowChannel(services).program(flow, for: division) == nil {
             problems.append(
-                FieldProblem("/flow", "must be a published flow of the deployment's division, or a shared one"))
+                FieldProblem(
+                    "/flow", "must be a published conversation flow of the deployment's division, or a shared one"))
         }
         return problems
     }

@@ -16,14 +16,14 @@ extension FlowChecker {
 
     mutating func checkVariables() {
         for (index, name) in flow.inputs.enumerated() {
-            if let problem = Self.problem(ofName: name) { report(FlowFinding(.schema, "/inputs/\(index)", problem)) }
+            if let problem = problem(ofName: name) { report(FlowFinding(.schema, "/inputs/\(index)", problem)) }
         }
         let (variables, sensitive) = (variables, sensitivePaths)
         let names = variables.keys.sorted()
         var setAt: [String: Set<String>] = [:]
         for step in flow.steps {
             for write in step.writes {
-                if let problem = Self.problem(ofName: write.name) { report(.schema, step, write.path, problem) }
+                if let problem = problem(ofName: write.name) { report(.schema, step, write.path, problem) }
             }
             for read in step.reads where findings.count < FlowLimits.findings {
                 let (name, path) = (read.variable.name, read.variable.path)
@@ -55,8 +55,10 @@ extension FlowChecker {
         }
     }
 
-    private static func problem(ofName name: String) -> String? {
-        if name == "now" || Flow.context.contains(where: { $0.key == name }) { return "\(name) is a built-in variable" }
+    private func problem(ofName name: String) -> String? {
+        if name == "now" || flow.kind.variables.contains(where: { $0.key == name }) {
+            return "\(name) is a built-in variable"
+        }
         let rule = "must be letters, digits and _, not start with a digit, and not be a reserved word"
         return CELExpression.isVariableName(name) ? nil : rule
     }
@@ -77,7 +79,7 @@ extension FlowChecker {
         let ofUnknownType = flow.document.items("steps").filter { flow[$0.string("id")] == nil }
         let saved: [String] = ofUnknownType.compactMap { $0["saveAs"]?.text }
         for name in flow.inputs + saved + ["now"] { variables[name] = Variable() }
-        for (name, fields) in Flow.context { variables[name] = Variable(fields: fields) }
+        for (name, fields) in flow.kind.variables { variables[name] = Variable(fields: fields) }
         return variables
     }
 

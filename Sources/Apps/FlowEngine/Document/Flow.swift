@@ -6,12 +6,6 @@ package struct Flow: Sendable {
     /// The schema of a valid document.
     package static let schema = outline(step: .either(StepCatalogue.kinds.map { $0.info.schema }))
 
-    /// The fields of the variables that every flow has, besides `now`.
-    static let context: KeyValuePairs<String, [String]> = [
-        "customer": ["id", "name", "email", "phone", "externalId", "segment", "attributes"],
-        "conversation": ["id", "mediaType", "attributes"],
-    ]
-
     package let document: JSONValue
     package let references: Set<FlowReference>
     /// The inputs that any of its own steps waits for.
@@ -41,6 +35,10 @@ package struct Flow: Sendable {
             positions[step.id] = positions[step.id] ?? steps.count
             steps.append(step)
             findings += step.findings
+            let own = FlowKind(of: document)
+            if !kind.info.kinds.contains(own) {
+                findings.append(step.finding(.schema, "type", "cannot be used in a flow for \(own.label)"))
+            }
         }
         if let failure = budget.failure { findings.append(FlowFinding(.expression, "/steps", failure)) }
         references = Set(steps.flatMap(\.references).map(\.reference))
@@ -55,6 +53,7 @@ package struct Flow: Sendable {
     }
 
     package var name: String { document.string("name") }
+    package var kind: FlowKind { FlowKind(of: document) }
     package var division: String? { document["division"]?.text }
     package var inputs: [String] { document.strings("inputs") }
     package var tests: [FlowTest] { document.items("tests").map(FlowTest.init) }
@@ -75,6 +74,7 @@ package struct Flow: Sendable {
     private static func outline(step: Schema) -> Schema {
         let fields: [Schema.Field] = [
             .required("name", .text(1...200)), .optional("description", .text(0...2_000)),
+            .optional("kind", FlowKind.schema, "Default: conversation."),
             .optional("division", .identifier), .optional("inputs", .list(.text(1...64), 0...50, unique: "")),
             .optional("start", .identifier), .required("steps", .list(step, 1...FlowLimits.steps, unique: "id")),
             .optional("tests", .list(FlowTest.schema, 0...FlowLimits.tests, unique: nil)),

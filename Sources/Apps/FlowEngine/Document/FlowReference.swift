@@ -2,16 +2,17 @@
 package struct FlowReference: Hashable, Sendable {
     /// The raw value is the path of the kind's list.
     package enum Kind: String, Sendable {
-        case queues, skills, flows
+        case queues, skills, flows, workbins
         case serviceLines = "service-lines"
         case tables = "decision-tables"
         case actions = "data-actions"
 
         /// Returns whether a flow of `division` may use a document of the division `owner`.
         ///
-        /// A flow without a division can be the entrance to all divisions, so it may use any queue and service line.
+        /// A flow without a division can be the entrance to all divisions, so it may use any queue, workbin and service line.
         package func isUsable(owner: String?, from division: String?) -> Bool {
-            owner == nil || owner == division || (division == nil && (self == .queues || self == .serviceLines))
+            owner == nil || owner == division
+                || (division == nil && [.queues, .workbins, .serviceLines].contains(self))
         }
     }
 

@@ -5,12 +5,13 @@ package enum StepCatalogue {
     static let kinds: [any StepKind.Type] = [
         SayStep.self, AskStep.self, MenuStep.self, SurveyStep.self, WaitStep.self, BranchStep.self, HoursStep.self,
         DecisionTableStep.self, CallFlowStep.self, SetStep.self, DataActionStep.self, IdentifyStep.self,
-        OutcomeStep.self, TransferStep.self, CallbackStep.self, EndStep.self,
+        OutcomeStep.self, TransferStep.self, CallbackStep.self, UpdateItemStep.self, EndStep.self,
     ]
 
     private static let itemFields: [Schema.Field] = [
         .required("type", .identifier), .required("title", .text(1...100)), .required("group", .identifier),
         .required("summary", .text(1...200)), .required("description", .text(1...2_000)),
+        .required("kinds", .list(FlowKind.schema), "The kinds of flow that can have the step."),
         .required("example", .anything), .required("schema", .anything, "The JSON Schema of the step's own fields."),
     ]
     package static let schema = Schema.named(
@@ -25,6 +26,7 @@ package enum StepCatalogue {
             "description": info.description,
         ])
         return texts.setting("example", to: example.merging(try? JSONParser.parse(Array(info.example.utf8))))
+            .setting("kinds", to: .texts(info.kinds.map(\.rawValue)))
             .setting("schema", to: StepField.form(of: info.fields))
     }
 }

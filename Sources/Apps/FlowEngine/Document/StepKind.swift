@@ -36,6 +36,8 @@ struct StepInfo: Sendable {
     let fields: [StepField]
     /// The input that the step waits for, if any.
     var awaits: FlowStatus?
+    /// The kinds of flow that can have the step.
+    var kinds = [FlowKind.conversation]
 
     var schema: Schema {
         let common: [Schema.Field] = [

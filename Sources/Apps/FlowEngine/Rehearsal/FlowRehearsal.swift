@@ -113,7 +113,7 @@ package struct FlowRehearsal: Sendable {
     private func arguments(of request: FlowRequest) -> JSONValue {
         switch request {
         case .lookup(.hours(let line)): return ["serviceLine": .text(line)]
-        case .lookup(.table(_, _, let values)), .identify(let values): return values
+        case .lookup(.table(_, _, let values)), .identify(let values), .updateItem(let values): return values
         case .lookup(.dataAction(_, let inputs)):
             let step = program.step(at: state.place)
             let hidden = (inputs.members ?? []).map(\.name).filter {
@@ -137,7 +137,7 @@ extension FlowRequest {
         switch self {
         case .lookup(.hours): FlowResult(value: ["state": "open"])
         case .lookup: nil
-        case .identify(let contact): FlowResult(value: contact)
+        case .identify(let values), .updateItem(let values): FlowResult(value: values)
         case .callback, .transfer: FlowResult()
         }
     }

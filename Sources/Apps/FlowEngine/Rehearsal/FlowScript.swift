@@ -11,11 +11,14 @@ package struct FlowScript: Sendable {
         .required("step", .text(1...129), "A step of a called flow is written flow/step."),
         .optional("exit", .identifier, standard: "next"), .optional("value", values),
     ]
-    private static let context: [Schema.Field] = Flow.context.map { name, fields in
+    private static let context: [Schema.Field] = FlowKind.conversation.variables.map { name, fields in
         .optional(name, .object(fields.map { .optional($0, $0 == "attributes" ? attributes : text) }))
     }
+    private static let workContext: [Schema.Field] = FlowKind.workItem.variables.map { name, fields in
+        .optional(name, .object(fields.map { .optional($0, $0 == "attributes" ? values : .anything) }))
+    }
     package static let fields: [Schema.Field] = [
-        .optional("context", .object(context + [.optional("now", .time)])), .optional("inputs", values),
+        .optional("context", .object(context + workContext + [.optional("now", .time)])), .optional("inputs", values),
         .optional(
             "results", .list(.object(result), 0...200, unique: nil), "In order of use. A step's last one repeats."),
     ]
@@ -62,7 +65,9 @@ package struct FlowScript: Sendable {
 
 extension FlowProgram {
     /// Returns the name of a step in tests and simulations.
-    func label(_ place: FlowPlace) -> String { FlowVersion(place) == root ? place.step : "\(place.flow)/\(place.step)" }
+    package func label(_ place: FlowPlace) -> String {
+        FlowVersion(place) == root ? place.step : "\(place.flow)/\(place.step)"
+    }
 
     fileprivate func step(labelled label: String) -> Step? {
         let parts = label.split(separator: "/").map(String.init)

@@ -28,6 +28,7 @@ package struct FlowTest: Sendable {
         .optional("status", .choice(FlowStatus.allCases.map(\.rawValue))), .optional("queue", .identifier),
         .optional("priority", .integer(-25_000_000...25_000_000)), .optional("skills", .list(FlowScript.text)),
         .optional("attributes", FlowScript.attributes), .optional("variables", FlowScript.values),
+        .optional("item", FlowScript.values),
         .optional("outcomes", .map(.free(1...64), .choice(["success", "failure"]), maximum: 100)),
     ]
     private static let reply = Schema.either([FlowScript.text, .object([.required("timeout", .flag)])])
@@ -70,7 +71,7 @@ package struct FlowTest: Sendable {
         let seen: JSONValue = [
             "path": .texts(path), "says": .texts(says), "status": .text(run.state.status.rawValue),
             "attributes": run.state.attributes, "variables": run.state.maskedVariables, "outcomes": outcomes,
-            "skills": [],
+            "skills": [], "item": run.state.context["item"] ?? .null,
         ]
         return seen.merging(events("transfer").last?["value"])
     }

@@ -27,6 +27,8 @@ package enum FlowRequest: Sendable {
     case identify(JSONValue)
     case callback(number: String, queue: String, scheduledAt: String?)
     case transfer(FlowTransfer)
+    /// The body of `PATCH /workitems/{id}`. The result's value is the item.
+    case updateItem(JSONValue)
 }
 
 /// A request that needs no conversation.

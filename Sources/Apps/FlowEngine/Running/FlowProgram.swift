@@ -41,17 +41,11 @@ package struct FlowProgram: Sendable {
     }
 
     /// Runs from the first step until the flow waits or finishes.
-    /// - Parameter context: an object with `customer` and `conversation`.
+    /// - Parameter context: an object with the variables of the flow's kind.
     package func start(context: JSONValue, inputs: JSONValue, now: Date) -> Progress {
         var state = FlowState(json: [:])
         state.frame = flow.firstFrame(as: root, inputs: inputs)
-        for (name, fields) in Flow.context {
-            let members: [JSONValue.Member] = fields.map { field in
-                let blank: JSONValue = field == "attributes" ? .object([]) : .null
-                return .init(field, context[name]?[field] ?? blank)
-            }
-            state.context = state.context.setting(name, to: .object(members))
-        }
+        state.context = flow.kind.context(from: context)
         let latest: [FlowVersion] = calls.filter { $0.key.version == nil }.values.sorted { $0.id < $1.id }
         state.versions = .object(latest.map { .init($0.id, .whole($0.version)) })
         var turn = Turn(program: self, now: now, state: state)
@@ -65,6 +59,16 @@ package struct FlowProgram: Sendable {
         turn.state.expectsSensitiveMessage = false
         if case .message = input { turn.state.stepsWithoutAnswer = 0 }
         return turn.run(.resume(input))
+    }
+
+    /// Computes the request whose result a stored run waits for.
+    /// - Parameter now: the time of the turn that made the request.
+    package func request(awaitedIn state: FlowState, now: Date) -> FlowRequest? {
+        guard state.status == .result, let step = step(at: state.place) else { return nil }
+        var turn = Turn(program: self, now: now, state: state)
+        _ = try? step.kind.enter(step, &turn)
+        guard case .request(let request) = turn.actions.last else { return nil }
+        return request
     }
 
     /// Whether the actions of a turn show that the question open in `state` got a valid answer.

@@ -19,7 +19,7 @@ package struct FlowState: Sendable {
     var frame: Frame
     /// The flows that wait for a call to return, outermost first.
     var callers: [Frame]
-    /// `customer` and `conversation`.
+    /// The built-in variables.
     var context: JSONValue
     /// The version of each called flow that was the latest at the start.
     var versions: JSONValue
@@ -62,7 +62,7 @@ package struct FlowState: Sendable {
 
     package func pinnedVersion(of flow: String) -> Int? { versions.int(flow) }
 
-    var attributes: JSONValue { context["conversation"]?["attributes"] ?? [:] }
+    var attributes: JSONValue { (context["conversation"] ?? context["item"])?["attributes"] ?? [:] }
 
     mutating func finish(as status: FlowStatus) {
         self.status = status

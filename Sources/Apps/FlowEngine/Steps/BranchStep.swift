@@ -6,7 +6,7 @@ enum BranchStep: StepKind {
         fields: [
             .list("cases", "Cases", "The conditions, in order.", limit: 50, of: item),
             .exit("next", "Otherwise", "The step if no condition is true. Default: the next one in the list."),
-        ])
+        ], kinds: FlowKind.allCases)
 
     private static let item: [StepField] = [
         StepField("when", "When", StepField.templateText, "The condition.", role: .expression).required,

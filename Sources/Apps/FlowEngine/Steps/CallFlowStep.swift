@@ -3,7 +3,7 @@ enum CallFlowStep: StepKind {
         type: "callFlow", title: "Call a flow", group: .logic,
         summary: "Runs another flow, and continues when it ends.",
         description: """
-            The called flow has its own variables, and shares customer and conversation. Its version is fixed when \
+            The called flow has its own variables, and shares the built-in ones. Its version is fixed when \
             the run starts. A transfer in it finishes the whole run.
             """,
         example: #"{"flow": "verify", "inputs": {"reason": "refund"}, "saveAs": "check"}"#,
@@ -11,10 +11,10 @@ enum CallFlowStep: StepKind {
             StepField("flow", "Flow", .identifier, "The flow to run.", references: .flows).required, .version,
             .values("inputs", "Inputs", "The values of the called flow's inputs."),
             .saveAs("The variable for the outputs of its end step."), .next,
-        ])
+        ], kinds: FlowKind.allCases)
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
-        guard let called = step.subject.flatMap(turn.program.called) else {
+        guard let called = step.subject.flatMap(turn.program.called), called.flow.kind == turn.program.flow.kind else {
             throw StepFailure("The flow \"\(step.fields.string("flow"))\" is not available.")
         }
         guard turn.state.callers.count + 1 < FlowLimits.depth else {
@@ -27,6 +27,9 @@ enum CallFlowStep: StepKind {
 
     static func check(_ step: Step, _ checker: inout FlowChecker) {
         checker.checkInputs(of: step)
+        if let kind = step.subject.flatMap(checker.program.called)?.flow.kind, kind != checker.flow.kind {
+            checker.report(.contract, step, "flow", "is a flow for \(kind.label)")
+        }
         let levels = checker.program.callLevels(from: step)
         if levels.joined().contains(where: { $0.id == checker.program.root.id }) {
             checker.report(.recursion, step, "flow", "leads back to this flow")

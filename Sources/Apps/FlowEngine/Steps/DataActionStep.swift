@@ -10,7 +10,7 @@ enum DataActionStep: StepKind {
             .values("inputs", "Inputs", "The values of the action's inputs.").acceptingSensitive,
             .saveAs("The variable for the outputs."), .next,
             .exit("failure", "Failure", "The step after an error, a timeout or a broken contract.").required,
-        ], awaits: .result)
+        ], awaits: .result, kinds: FlowKind.allCases)
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         turn.request(

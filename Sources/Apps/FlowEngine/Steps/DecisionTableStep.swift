@@ -15,7 +15,7 @@ enum DecisionTableStep: StepKind {
             .saveAs("The variable for the outputs.").required, .next,
             .exit("noMatch", "No match", "The step if no row matches.").required,
             .exit("failure", "Failure", "The step if an input is refused or the table cannot be evaluated.").required,
-        ], awaits: .result)
+        ], awaits: .result, kinds: FlowKind.allCases)
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         let inputs = try turn.value("inputs", of: step).members?.filter { $0.value != .null } ?? []

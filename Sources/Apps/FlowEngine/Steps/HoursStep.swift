@@ -18,7 +18,7 @@ enum HoursStep: StepKind {
             .exit("holiday", "Special day", "The step on a special day.", fallback: "closed"),
             .exit("emergency", "Emergency", "The step while the emergency switch is on.", fallback: "closed"),
             .exit("failure", "Failure", "The step if the hours cannot be read.").required,
-        ], awaits: .result)
+        ], awaits: .result, kinds: FlowKind.allCases)
 
     static func enter(_ step: Step, _ turn: inout Turn) -> Transition {
         turn.request(.lookup(.hours(serviceLine: step.fields.string("serviceLine"))))

@@ -12,7 +12,7 @@ enum SetStep: StepKind {
         fields: [
             .values("variables", "Variables", "The new values by name.").acceptingSensitive,
             .values("attributes", "Attributes", "The new texts by name.", of: .text(0...FlowLimits.textLength)), .next,
-        ])
+        ], kinds: FlowKind.allCases)
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         let sensitive = turn.state.frame.sensitive
@@ -22,5 +22,11 @@ enum SetStep: StepKind {
         }
         turn.setAttributes(try turn.value("attributes", of: step))
         return .next
+    }
+
+    static func check(_ step: Step, _ checker: inout FlowChecker) {
+        if checker.flow.kind == .workItem, step.fields["attributes"] != nil {
+            checker.report(.schema, step, "attributes", "are for conversations; use the step updateItem")
+        }
     }
 }

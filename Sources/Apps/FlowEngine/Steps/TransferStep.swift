@@ -13,9 +13,7 @@ enum TransferStep: StepKind {
         example: #"{"queue": "support", "priority": 5, "skills": ["english"]}"#,
         fields: [
             .template("queue", "Queue", "The queue's id.", references: .queues).required,
-            StepField(
-                "priority", "Priority", .either([.integer(priorities), StepField.templateText]),
-                "A whole number. Default: unchanged.", role: .value),
+            priorityField,
             StepField(
                 "skills", "Skills", .list(StepField.templateText, 0...20, unique: nil),
                 "Skill ids. A template can give a list, or a text with commas or semicolons. Default: unchanged.",
@@ -23,14 +21,15 @@ enum TransferStep: StepKind {
             .exit("failure", "Failure", "The step if the transfer is refused. Default: the fallback queue."),
         ], awaits: .result)
 
+    static let priorityField = StepField(
+        "priority", "Priority", .either([.integer(priorities), StepField.templateText]),
+        "A whole number. Default: unchanged.", role: .value)
     private static let priorities: ClosedRange<Int64> = -25_000_000...25_000_000
     private static let priorityRule = "must be a whole number from \(priorities.lowerBound) to \(priorities.upperBound)"
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         let queue = try turn.queue(of: step)
-        let priorityText = try turn.text("priority", of: step)
-        let priority = priorityText.flatMap(priority(in:))
-        guard priorityText == nil || priority != nil else { throw StepFailure("priority: the value \(priorityRule)") }
+        let priority = try priority(of: step, turn)
         let skills = step.fields["skills"] == nil ? nil : try skills(of: step, &turn)
         let decision = turn.state.decision(readBy: step.reads) ?? turn.state.decisions.members?.last?.value
         return turn.request(
@@ -43,9 +42,7 @@ enum TransferStep: StepKind {
     }
 
     static func check(_ step: Step, _ checker: inout FlowChecker) {
-        if let text = step.constant(step.fields["priority"])?.text, priority(in: text) == nil {
-            checker.report(.schema, step, "priority", "\(priorityRule), or a template in {{ and }}")
-        }
+        checkPriority(of: step, &checker)
         let skills = step.references.filter { $0.reference.kind == .skills }
         let ids = Set(skills.map(\.reference.id))
         if ids.count > FlowLimits.skills {
@@ -58,6 +55,18 @@ enum TransferStep: StepKind {
         }
         if lacking.isEmpty, !members.contains(where: ids.isSubset) {
             checker.report(.unstaffedSkill, step, "skills", "no member of the \(queue.label) has all of these skills")
+        }
+    }
+
+    static func priority(of step: Step, _ turn: Turn) throws -> Int? {
+        guard let text = try turn.text("priority", of: step) else { return nil }
+        guard let priority = priority(in: text) else { throw StepFailure("priority: the value \(priorityRule)") }
+        return priority
+    }
+
+    static func checkPriority(of step: Step, _ checker: inout FlowChecker) {
+        if let text = step.constant(step.fields["priority"])?.text, priority(in: text) == nil {
+            checker.report(.schema, step, "priority", "\(priorityRule), or a template in {{ and }}")
         }
     }
 

@@ -79,6 +79,9 @@ struct RunRoutes: Sendable {
         guard let program = try await channel.library.program(call["id"]) else {
             throw Problem(409, "not-published", "The flow is not published", "Publish the flow before you run it.")
         }
+        guard program.flow.kind == .conversation else {
+            throw Problem.conflict("This is a flow for work items. Only a trigger can run it.")
+        }
         let (cluster, inputs) = (call.services.cluster.client(for: user), input.inputs ?? [:])
         var problems = inputs.keys.sorted().filter { !program.flow.inputs.contains($0) }.map {
             FieldProblem("/inputs/\($0.pointerEscaped)", "is not an input of the flow")

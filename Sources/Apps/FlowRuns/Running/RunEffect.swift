@@ -20,6 +20,8 @@ enum RunEffect: Codable {
             self = .table(id: id, version: version, inputs: EmbeddedJSON(inputs))
         case .lookup(.dataAction(let id, let inputs)): self = .dataAction(id: id, inputs: EmbeddedJSON(inputs))
         case .identify(let contact): self = .identify(body: EmbeddedJSON(contact))
+        // Publishing refuses this step in a flow for conversations.
+        case .updateItem: self = .fallBack
         case .callback(let number, let queue, let time):
             let body = JSONValue.fields([
                 "number": .text(number), "queue": .text(queue), "scheduledAt": time.map(JSONValue.text),

@@ -1,0 +1,53 @@
+import JSONDocuments
+
+/// The subject of a flow, which decides its built-in variables and its types of step.
+package enum FlowKind: String, Sendable, CaseIterable {
+    case conversation, workItem
+
+    static let schema = Schema.choice(allCases.map(\.rawValue))
+    private static let itemFields = """
+        id name description externalTag worktype status statusCategory routingState paused priority queue workbin \
+        assignee createdAt dueDate expirationDate slaDeadline breachedAt escalations businessValue category segment \
+        source customerId version attributes
+        """.split(separator: " ").map(String.init)
+
+    package init(of document: JSONValue) { self = Self(rawValue: document.string("kind")) ?? .conversation }
+
+    /// The fields of the built-in variables, besides `now`.
+    package var variables: KeyValuePairs<String, [String]> {
+        switch self {
+        case .conversation:
+            [
+                "customer": ["id", "name", "email", "phone", "externalId", "segment", "attributes"],
+                "conversation": ["id", "mediaType", "attributes"],
+            ]
+        case .workItem:
+            [
+                "item": Self.itemFields,
+                "event": ["type", "key", "time", "by", "previousStatus", "changedFields", "changedAttributes"],
+            ]
+        }
+    }
+
+    var label: String { self == .workItem ? "work items" : "conversations" }
+
+    /// Returns the built-in variables with exactly their fields. Those that `given` lacks are null or empty.
+    package func context(from given: JSONValue) -> JSONValue {
+        let blanks: JSONValue = ["attributes": [:], "changedFields": [], "changedAttributes": []]
+        return variables.reduce(JSONValue.object([])) { context, variable in
+            let values = given[variable.key]
+            let members: [JSONValue.Member] = variable.value.map { .init($0, values?[$0] ?? blanks[$0] ?? .null) }
+            return context.setting(variable.key, to: .object(members))
+        }
+    }
+
+    /// Returns why the built-in variables do not have this path.
+    package func problem(ofPath path: [String]) -> String? {
+        guard let name = path.first, name != "now" else { return nil }
+        guard let fields = variables.first(where: { $0.key == name })?.value else {
+            return "there is no variable \"\(name)\"; use \(variables.map(\.key).joined(separator: ", ")) or now"
+        }
+        guard path.count > 1, !fields.contains(path[1]) else { return nil }
+        return "\(name) has no field \"\(path[1])\"\(Spelling.hint(for: path[1], among: fields))"
+    }
+}

@@ -1,0 +1,50 @@
+import JSONDocuments
+
+enum UpdateItemStep: StepKind {
+    static let info = StepInfo(
+        type: "updateItem", title: "Update work item", group: .routing,
+        summary: "Changes the work item's status, priority, attributes, queue or workbin.",
+        description: """
+            The worktype's rules apply, and either all changes are made or none. A field that is absent or blank \
+            stays as it is. Later steps see the result in item.
+            """,
+        example: #"{"priority": "{{item.priority + 10}}", "attributes": {"reviewed": true}}"#,
+        fields: [
+            .template("status", "Status", "One of the worktype's statuses. A closed one completes the item."),
+            TransferStep.priorityField,
+            .template("queue", "Queue", "Moves the item to this queue.", references: .queues),
+            .template("workbin", "Workbin", "Moves the item to this workbin.", references: .workbins),
+            .values("attributes", "Attributes", "The new values by name. Null removes one."), .next,
+            .exit("failure", "Failure", "The step if the change is refused. Default: the run becomes a dead letter."),
+        ], awaits: .result, kinds: [.workItem])
+
+    private static let texts = ["status", "queue", "workbin"]
+
+    static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
+        var changes = JSONValue.fields(["priority": try TransferStep.priority(of: step, turn).map(JSONValue.whole)])
+        for name in texts { changes = changes.setting(name, to: try turn.text(name, of: step).map(JSONValue.text)) }
+        let attributes = try turn.object("attributes", of: step)
+        if attributes != [:] { changes = changes.setting("attributes", to: attributes) }
+        return changes == [:] ? .next : turn.request(.updateItem(changes))
+    }
+
+    /// The result is the whole item, or in a rehearsal only the changes.
+    static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
+        let transition = try turn.accept(input.result, at: step)
+        var item = input.result.value
+        if item["id"] == nil, var before = turn.state.context["item"] {
+            let attributes = turn.state.attributes.merging(item["attributes"]).members ?? []
+            if item["queue"] != nil { before = before.setting("workbin", to: nil) }
+            item = before.merging(item).setting("attributes", to: .object(attributes.filter { $0.value != .null }))
+        }
+        turn.state.context = FlowKind.workItem.context(from: turn.state.context.setting("item", to: item))
+        return transition
+    }
+
+    static func check(_ step: Step, _ checker: inout FlowChecker) {
+        TransferStep.checkPriority(of: step, &checker)
+        if (texts + ["priority", "attributes"]).allSatisfy({ step.fields[$0] == nil }) {
+            checker.report(.schema, step, "", "changes nothing; set a status, priority, queue, workbin or attribute")
+        }
+    }
+}
