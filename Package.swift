@@ -219,6 +219,9 @@ let package = Package(
         feature("JourneyAnalysis", ["Alerts"]),
         feature(
             "Flows", ["ConfigurationBatches", "DataActions", "FlowEngine", "TextFiles", "YAMLDocuments", hummingbird]),
+        feature(
+            "WorkTriggers",
+            ["Alerts", "ConfigurationBatches", "DataActions", "Expressions", "FlowEngine", "Flows", "Webhooks"]),
         feature("Desktop", ["Messaging"]),
         feature(
             "ReportExports",
@@ -236,7 +239,7 @@ let package = Package(
                 "WhatIf",
                 "AppCore", "Accounts", "Supervision", "Alerts", "CustomerSearch", "Messaging", "Desktop", "WebChat",
                 "Webhooks", "JourneyAnalysis", "DataActions",
-                "JSONDocuments",
+                "JSONDocuments", "WorkTriggers",
                 arguments,
                 lifecycle,
                 logging, "YAMLDocuments",

@@ -109,6 +109,8 @@ enum ImportTable {
         "Dashboards": Row(9, feature + " Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts"),
         "Flows": Row(10, feature + " ConfigurationBatches DataActions FlowEngine Hummingbird TextFiles YAMLDocuments"),
+        "WorkTriggers": Row(
+            11, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
         "Desktop": Row(9, feature + " Messaging"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "Reporting": Row(8, feature + " Hummingbird"),
@@ -121,7 +123,7 @@ enum ImportTable {
         "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
         "tandem-apps": Row(
             13,
-            "AppCore Flows Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns WebChat Webhooks WhatIf Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
+            "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns WebChat Webhooks WhatIf Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(
             6,

@@ -15,12 +15,16 @@ package struct OutgoingEvent {
     }
 
     /// An event of the type `com.tandem.<type>.v1`.
-    package init(type: String, subject: String, id: String = Signer.randomID(), data: JSONValue, _ services: Services) {
+    package init(
+        type: String, subject: String, id: String = Signer.randomID(), time: String? = nil, data: JSONValue,
+        _ services: Services
+    ) {
         self.subject = subject
         let event: JSONValue = [
             "specversion": "1.0", "id": .text(id), "source": .text(services.settings.baseURL),
             "type": .text("com.tandem.\(type).v1"), "subject": .text(subject),
-            "time": .text(TandemJSON.text(of: services.now)), "datacontenttype": "application/json", "data": data,
+            "time": .text(time ?? TandemJSON.text(of: services.now)), "datacontenttype": "application/json",
+            "data": data,
         ]
         json = event.encodedText
     }

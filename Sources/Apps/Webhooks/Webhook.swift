@@ -35,11 +35,11 @@ package struct Webhook: ConfigurationKind {
     private static let rotationOverlap: TimeInterval = 86_400
 
     let name: String
-    let url: String
+    package let url: String
     let eventTypes: [String]
     package let division: String?
     let secret: String?
-    let paused: Bool
+    package let paused: Bool
     let timeoutSeconds: Int
     let retryHours: Int
     let backlogLimit: Int

@@ -3,15 +3,15 @@ import Database
 import Foundation
 
 /// The endpoint of one webhook, with its settings as they are stored now.
-struct WebhookSender {
+package struct WebhookSender {
     let id: String
-    let webhook: Webhook
+    package let webhook: Webhook
     /// Whether the receiver has responded with 410 since the webhook was last saved.
     let isGone: Bool
-    let endpoint: SignedEndpoint
+    package let endpoint: SignedEndpoint
 
     /// Returns nil if there is no such webhook. Bypasses the cache, which could still show a resumed webhook as paused.
-    init?(_ id: String, _ store: ConfigurationStore<Webhook>, _ services: Services) async throws {
+    package init?(_ id: String, _ store: ConfigurationStore<Webhook>, _ services: Services) async throws {
         let rows = try await services.database.query(
             """
             SELECT is_gone, CASE WHEN previous_secret_until > \(services.now) THEN previous_secret END AS previous

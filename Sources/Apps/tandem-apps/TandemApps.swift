@@ -20,6 +20,7 @@ import Supervision
 import WebChat
 import Webhooks
 import WhatIf
+import WorkTriggers
 
 @main
 struct TandemApps: AsyncParsableCommand {
@@ -32,7 +33,7 @@ struct TandemApps: AsyncParsableCommand {
 
     /// Every feature, in the order of their migrations.
     private static let features: [any Feature.Type] = [
-        Accounts.self, Alerts.self, DataActions.self, Flows.self, FlowRuns.self,
+        Accounts.self, Alerts.self, DataActions.self, Flows.self, FlowRuns.self, WorkTriggers.self,
         Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
         CustomerSearch.self, JourneyAnalysis.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self,

@@ -1,0 +1,126 @@
+import Alerts
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+
+/// Changes runs together with the jobs of their lanes and the alerts of their triggers.
+struct RunStore: Sendable {
+    static let sweepName = "triggers.sweep"
+    /// The most runs that one redelivery, early retry or pruning changes.
+    private static let changeLimit = 5_000
+    private static let (retention, deadLetterRetention) = (7.0 * 86_400, 30.0 * 86_400)
+    private static let sweepInterval: TimeInterval = 600
+    private static let alertPrefix = "triggers/dead/"
+
+    let services: Services
+
+    func add(
+        _ event: ItemEvent, trigger: String, named name: String, lane: String, in transaction: Transaction
+    ) async throws {
+        let identity = [trigger, event.item, event.data["eventId"]?.text ?? "", event.data["time"]?.text ?? ""]
+        try await queue(
+            """
+            INSERT INTO trigger_runs (key, trigger, trigger_name, item, lane, division, event, queued_at, due_at)
+            VALUES (md5(\(identity)::text)::uuid, \(trigger), \(name), \(event.item), \(lane), \(event.division),
+                \(event.data.encodedText), \(services.now), \(services.now)) ON CONFLICT DO NOTHING
+            """, in: transaction)
+    }
+
+    /// Has no effect if another job has recorded this attempt, which happens after a lease has lapsed.
+    func record(_ result: RunAttempt.Result, of run: PendingRun) async throws {
+        let endedAt: Date? = result.state == .pending ? nil : services.now
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                """
+                UPDATE trigger_runs SET state = \(result.state.rawValue), attempts = attempts + 1, ended_at = \(endedAt),
+                    due_at = coalesce(\(result.retryAt), due_at), result = \(result.detail.storable)
+                WHERE id = \(run.id) AND state = 'pending' AND attempts = \(run.attempts)
+                RETURNING trigger, trigger_name, division
+                """)
+            guard let row = rows.first else { return }
+            try await transaction.query(
+                endedAt == nil
+                    ? "UPDATE trigger_progress SET is_attempted = false WHERE run = \(run.id)"
+                    : "DELETE FROM trigger_progress WHERE run = \(run.id)")
+            if result.state == .dead { try await AlertInbox(services).raise(alert(row), in: transaction) }
+        }
+    }
+
+    /// Queues dead letters again, oldest first, and returns their number.
+    func redeliver(where condition: SQL, in transaction: Transaction) async throws -> Int {
+        try await queue(
+            """
+            UPDATE trigger_runs SET state = 'pending', attempts = 0, redeliveries = redeliveries + 1, ended_at = NULL,
+                queued_at = \(services.now), due_at = \(services.now)
+            WHERE \(sql: oldest("state = 'dead' AND \(sql: condition)"))
+            """, in: transaction)
+    }
+
+    /// Ends the back-off of pending runs, and returns their number.
+    @discardableResult
+    func retryNow(where condition: SQL, in transaction: Transaction) async throws -> Int {
+        let waiting = oldest("state = 'pending' AND due_at > \(services.now) AND \(sql: condition)")
+        return try await wake(
+            "UPDATE trigger_runs SET due_at = \(services.now) WHERE \(sql: waiting) RETURNING item, lane",
+            in: transaction
+        )
+    }
+
+    func reconcileAlerts(in transaction: Transaction) async throws {
+        let rows = try await transaction.query(
+            "SELECT DISTINCT trigger, trigger_name, division FROM trigger_runs WHERE state = 'dead'")
+        try await AlertInbox(services).reconcile(rows.map(alert), under: Self.alertPrefix, in: transaction)
+    }
+
+    /// Deletes old runs, and resolves the alerts of dead letters that are gone.
+    var sweep: JobKind {
+        JobKind(Self.sweepName, .atLeastOnce(attempts: 1_000)) { _ in
+            let now = services.now
+            let deleted = try await services.database.query(
+                """
+                DELETE FROM trigger_runs WHERE id IN (
+                    SELECT id FROM trigger_runs WHERE ended_at < \(now - Self.retention)
+                        AND (state <> 'dead' OR ended_at < \(now - Self.deadLetterRetention))
+                    LIMIT \(Self.changeLimit) FOR UPDATE) RETURNING id
+                """)
+            try await services.database.transaction { try await reconcileAlerts(in: $0) }
+            return .again(at: deleted.count < Self.changeLimit ? now + Self.sweepInterval : now)
+        }
+    }
+
+    private func oldest(_ condition: SQL) -> SQL {
+        "id IN (SELECT id FROM trigger_runs WHERE \(sql: condition) ORDER BY id LIMIT \(Self.changeLimit) FOR UPDATE)"
+    }
+
+    /// Runs a statement that makes runs pending, and gives each its empty progress.
+    @discardableResult
+    private func queue(_ statement: SQL, in transaction: Transaction) async throws -> Int {
+        try await wake(
+            """
+            WITH queued AS (\(sql: statement) RETURNING id, item, lane),
+                started AS (INSERT INTO trigger_progress SELECT id FROM queued)
+            SELECT item, lane FROM queued
+            """, in: transaction)
+    }
+
+    private func wake(_ lanes: SQL, in transaction: Transaction) async throws -> Int {
+        let rows = try await transaction.query(lanes)
+        for row in rows {
+            let (item, lane): (String, String) = try (row.get("item"), row.get("lane"))
+            try await services.jobs.schedule(
+                LaneJob.name(for: lane), key: "\(item) \(lane)", at: services.now, in: transaction)
+        }
+        return rows.count
+    }
+
+    private func alert(_ row: Row) throws -> Alert {
+        let (trigger, division): (String, String) = try (row.get("trigger"), row.get("division"))
+        return Alert(
+            key: "\(Self.alertPrefix)\(trigger)/\(division)", severity: .critical,
+            title: "Trigger \(try row.get("trigger_name", as: String.self)) has dead letters",
+            detail: "Runs have failed for good. Remove the cause, then redeliver or discard them.",
+            link: "/automation/triggers?tab=runs&state=dead&trigger=\(trigger)",
+            audience: .permission(.manageTriggers, division: division.isEmpty ? nil : division))
+    }
+}
