@@ -118,12 +118,13 @@ enum ImportTable {
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
         "FlowRuns": Row(11, feature + " Alerts FlowEngine Flows"),
         "WebChat": Row(12, feature + " FlowEngine FlowRuns Messaging"),
+        "ExternalRouting": Row(10, feature + " Alerts Webhooks"),
         "Supervision": Row(9, feature + " Alerts"),
         "Webhooks": Row(9, feature + " Alerts Cryptography"),
         "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
         "tandem-apps": Row(
             13,
-            "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns WebChat Webhooks WhatIf Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
+            "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(
             6,

@@ -7,6 +7,7 @@ import CustomerSearch
 import Dashboards
 import DataActions
 import Desktop
+import ExternalRouting
 import FlowRuns
 import Flows
 import Foundation
@@ -35,7 +36,7 @@ struct TandemApps: AsyncParsableCommand {
     private static let features: [any Feature.Type] = [
         Accounts.self, Alerts.self, DataActions.self, Flows.self, FlowRuns.self, WorkTriggers.self,
         Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
-        CustomerSearch.self, JourneyAnalysis.self,
+        CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self,
     ]
     /// Requests in progress get this long to finish after a signal.

@@ -66,6 +66,11 @@ package final class Services: Sendable {
         for feature in features { try await feature.didDeleteUser(id, self, in: transaction) }
     }
 
+    /// Checks a reference to a configuration document of another feature.
+    package func hasDocument(_ kind: String, _ id: String) async throws -> Bool {
+        try await !database.query("SELECT FROM configuration WHERE kind = \(kind) AND id = \(id)").isEmpty
+    }
+
     /// Refuses with the names of the documents that refer to this one. Call it before the transaction that deletes it.
     package func requireUnused(_ kind: String, _ id: String) async throws {
         var sources: [String] = []

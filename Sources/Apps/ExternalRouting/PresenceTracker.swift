@@ -1,0 +1,127 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// Keeps one agent's presence in step in both directions, and pauses the agent while assignments cannot be delivered.
+struct PresenceTracker {
+    static let subjectPrefix = "agent/"
+    private static let alertCause = "assignments"
+
+    let link: SystemLink
+    let agent: String
+
+    private var services: Services { link.services }
+
+    /// Returns nil if the agent was deleted or has left the system's division.
+    func status() async throws -> AgentStatus? {
+        guard let live = try await link.writer.find("agents/\(agent)") else { return nil }
+        guard live["onQueue"] == true else {
+            return AgentStatus(rawValue: live["presence"]?.text ?? "offline") ?? .away
+        }
+        return live["routingStatus"] == "notResponding" ? .notResponding : .onQueue
+    }
+
+    /// Applies the case system's presence. The name that the agent already has changes nothing, which ends any echo.
+    func set(_ name: String) async throws -> MappedPresence {
+        guard let target = link.system.status(named: name) else {
+            throw Problem.invalid("/presence", "\"\(name)\" is not in the case system's presence map")
+        }
+        let missing = Problem.invalid(
+            "/agent", "is mapped to \"\(agent)\", which is no longer an agent of the division")
+        guard try await status() != nil, let current = try await refresh()?.reported else { throw missing }
+        if current.presence == name { return current }
+        guard target != .notResponding else { throw Problem.invalid("/presence", "\"\(name)\" is set only by Tandem") }
+        try await refresh { record, _ in record.expect(name, now: services.now) }
+        try await change(to: target)
+        guard let changed = try await refresh()?.reported else { throw missing }
+        return changed
+    }
+
+    /// Makes the job take the agent off queue, which withdraws offers without counting them as unanswered.
+    func pause() async throws {
+        try await refresh { record, status in
+            if status == .onQueue || status == .notResponding { record.requestPause(now: services.now) }
+        }
+    }
+
+    /// Refreshes the presence, and starts or ends a pause. Returns when the pause may end.
+    func run() async throws -> Date? {
+        guard let record = try await refresh(), let pause = record.pause else { return nil }
+        if pause == .requested {
+            let status = record.reported?.status
+            if status == .onQueue || status == .notResponding { try await change(to: .available) }
+            try await refresh { record, _ in if record.pause == .requested { record.pause = .active } }
+            return nil
+        }
+        if let time = record.resumeAt, time > services.now { return time }
+        // The callback about the pause is the probe. Its delivery schedules this job again.
+        guard try await !CallbackOutbox(link: link).hasPending(about: Self.subjectPrefix + agent) else { return nil }
+        try await change(to: .onQueue)
+        try await refresh()
+        return nil
+    }
+
+    static func pausedAgents(of link: SystemLink) -> SQL {
+        "SELECT FROM case_agents WHERE system = \(link.id) AND record->>'pause' IS NOT NULL"
+    }
+
+    static func resolveAlert(_ link: SystemLink, in transaction: Transaction) async throws {
+        // Without the lock, the last two agents to resume could each see the other as paused.
+        try await transaction.lock("pauses of \(link.id)")
+        try await link.resolveAlert(alertCause, unless: pausedAgents(of: link), in: transaction)
+    }
+
+    private func change(to status: AgentStatus) async throws {
+        try await link.client(agent, .agent)
+            .setPresence(of: agent, to: status == .onQueue ? "available" : status.rawValue, onQueue: status == .onQueue)
+    }
+
+    /// Reads the cluster, edits the record and reports any change. Returns nil if the agent is not mapped.
+    @discardableResult
+    private func refresh(
+        _ edit: (inout PresenceRecord, AgentStatus) -> Void = { _, _ in }
+    ) async throws -> PresenceRecord? {
+        let identity: SQL = "system = \(link.id) AND agent = \(agent)"
+        for _ in 0..<SystemLink.refreshAttempts {
+            let rows = try await services.database.query("SELECT * FROM case_agents WHERE \(sql: identity)")
+            guard let row = rows.first else { return nil }
+            let (old, revision): (PresenceRecord, Int) = (try row.json("record"), try row.get("revision"))
+            let status = try await status() ?? .offline
+            var new = old
+            edit(&new, status)
+            let needsCallback = new.observe(status, of: agent, link.system, now: services.now)
+            if new == old { return old }
+            let isStored = try await services.database.transaction { transaction in
+                let changed = try await transaction.query(
+                    """
+                    UPDATE case_agents SET record = \(try new.json().encodedText), revision = revision + 1
+                    WHERE \(sql: identity) AND revision = \(revision) RETURNING agent
+                    """)
+                if !changed.isEmpty { try await announce(new, after: old, needsCallback, in: transaction) }
+                return !changed.isEmpty
+            }
+            if isStored { return new }
+        }
+        throw SystemLink.contended
+    }
+
+    private func announce(
+        _ new: PresenceRecord, after old: PresenceRecord, _ needsCallback: Bool, in transaction: Transaction
+    ) async throws {
+        if new.pause != nil, new.pause != old.pause {
+            try await link.raiseAlert(
+                Self.alertCause, "cannot receive assignments",
+                "The work is back in its queue. The affected agents are off queue until the case system responds again.",
+                in: transaction)
+        }
+        if new.pause == nil, old.pause != nil { try await Self.resolveAlert(link, in: transaction) }
+        if needsCallback, let presence = try new.reported?.json() {
+            try await CallbackOutbox(link: link).add(
+                [.init(type: "presence", data: ["presence": presence])], about: Self.subjectPrefix + agent,
+                in: transaction)
+        }
+        try await SystemJob.presence.schedule(["\(link.id)/\(agent)"], services, in: transaction)
+    }
+}

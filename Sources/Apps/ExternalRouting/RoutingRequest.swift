@@ -1,0 +1,125 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+enum RequestKind: String, Choice {
+    case chat, `case`, voice
+}
+
+enum RequestState: String, Choice {
+    case requested, queued, alerting, accepted, held, parked, closed, cancelled, expired, failed
+
+    static let open = [requested, queued, alerting, accepted, held, parked].map(\.rawValue)
+
+    var isOpen: Bool { Self.open.contains(rawValue) }
+}
+
+/// A request as the case system sees it.
+struct RoutingRequest: APIModel, Equatable {
+    static let rules: [String: FieldRule] = [
+        "version": FieldRule(note: "Rises with each change. Ignore a state whose version is below one that you have."),
+        "queue": FieldRule(note: "The case system's name. Absent in a queue that is not mapped."),
+        "agent": FieldRule(note: "The case system's name of the agent who is alerted, has it, or closed it."),
+        "assignment": FieldRule(note: "Identifies this offer to this agent."),
+        "priority": FieldRule(RequestInput.priority),
+        "position": FieldRule(note: "The position in the queue. Not in lists or callbacks."),
+        "attributes": FieldRule(note: "The attached data, as text. Not in lists or callbacks."),
+    ]
+
+    let externalId: String
+    let kind: RequestKind
+    let createdAt: Date
+    var state = RequestState.requested
+    var version = 0
+    var queue: String?
+    var tandemQueue: String
+    var priority = 0
+    var skills: [String] = []
+    var conversation: String?
+    var agent: String?
+    var tandemAgent: String?
+    var assignment: String?
+    var alertUntil: Date?
+    var acceptedAt: Date?
+    var expiresAt: Date?
+    var endedAt: Date?
+    var endReason: String?
+    var position: Int?
+    var attributes: [String: String]?
+
+    var subject: String { "request/\(externalId)" }
+    var conversationPath: String { "conversations/\(conversation ?? "")" }
+    var workPath: String { kind == .case ? "workitems/\(conversation ?? "")" : conversationPath }
+    /// The assignment that rings at a user of the case system.
+    var ringing: String? { state == .alerting && agent != nil ? assignment : nil }
+
+    /// Adopts the state of the cluster's conversation.
+    mutating func observe(_ live: JSONValue, _ system: CaseSystem) {
+        let segments = live.ownerSegments
+        tandemQueue = live["queue"]?.text ?? tandemQueue
+        queue = system.name(ofQueue: tandemQueue, preferring: queue)
+        priority = Int(live["priority"]?.integer ?? 0)
+        skills = (live["skills"]?.list ?? []).compactMap { $0["skill"]?.text }
+        acceptedAt = acceptedAt ?? segments.compactMap { $0.date("connectedAt") }.first
+        if acceptedAt != nil { expiresAt = nil }
+        (endedAt, endReason) = (live.date("endedAt"), live["endReason"]?.text)
+        state =
+            switch live["state"]?.text {
+            case "alerting": .alerting
+            case "connected", "dialing": .accepted
+            case "held": .held
+            case "parked": .parked
+            case "ended": finalState
+            default: .queued
+            }
+        let current: JSONValue? =
+            switch state {
+            case .alerting: segments.last { $0["state"] == "alerting" }
+            case .accepted, .held, .parked, .closed: segments.last { $0["connectedAt"] != nil }
+            default: nil
+            }
+        if state != .alerting || assignment != current?["id"]?.text { alertUntil = nil }
+        assignment = current?["id"]?.text
+        tandemAgent = live["owner"]?.text ?? current?["agent"]?.text
+        agent = system.name(ofAgent: tandemAgent)
+    }
+
+    mutating func fail(_ reason: String, at now: Date) {
+        (state, endReason, endedAt) = (.failed, reason, now)
+        (agent, tandemAgent, assignment, alertUntil) = (nil, nil, nil, nil)
+    }
+
+    private var finalState: RequestState {
+        if endReason == "expired" { return .expired }
+        // One second allows for the difference between the clocks of the applications and the cluster.
+        if endReason == "abandoned", let expiresAt, let endedAt, endedAt + 1 >= expiresAt { return .expired }
+        return endReason == "completed" || endReason == "transferredOut" ? .closed : .cancelled
+    }
+
+    /// Returns the callbacks that lead from `old` to this state.
+    func callbacks(since old: RoutingRequest, _ live: JSONValue) throws -> [CallbackOutbox.Message] {
+        let data: JSONValue = ["request": try json()]
+        var messages: [CallbackOutbox.Message] = []
+        if let ended = old.ringing, ended != assignment {
+            let segment = live.ownerSegments.first { $0["id"]?.text == ended }
+            let reasons = ["declined": "rejected", "unanswered": "unanswered"]
+            let reason = reasons[segment?["state"]?.text ?? ""] ?? (state.isOpen ? "requeued" : state.rawValue)
+            let details: JSONValue = [
+                "assignment": .text(ended), "agent": .text(old.agent ?? ""), "reason": .text(reason),
+            ]
+            messages.append(.init(type: "withdrawn", data: data.setting("withdrawn", to: details)))
+        }
+        if let ringing, ringing != old.ringing {
+            messages.append(.init(type: "assigned", data: data, assignment: ringing))
+        }
+        return messages.isEmpty ? [.init(type: "updated", data: data)] : messages
+    }
+}
+
+extension JSONValue {
+    /// A conversation's segments without consults and supervision, oldest first.
+    var ownerSegments: [JSONValue] { (self["segments"]?.list ?? []).filter { $0["role"] == "owner" } }
+
+    func date(_ name: String) -> Date? { self[name]?.text.flatMap { try? TandemJSON.date(from: $0) } }
+}

@@ -1,0 +1,46 @@
+import AppCore
+import Database
+import Foundation
+
+/// The background work of a case system. A job's key is `<system>/<request number, agent or lane>`.
+enum SystemJob: String, CaseIterable {
+    case request = "caseSystems.request"
+    case presence = "caseSystems.presence"
+    case deliver = "caseSystems.deliver"
+
+    private static let slots = 32
+    /// The pause while the cluster or the database fails. The usual back-off would outlast the outage by up to an hour.
+    private static let outagePause: TimeInterval = 5
+
+    func schedule(
+        _ keys: [String], after delay: TimeInterval = 0, _ services: Services, in transaction: any SQLExecutor
+    ) async throws {
+        // Sorted, so that concurrent transactions cannot deadlock.
+        for key in keys.sorted() {
+            try await services.jobs.schedule(rawValue, key: key, at: services.now + delay, in: transaction)
+        }
+        guard delay == 0, !keys.isEmpty else { return }
+        try await services.hub.publish(JobKind.dueSignal(rawValue), onCommitOf: transaction)
+    }
+
+    func kind(_ store: ConfigurationStore<CaseSystem>, _ services: Services) -> JobKind {
+        JobKind(rawValue, .atLeastOnce(attempts: 100), ownSlots: Self.slots, isInteractive: true) { job in
+            let key = job.key.split(separator: "/").map(String.init)
+            do {
+                guard key.count == 2, let link = try await SystemLink(key[0], store, services) else { return .done }
+                return try await run(key[1], link).map { .again(at: $0) } ?? .done
+            } catch  where Problem(error).status > 500 {
+                return .again(at: services.now + Self.outagePause)
+            }
+        }
+    }
+
+    /// Returns the time of the next run, if one is needed.
+    private func run(_ key: String, _ link: SystemLink) async throws -> Date? {
+        switch self {
+        case .request: try await RequestTracker(link: link, number: key).run()
+        case .presence: try await PresenceTracker(link: link, agent: key).run()
+        case .deliver: try await CallbackOutbox(link: link).drain(lane: key)
+        }
+    }
+}
