@@ -46,23 +46,16 @@ struct Audit: AsyncParsableCommand {
 
     func run() async throws {
         let request = ClusterRequest(options: options, failure: "The audit could not be read", root: "audit")
-        var entries: [JSONValue] = []
-        var cursor: String?
-        repeat {
-            let parameters: KeyValuePairs<String, String?> = [
+        let (entries, hasMore) = try await request.list(
+            query: [
                 "changes": changes.rawValue, "who": who, "kind": kind, "id": id, "division": division, "from": from,
-                "to": to, "limit": "\(min(500, limit - entries.count))", "cursor": cursor,
-            ]
-            let query = parameters.compactMap { name, value in value.map { "\(name)=\(ApplyRun.escaped($0))" } }
-            let page = try await request.send("GET", "?" + query.joined(separator: "&"))
-            entries += page["items"]?.items ?? []
-            cursor = page["nextCursor"]?.text
-        } while cursor != nil && entries.count < limit
+                "to": to,
+            ], limit: limit)
         switch output.output {
         case .json: Console.say(String(decoding: try JSONValue.array(entries).json(pretty: true), as: UTF8.self))
         case .table: Self.show(entries)
         }
-        if cursor != nil { Console.complain("There may be older changes: raise --limit, or use --to.") }
+        if hasMore { Console.complain("There may be older changes: raise --limit, or use --to.") }
     }
 
     private static func show(_ entries: [JSONValue]) {

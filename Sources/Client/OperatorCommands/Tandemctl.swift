@@ -17,7 +17,7 @@ public struct Tandemctl: AsyncParsableCommand {
             Get.self, Export.self, Delete.self, Import.self, Kinds.self, Context.self,
             Status.self, Watch.self, Doctor.self, Cluster.self, Shards.self, NodeCommands.self, Operations.self,
             JoinTokens.self, VersionFloor.self, Apply.self, Audit.self, Conversation.self, Journey.self, Backup.self,
-            WhatIf.self, Certificates.self, Log.self, Init.self, Dev.self, Version.self,
+            WorkItems.self, WhatIf.self, Certificates.self, Log.self, Init.self, Dev.self, Version.self,
         ])
 
     public init() {}

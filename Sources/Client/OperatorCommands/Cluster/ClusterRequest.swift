@@ -30,4 +30,20 @@ struct ClusterRequest {
         }
         return answer
     }
+
+    /// Reads the pages of a list, up to `limit` items.
+    func list(
+        _ path: String = "", query: KeyValuePairs<String, String?> = [:], limit: Int
+    ) async throws -> (items: [JSONValue], hasMore: Bool) {
+        let filters = query.compactMap { name, value in value.map { "&\(name)=\(ApplyRun.escaped($0))" } }.joined()
+        var items: [JSONValue] = []
+        var cursor: String?
+        repeat {
+            let after = cursor.map { "&cursor=\(ApplyRun.escaped($0))" } ?? ""
+            let page = try await send("GET", "\(path)?limit=\(min(500, limit - items.count))\(filters)\(after)")
+            items += page["items"]?.items ?? []
+            cursor = page["nextCursor"]?.text
+        } while cursor != nil && items.count < limit
+        return (items, cursor != nil)
+    }
 }
