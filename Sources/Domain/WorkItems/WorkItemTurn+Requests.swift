@@ -25,7 +25,7 @@ extension WorkItemTurn {
             inner.log(.attributesSet(attributes))
         }
         if let details = change.details { item.details = details }
-        reroute(ConversationChange(priority: change.priority, skills: change.skills))
+        reroute(ConversationChange(priority: change.priority, skills: change.skills, ageOffset: change.ageOffset))
     }
 
     private mutating func reroute(_ change: ConversationChange) {

@@ -53,7 +53,8 @@ class Work:
         return self.source.get(f"/workitems/{item}")
 
     def history(self, item: str) -> list[Json]:
-        return list(self.source.get(f"/workitems/{item}/history")["items"])
+        """Returns the last 100 entries, oldest first."""
+        return list(reversed(self.source.get(f"/workitems/{item}/history", limit=100)["items"]))
 
     def listed(self, **query: str) -> list[Json]:
         """Returns the first 500 items of the division's task list."""

@@ -10,7 +10,9 @@ extension WorkItems {
         @OptionGroup var output: OutputOptions
         @OptionGroup var options: ServerOptions
 
-        func perform(_ action: String, _ texts: [String: String?] = [:], _ values: [String: JSONValue?] = [:])
+        func perform(
+            _ action: String, _ texts: [String: String?] = [:], _ values: [String: JSONValue?] = [:]
+        )
             async throws
         {
             var input = values.compactMapValues(\.self)
@@ -19,7 +21,8 @@ extension WorkItems {
             var results: [JSONValue] = []
             for start in stride(from: 0, to: ids.count, by: Self.idsPerRequest) {
                 let part = ids[start...].prefix(Self.idsPerRequest).map(JSONValue.string)
-                let failure = start == 0 ? "No work item was changed" : "The items from \(ids[start]) on were not changed"
+                let failure =
+                    start == 0 ? "No work item was changed" : "The items from \(ids[start]) on were not changed"
                 let body = JSONValue.object(["ids": .array(part), "action": .string(action), "input": .object(input)])
                 let request = ClusterRequest(options: options, failure: failure, root: "workitems")
                 results += try await request.send("POST", "/bulk", body)["items"]?.items ?? []

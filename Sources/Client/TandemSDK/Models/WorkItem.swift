@@ -110,7 +110,7 @@ public enum WorkItemAction: Sendable {
 public struct WorkItemResult: Decodable, Sendable {
     /// The item's position in the batch, from 1.
     public let line: Int
-    /// 201 if it was created, 200 if its tag was known, 204 if it passed a dry run, or the status of an error.
+    /// 201 if it was created, 200 if its tag was known or it passed a dry run, or the status of an error.
     public let status: Int
     public let item: WorkItem?
     public let detail: String?

@@ -53,7 +53,7 @@ extension TandemSystem {
     ) async throws -> [(place: ArchivePlace, entry: WorkItemHistoryEntry)] {
         guard let created = try await workItem(id).view()?.conversation.created else { return [] }
         // Older entries belong to a deleted item that had the same external tag.
-        let entries = try await node.archived(limit, of: id.entity, before: place)
+        let entries = try await node.archivedByLeader(limit, of: id.entity, before: place)
         return try entries.filter { $0.place.time >= created.microseconds }.map {
             ($0.place, try WorkItemHistoryEntry(decoding: $0.content))
         }

@@ -6,6 +6,7 @@ public struct NameForm: Sendable {
     private static let digits = 26
 
     public static let conversation = NameForm(prefix: "c-")
+    public static let workItem = NameForm(prefix: "w-")
     public static let customer = NameForm(prefix: "p-")
     public static let thread = NameForm(prefix: "t-")
     static let reason = NameForm(prefix: "r-")

@@ -83,6 +83,8 @@ extension WorkItemChange {
         if let value = self.priority { writer.write(value) }
         writer.write(self.skills != nil)
         if let value = self.skills { writer.write(value) }
+        writer.write(self.ageOffset != nil)
+        if let value = self.ageOffset { writer.write(value.microseconds) }
         writer.write(self.isPaused != nil)
         if let value = self.isPaused { writer.write(value) }
         writer.write(self.plan)
@@ -103,6 +105,7 @@ extension WorkItemChange {
         self.status = try reader.readOptional()
         self.priority = (try reader.readFlag() ? try reader.read(Int32.self) : nil)
         self.skills = (try reader.readFlag() ? try reader.readList(limit: RoutingRequest.skillLimit) : nil)
+        self.ageOffset = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
         self.isPaused = (try reader.readFlag() ? try reader.readFlag() : nil)
         self.plan = try reader.readOptional()
         self.place = try reader.readOptional()

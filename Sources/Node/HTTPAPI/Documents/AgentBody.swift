@@ -61,6 +61,7 @@ enum AgentBody {
         for slot in view.slots {
             guard case .reserved(let work, let since) = slot.state else { continue }
             let conversation = work.ticket.conversation.key
+            let item = work.media == .workitem ? await context.workItem(work.ticket.conversation) : nil
             var customer: JSONValue?
             if let id = work.customer {
                 customer = await context.read(id, for: conversation, in: work.queue, hasWaited: work.isDegraded)
@@ -73,7 +74,7 @@ enum AgentBody {
                         "queue": .text(work.queue.key), "mediaType": .text(work.media.description),
                         "role": .text(work.role.rawValue), "alertUntil": .time(since + work.alert),
                         "customer": customer, "agentMessage": work.agentMessage.map { .text($0) },
-                        "degraded": work.isDegraded ? true : nil,
+                        "degraded": work.isDegraded ? true : nil, "workItem": item,
                     ])
                 ))
         }

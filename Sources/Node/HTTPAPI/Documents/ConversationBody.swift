@@ -11,7 +11,7 @@ struct ConversationBody {
     let live: QueuedTicketView?
     /// Its interactions in a second medium, where they have been read.
     var added: [ConversationBody] = []
-    private let centre: CentreState
+    let centre: CentreState
 
     init(_ view: ConversationView, live: QueuedTicketView? = nil, _ services: APIServices) {
         self.view = view

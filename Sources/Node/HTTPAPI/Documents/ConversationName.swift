@@ -17,6 +17,6 @@ enum ConversationName {
 
     /// Nil when no conversation can have this id: nobody is asked then.
     static func id(_ text: String) -> ConversationID? {
-        NameForm.conversation.fits(text) ? ConversationID(text) : nil
+        NameForm.conversation.fits(text) || NameForm.workItem.fits(text) ? ConversationID(text) : nil
     }
 }

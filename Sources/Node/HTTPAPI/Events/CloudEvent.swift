@@ -18,10 +18,12 @@ enum CloudEvent {
         "\(shard)-\(epoch)-\(index)-\(number)"
     }
 
-    /// - Parameter customer: replaces the bare id in the field `customer`.
-    static func body(_ notice: Notice, id: String, cluster: String, customer: JSONValue? = nil) -> JSONValue {
-        let data = JSONValue.object(
-            notice.fields.map { .init($0.name, $0.name == "customer" ? customer ?? value($0.value) : value($0.value)) })
+    /// - Parameter context: further fields, which replace those of the same name.
+    static func body(_ notice: Notice, id: String, cluster: String, context: JSONValue? = nil) -> JSONValue {
+        let own = notice.fields.compactMap {
+            context?[$0.name] == nil ? JSONValue.Member($0.name, value($0.value)) : nil
+        }
+        let data = JSONValue.object(own + (context?.members ?? []))
         return envelope(
             id: id, cluster: cluster, name: notice.name, subject: notice.entity, time: notice.time,
             division: notice.division, data: data)

@@ -18,7 +18,8 @@ enum EventCatalogue {
         ("agent.status", "presence onQueue routingStatus busy", "The presence, the routing status or `busy` changed."),
         ("agent.presence", "presence onQueue", "The agent changed presence, or went on or off queue."),
         (
-            "offer.alerting", "offerId conversation queue mediaType alertUntil role? customer? agentMessage? degraded?",
+            "offer.alerting",
+            "offerId conversation queue mediaType alertUntil role? customer? agentMessage? degraded? workItem?",
             "An offer rings."
         ),
         ("offer.ended", "offerId outcome", "The offer was accepted, declined, unanswered or withdrawn."),
@@ -124,6 +125,7 @@ enum EventCatalogue {
         case "changed", "skills", "skillTerms", "customers": .list(.anyText)
         case "alertUntil": .time
         case "customer": .anything
+        case "workItem": .offeredWorkItem
         case "routingStatus": .routingStatus
         case "kind": .choice(AuditedChangeBody.configurationKinds)
         case "action": .choice(["created", "updated", "deleted"])

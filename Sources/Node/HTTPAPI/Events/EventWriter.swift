@@ -55,8 +55,8 @@ struct EventWriter {
             let name =
                 offer.map(Self.alertID)
                 ?? CloudEvent.id(shard: batch.shard, epoch: batch.epoch, index: batch.index, number: number)
-            let context = contexts.isEmpty ? nil : notice.text("offerId").flatMap { contexts[$0] }
-            write(notice.name, CloudEvent.body(notice, id: name, cluster: cluster, customer: context), into: &buffer)
+            let context = offer.flatMap { contexts[$0] }
+            write(notice.name, CloudEvent.body(notice, id: name, cluster: cluster, context: context), into: &buffer)
         }
         return buffer
     }

@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Who the customer of an offer is, for the agent's screen: with the offer, so that nobody has to ask again.
+/// Reads the customer and the work item that an offer carries, so that the agent's screen needs no further request.
 struct OfferContext {
     /// All offers that are told together do not wait longer for it (routing-semantics 11).
     private static let patience = Span.seconds(2)
@@ -41,14 +41,27 @@ struct OfferContext {
         return isDegraded ? .object((context.members ?? []) + [.init("degraded", true)]) : context
     }
 
-    /// What is to go with the rings of a batch, by offer.
+    /// Returns the name and case data of a work item, or nil if they cannot be read in time.
+    func workItem(_ id: ConversationID) async -> JSONValue? {
+        try? await services.system.call(until: end) {
+            try await WorkItemBody.read(id, withTicket: false, services)?.offered
+        }
+    }
+
+    /// Returns the fields to add to each `offer.alerting` event of a batch, by offer.
     func read(_ batch: EventBatch, for agent: EntityID) async -> [String: JSONValue] {
         var contexts: [String: JSONValue] = [:]
         for notice in batch.notices where notice.entity == agent && notice.name == "offer.alerting" {
-            guard let offer = notice.text("offerId"), let customer = notice.text("customer") else { continue }
-            contexts[offer] = await read(
-                CustomerID(customer), for: notice.text("conversation") ?? "", in: QueueID(notice.text("queue") ?? ""),
-                hasWaited: notice["degraded"] != nil)
+            guard let offer = notice.text("offerId"), let conversation = notice.text("conversation") else { continue }
+            let isItem = notice.text("mediaType") == MediaType.workitem.description
+            let item = isItem ? await workItem(ConversationID(conversation)) : nil
+            var customer: JSONValue?
+            if let id = notice.text("customer") {
+                customer = await read(
+                    CustomerID(id), for: conversation, in: QueueID(notice.text("queue") ?? ""),
+                    hasWaited: notice["degraded"] != nil)
+            }
+            contexts[offer] = .fields(["customer": customer, "workItem": item])
         }
         return contexts
     }

@@ -7,6 +7,9 @@ import Routing
 extension ConversationRoutes {
     /// What rings at somebody else goes on ringing, unless it is given away by force; the agent is waited for once that is over.
     static func assign(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if let item = try await TypedItemActions(request, services) {
+            return await item.answer(try await item.perform(.assign), asConversation: true)
+        }
         let text = request.parameter("id")
         let view = try await body(text, request, services).view
         guard !view.work.isLeased else { throw Problem.inSelfService }

@@ -40,7 +40,10 @@ extension ConversationRoutes {
                 roles: [.admin, .supervisor, .agent], query: [interaction], body: .empty,
                 answers: [.init(status: 200, note: "As it is now.", schema: .conversation)]
             ) { request, services in
-                try await onInteraction(request, services) {
+                if let item = try await TypedItemActions(request, services) {
+                    return await item.answer(try await item.handle(change), asConversation: true)
+                }
+                return try await onInteraction(request, services) {
                     try await ask($0, services, seen: $1) { try await $0.handle(change, by: $1) }
                 }
             }
@@ -50,6 +53,9 @@ extension ConversationRoutes {
 
     /// Of a callback also its number and its time, which the schema keeps from other conversations.
     static func change(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if let item = try await TypedItemActions(request, services) {
+            return await item.answer(try await item.changeConversation(), asConversation: true)
+        }
         let text = request.parameter("id")
         let before = try await body(text, request, services).view
         var asked = RoutingRequestBody(request.body, try await configuration(for: request.body, services))

@@ -97,6 +97,9 @@ enum ConversationRoutes {
     }
 
     private static func end(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if let item = try await TypedItemActions(request, services) {
+            return await item.answer(try await item.end(as: nil), asConversation: true)
+        }
         let agent = request.principal.isOnlyAgent ? request.principal.agent : nil
         return try await onInteraction(request, services) {
             try await finish($0, services, by: agent, seen: $1) { try await $0.end(by: agent) }

@@ -28,17 +28,20 @@ enum WorkItemListRoute {
     ]
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let (query, queues) = (request.query, WorkItemRoutes.queues(request.principal, services))
+        let access = WorkItemAccess(request.principal, services.follower.current)
+        let (query, queues) = (request.query, access.agent == nil ? nil : access.queues)
         var terms = IndexQuery(.workItem)
         if query["includeTerminated"] != "true" { terms.require(.open) }
         if let assignee = query["assignee"] { terms.require(.agent(AgentID(assignee))) }
         if let tag = query["externalTag"] { terms.require(.externalID(tag)) }
-        return try await ConversationListRoute.page(request, services, matching: terms, shown: WorkItemRoutes.show) {
+        return try await ConversationListRoute.page(
+            request, services, matching: terms, shown: { WorkItemBody(item: $0).body }
+        ) {
             view in
             guard view.work.media == .workitem, view.ended == nil || query["includeTerminated"] == "true" else {
                 return false
             }
-            if let queues, !(WorkItemRoutes.isTakeable(view) && queues.contains(view.work.queue)) {
+            if let queues, !(view.owner == nil && view.ended == nil && queues.contains(view.work.queue)) {
                 let isOwn = view.segments.contains { $0.connected != nil && $0.agent == request.principal.agent }
                 guard isOwn else { return false }
             }

@@ -96,16 +96,7 @@ extension Schema {
             .optional("ownerWaitHours", .number(0...168, step: nil), standard: 168, "Then anybody of the queue calls."),
         ] + newInteraction)
 
-    static let newWorkItem = Schema.object(
-        "WorkItemInput",
-        [
-            .required("name", .text(1...500)),
-            .optional(
-                "externalTag", .text(1...255), "Names it for its source: a second one is answered with the first."),
-            .later("worktype"), .later("workbin"), .later("status"), .later("dueDate"), .later("expirationDate"),
-        ] + newInteraction.filter { !["customer", "externalId"].contains($0.name) })
-
-    private static let newInteraction: [Field] = [
+    static let newInteraction: [Field] = [
         .optional("queue", .identifier, "This, or a service line."),
         .optional(
             "serviceLine", .identifier,

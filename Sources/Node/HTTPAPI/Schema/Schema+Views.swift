@@ -64,6 +64,7 @@ extension Schema {
             .required("offerId", anyText), .required("conversation", anyText), .required("queue", anyText),
             .required("mediaType", anyText), .required("role", choice(of: SegmentRole.self)),
             .required("alertUntil", .time), .optional("customer", offerContext),
+            .optional("workItem", offeredWorkItem, "Absent if the item could not be read within two seconds."),
             .optional("agentMessage", .text(0...500), "What the customer's treatment says to the agent."),
             .optional("degraded", .flag, "The customer lookup or a decision table failed, so defaults applied."),
             tableDecisions,
@@ -291,7 +292,7 @@ extension Schema {
         ])
 
     /// One line of a batch's answer.
-    private static func result(_ name: String, _ item: [Schema.Field] = []) -> Schema {
+    static func result(_ name: String, _ item: [Schema.Field] = []) -> Schema {
         .object(
             name,
             [.required("line", count, "From 1."), .required("status", .integer(200...599))] + item + [
@@ -307,20 +308,6 @@ extension Schema {
         [
             .required("match", .choice(["one", "none", "several"])), .optional("customer", customerView),
         ])
-
-    package static let workItem = Schema.object(
-        "WorkItem",
-        [
-            .required("id", anyText), .required("name", anyText), .required("division", anyText),
-            .required("createdAt", .time), .optional("endedAt", .time), .optional("endReason", anyText),
-            .required("routingState", .choice(WorkItemBody.states)), .optional("assignee", anyText, "Who has it."),
-            .required("queue", anyText), .required("priority", .integer(Int64.min...Int64.max)),
-            .required("skills", .list(.anything)), .required("attributes", .anything),
-            .optional("externalTag", anyText),
-            .required("segments", .list(segment)),
-        ])
-
-    package static let batchResult = result("WorkItemResult", [.optional("item", workItem)])
 
     package static let waiting = Schema.object(
         "WaitingList",

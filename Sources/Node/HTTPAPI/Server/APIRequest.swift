@@ -12,7 +12,7 @@ struct APIRequest: Sendable {
     /// The values of the template's names, decoded.
     var parameters: [String: String]
     let query: [String: String]
-    let principal: Principal
+    var principal: Principal
     var body: JSONValue
     var bodyHash: UInt64
     var idempotencyKey: String?

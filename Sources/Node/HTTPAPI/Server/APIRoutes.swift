@@ -24,7 +24,7 @@ package enum APIRoutes {
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],
             WorkItemListRoute.routes,
-            WorkItemRoutes.routes + [WorkItemRoutes.batch],
+            WorkItemRoutes.routes,
             ApplyRoutes.routes.map(\.offLoop),
             EventRoutes.routes, [StreamTicket.route, FeedRoute.route],
             ClusterRoutes.routes, [WhoAmIRoute.route],

@@ -26,6 +26,9 @@ enum InterventionRoutes {
         "POST /workitems/{id}/requeue": "workitem.requeue",
         "POST /workitems/{id}/complete": "workitem.complete",
         "POST /workitems/{id}/cancel": "workitem.cancel",
+        "POST /workitems/{id}/move": "workitem.move",
+        "POST /workitems/{id}/pause": "workitem.pause",
+        "POST /workitems/{id}/resume": "workitem.resume",
         "POST /conversations/{id}/consult": "conversation.consult",
         "POST /conversations/{id}/consult/complete": "conversation.completeConsult",
         "PATCH /callbacks/{id}": "callback.change",
@@ -77,6 +80,10 @@ enum InterventionRoutes {
         if request.principal.roles.isDisjoint(with: [.admin, .supervisor]) {
             if hasReason { throw .invalid("/reason", "is taken from supervisors and admins only") }
             return false
+        }
+        // Without a worktype there is no SLA clock, and a pause is an ordinary hold.
+        if deed == "workitem.pause" || deed == "workitem.resume" {
+            return hasReason || ConversationID(request.parameter("id")).isTypedWorkItem
         }
         // A supervisor's own break is no intervention.
         return hasReason || deed != presence || request.parameter("id") != request.principal.subject

@@ -1,20 +1,24 @@
 internal import JSONDocuments
 import Primitives
 
-/// Many documents in one request: a line of JSON for each, and a line of the answer.
+/// Handles an NDJSON request: one document in each line, and one result for each in the response.
 struct LineBatch: Sendable {
-    private static let limit = 1_000
-    /// So many are carried out at a time.
-    private static let width = 16
+    typealias Outcome = (status: Int, item: JSONValue?)
 
-    /// What a line is called.
+    static let standardWidth = 16
+    private static let limit = 1_000
+
+    /// Names the content of a line in errors, as "a work item".
     let thing: String
     let schema: Schema
-    /// Carries out what one line says; its status, and the item that it made, if that is to be shown.
-    let carryOut: @Sendable (APIRequest) async throws -> (status: Int, item: JSONValue?)
+    /// The number of lines in flight.
+    var width = standardWidth
+    /// The field of a result that holds the outcome's item.
+    var resultField = "item"
+    let carryOut: @Sendable (APIRequest) async throws -> Outcome
 
-    /// The lines that say something, with their numbers from 1: blank ones are passed over, and counted.
-    /// - Throws: a problem where there is none, or too many.
+    /// Returns the lines that are not blank, with their numbers from 1.
+    /// - Throws: a problem if there is none, or there are too many.
     func lines(of request: APIRequest) throws(Problem) -> [(number: Int, text: String)] {
         let lines = (request.body.list ?? []).enumerated().compactMap { place, line in
             line.text.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : (number: place + 1, text: $0) }
@@ -27,54 +31,61 @@ struct LineBatch: Sendable {
     }
 
     func answer(_ lines: [(number: Int, text: String)], _ request: APIRequest) async -> APIAnswer {
-        var results: [JSONValue] = []
-        var isAway = false
-        for start in stride(from: 0, to: lines.count, by: Self.width) {
-            let part = lines[start..<min(start + Self.width, lines.count)]
-            if isAway {
-                results += part.map {
-                    Self.failure(.notExecuted("The lines before it could not be carried out"), at: $0.number)
-                }
-                continue
-            }
-            let done = await withTaskGroup(of: (Int, JSONValue).self) { group in
-                for line in part {
-                    group.addTask { (line.number, await carryOut(line.text, at: line.number, request)) }
-                }
-                return await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
-            }
-            isAway = done.allSatisfy { $0["status"]?.integer ?? 0 > 500 }
-            results += done
+        let results = await Self.results(of: lines, width: width, field: resultField) {
+            .init("line", .integer(Int64($0.number)))
+        } perform: {
+            try await carryOut(self.request(for: $0.text, at: $0.number, request))
         }
         let text = results.map { String(decoding: $0.encoded, as: UTF8.self) + "\n" }.joined()
         return APIAnswer(text: text, type: Route.jsonLines)
     }
 
-    /// The request's key names each line with its number: a repetition finds what the first one has made.
-    private func carryOut(_ line: String, at number: Int, _ request: APIRequest) async -> JSONValue {
-        do {
-            let bytes = Array(line.utf8)
-            var one = request
-            do { one.body = try JSONParser.parse(bytes, firstLine: number) } catch {
-                throw Problem.malformedJSON("In this line \(error)")
+    /// Performs the elements in groups of `width`, and skips the rest if the cluster was unavailable for a whole group.
+    /// - Parameter label: returns the member that identifies an element in its result.
+    static func results<Element: Sendable>(
+        of elements: [Element], width: Int, field: String = "item", label: (Element) -> JSONValue.Member,
+        perform: @escaping @Sendable (Element) async throws -> Outcome
+    ) async -> [JSONValue] {
+        let skipped = failure(.notExecuted("The entries before it could not be carried out"))
+        var results = Array(repeating: skipped, count: elements.count)
+        for start in stride(from: 0, to: elements.count, by: width) {
+            let part = start..<min(start + width, elements.count)
+            await withTaskGroup(of: (Int, JSONValue).self) { group in
+                for index in part {
+                    group.addTask {
+                        do {
+                            let (status, item) = try await perform(elements[index])
+                            return (index, .fields(["status": .integer(Int64(status)), field: item]))
+                        } catch {
+                            return (index, failure(Problem(any: error)))
+                        }
+                    }
+                }
+                for await (index, result) in group { results[index] = result }
             }
-            let problems = schema.problems(of: one.body)
-            guard problems.isEmpty else { throw Problem.invalid(problems) }
-            one.bodyHash = StableHash.of(bytes)
-            one.idempotencyKey = request.idempotencyKey.map { "\($0) \(number)" }
-            let (status, item) = try await carryOut(one)
-            return .fields(["line": .integer(Int64(number)), "status": .integer(Int64(status)), "item": item])
-        } catch {
-            return Self.failure(Problem(any: error), at: number)
+            if results[part].allSatisfy({ $0["status"]?.integer ?? 0 > 500 }) { break }
         }
+        return zip(elements, results).map { .object([label($0)] + ($1.members ?? [])) }
     }
 
-    private static func failure(_ problem: Problem, at number: Int) -> JSONValue {
+    /// Derives the line's idempotency key from the request's key, so that a retry finds what the first attempt made.
+    private func request(for line: String, at number: Int, _ request: APIRequest) throws(Problem) -> APIRequest {
+        let bytes = Array(line.utf8)
+        var one = request
+        do { one.body = try JSONParser.parse(bytes, firstLine: number) } catch {
+            throw Problem.malformedJSON("In this line \(error)")
+        }
+        let problems = schema.problems(of: one.body)
+        guard problems.isEmpty else { throw Problem.invalid(problems) }
+        one.bodyHash = StableHash.of(bytes)
+        one.idempotencyKey = request.idempotencyKey.map { "\($0) \(number)" }
+        return one
+    }
+
+    private static func failure(_ problem: Problem) -> JSONValue {
         .fields([
-            "line": .integer(Int64(number)), "status": .integer(Int64(problem.status)),
-            "detail": .text(problem.detail),
-            "errors": problem.fields.isEmpty
-                ? nil : .list(problem.fields.map { ["pointer": .text($0.pointer), "detail": .text($0.detail)] }),
+            "status": .integer(Int64(problem.status)), "detail": .text(problem.detail),
+            "errors": problem.fields.isEmpty ? nil : .problems(problem.fields),
         ])
     }
 }

@@ -11,6 +11,7 @@ extension Problem {
         switch error {
         case let refusal as ConversationCreator.Refusal: self.init(refusal)
         case let refusal as Supervision.Refusal: self.init(refusal)
+        case let refusal as WorkItemEditor.Refusal: self.init(refusal)
         case let refusal as RuleRefusal: self.init(refusal)
         case let refusal as QueueRemoval.Refusal: self.init(refusal)
         case let refusal as QueueDrain.Refusal: self.init(refusal)

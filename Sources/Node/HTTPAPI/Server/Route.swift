@@ -53,6 +53,8 @@ struct Route: Sendable {
     var bodyLimit = APIResponder.bodyLimit
     /// Takes `If-Match` and `If-None-Match`, gives `ETag`.
     var isConditional = false
+    /// Takes an `Idempotency-Key` whatever its method.
+    var takesKey = false
     /// The `ETag` of a GET changes whenever its body does, so the route can respond with 304.
     var tagCoversBody = false
     /// The statuses of problems that do not follow from the route's shape.
@@ -63,7 +65,7 @@ struct Route: Sendable {
 
     var isPublic: Bool { roles.isEmpty }
     /// Every POST takes an `Idempotency-Key`.
-    var isKeyed: Bool { method == "POST" }
+    var isKeyed: Bool { method == "POST" || takesKey }
     /// HEAD goes where GET goes, but for streams.
     var takesHead: Bool { method == "GET" && !isEventStream }
     var isEventStream: Bool { answers.contains { $0.contentType == Self.eventStream } }
