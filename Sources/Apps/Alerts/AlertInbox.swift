@@ -21,6 +21,29 @@ package struct AlertInbox: Sendable {
         return added > 0
     }
 
+    /// Adds occurrences to the key's open alert and rewrites it for their total. After an acknowledgement, a new alert
+    /// counts from zero. Only one transaction at a time may count under a key.
+    package func count(
+        _ occurrences: Int, under key: String, in transaction: Transaction, alert: (_ total: Int) -> Alert
+    ) async throws {
+        let isCurrent: SQL = "key = \(key) AND resolved_at IS NULL"
+        // An acknowledged alert gives up the key. The row lock delays a concurrent acknowledgement.
+        let rows = try await transaction.query(
+            """
+            UPDATE alerts SET key = CASE WHEN acknowledged_at IS NULL THEN key ELSE key || '#' || id END
+            WHERE \(sql: isCurrent) RETURNING CASE WHEN acknowledged_at IS NULL THEN occurrences ELSE 0 END AS earlier
+            """)
+        let earlier: Int = try rows.first?.get("earlier") ?? 0
+        let alert = alert(earlier + occurrences)
+        if earlier == 0 { try await raise(alert, in: transaction) }
+        try await change(
+            """
+            UPDATE alerts SET occurrences = \(earlier + occurrences), title = \(alert.title), detail = \(alert.detail),
+                link = \(alert.link)
+            WHERE \(sql: isCurrent) RETURNING *
+            """, in: transaction)
+    }
+
     /// Records that the cause is over, after which the key can be raised again. An unknown key has no effect.
     package func resolve(_ key: String, in transaction: any SQLExecutor) async throws {
         try await change(

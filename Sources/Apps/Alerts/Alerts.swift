@@ -25,7 +25,8 @@ package enum Alerts: Feature {
         );
         CREATE UNIQUE INDEX alerts_unresolved ON alerts (key) WHERE resolved_at IS NULL;
         CREATE INDEX alerts_open ON alerts (id) WHERE resolved_at IS NULL AND acknowledged_at IS NULL;
-        """
+        """,
+        "ALTER TABLE alerts ADD COLUMN occurrences bigint NOT NULL DEFAULT 1",
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }

@@ -1,9 +1,10 @@
 import AppCore
 import Database
 
-/// Users' saved report views and dashboards.
+/// Users' saved report views, task views and dashboards.
 package enum Dashboards: Feature {
     package static let name = "dashboards"
+    package static let permissions: [Permission] = [.useTaskViews, .shareTaskViews]
     package static let migrations = [
         """
         CREATE TABLE saved_reports (
@@ -28,6 +29,6 @@ package enum Dashboards: Feature {
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        registry.routes += SavedRoutes<SavedView>().routes + SavedRoutes<Dashboard>().routes
+        registry.routes += SavedRoutes<SavedView>().routes + SavedRoutes<Dashboard>().routes + SavedRoutes<TaskView>().routes
     }
 }

@@ -2,14 +2,26 @@ import AppCore
 import JSONDocuments
 import Reporting
 
-/// A named set of report queries that belongs to one user.
+/// A named view or dashboard that belongs to one user.
 protocol SavedDocument: APIModel {
     /// The path of the list, and the kind in the table and in the audit.
     static var kind: String { get }
     static var singular: String { get }
+    static var rights: SavedRights { get }
 
     var sharedWith: [String] { get }
     var queries: [(pointer: String, query: ReportQuery)] { get }
+}
+
+extension SavedDocument {
+    static var rights: SavedRights { SavedRights(use: .readReports, readShared: .readAllReports, share: .readAllReports) }
+}
+
+/// The permissions for one kind of document.
+struct SavedRights {
+    let use: Permission
+    let readShared: Permission
+    let share: Permission
 }
 
 extension FieldRule {

@@ -28,7 +28,7 @@ struct SavedRoutes<Document: SavedDocument>: Sendable {
     private let documentsPerUser = 100
 
     var routes: [Route] {
-        let (path, name, access) = ("/\(Document.kind)/{id}", Document.singular, Access.permission(.readReports))
+        let (path, name, access) = ("/\(Document.kind)/{id}", Document.singular, Access.permission(Document.rights.use))
         return [
             Route(
                 .get, "/\(Document.kind)", "List your own and shared \(name)s", access: access, query: Route.paging,
@@ -41,7 +41,7 @@ struct SavedRoutes<Document: SavedDocument>: Sendable {
 
     private func visible(to user: Principal) -> SQL {
         """
-        SELECT * FROM saved_reports WHERE kind = \(Document.kind) AND (owner = \(user.id) OR (\(user.has(.readAllReports))
+        SELECT * FROM saved_reports WHERE kind = \(Document.kind) AND (owner = \(user.id) OR (\(user.has(Document.rights.readShared))
             AND shared_with <> '{}' AND (\(user.seesAllDivisions) OR shared_with && \(user.divisions + ["*"]))))
         """
     }
@@ -63,7 +63,7 @@ struct SavedRoutes<Document: SavedDocument>: Sendable {
     }
 
     @Sendable private func save(_ call: Call, _ user: Principal, _ document: Document) async throws -> Entry {
-        if !document.sharedWith.isEmpty { try user.require(.readAllReports) }
+        if !document.sharedWith.isEmpty { try user.require(Document.rights.share) }
         guard user.seesAllDivisions || document.sharedWith.allSatisfy(user.divisions.contains) else {
             throw Problem.forbidden("You can share only with your own divisions.")
         }

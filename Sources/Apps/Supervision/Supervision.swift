@@ -1,9 +1,9 @@
 import AppCore
 
-/// The wallboard, queue thresholds and the time that agents have been in their status.
+/// The wallboard, queue thresholds, alerts about work items, and the time that agents have been in their status.
 package enum Supervision: Feature {
     package static let name = "supervision"
-    package static let permissions: [Permission] = [.readLive, .manageThresholds, .receiveQueueAlerts]
+    package static let permissions: [Permission] = [.readLive, .manageThresholds, .receiveQueueAlerts, .receiveWorkAlerts]
     package static let transientTables = ["agent_status_times"]
     package static let migrations = [
         """
@@ -20,11 +20,13 @@ package enum Supervision: Feature {
         registry.routes.append(Wallboard.route(thresholds))
         registry.jobs.append(ThresholdJob(services: services, store: thresholds).kind)
         registry.feedConsumers.append(StatusTimes())
+        registry.feedConsumers.append(WorkAlerts(services: services))
     }
 }
 
 extension Permission {
     static let readLive = Permission("live.read", roles: [.admin, .supervisor, .reporting])
     static let manageThresholds = Permission("thresholds.manage", roles: [.admin, .supervisor])
+    static let receiveWorkAlerts = Permission("alerts.work", roles: [.admin, .supervisor])
     static let receiveQueueAlerts = Permission("alerts.queues", roles: [.admin, .supervisor])
 }

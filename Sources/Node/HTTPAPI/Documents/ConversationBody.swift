@@ -39,6 +39,11 @@ struct ConversationBody {
         return agents
     }
 
+    private var workItemName: JSONValue? {
+        guard view.work.media == .workitem, let name = view.work.subject else { return .none }
+        return .text(name)
+    }
+
     var body: JSONValue {
         let work = view.work
         var members: [JSONValue.Member] = [
@@ -49,7 +54,7 @@ struct ConversationBody {
             (JSONValue.fields([
                 "endedAt": .time(view.ended), "owner": view.owner.map { .text($0.key) },
                 "label": work.label.map { .text($0) }, "externalId": work.externalID.map { .text($0) },
-                "callback": work.callback.map(callback),
+                "callback": work.callback.map(callback), "name": workItemName,
                 "partOf": work.partOf.map { .text($0.key) },
                 "addedInteractions": addedNames, "messageCount": messageCount,
                 "skills": .list(work.routing.skills.map(Self.skill)),

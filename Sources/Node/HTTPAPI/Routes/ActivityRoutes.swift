@@ -5,7 +5,7 @@ import Routing
 
 /// The present state of all queues, agents and interactions in the caller's divisions, for wallboards.
 enum ActivityRoutes {
-    private static let agentLimit = 2_000
+    static let agentLimit = 2_000
     private static let queueFilter = Route.QueryParameter(name: "queue", schema: .identifier, note: "Only this queue.")
     private static let mediaFilter = Route.QueryParameter(
         name: "mediaType", schema: .choice(MediaType.allCases.map(\.description)), note: "Only this media type.")

@@ -10,7 +10,7 @@ struct QueueLoad: Sendable {
     /// The interactions that wait or ring. The first 500 of the waiting list have their position.
     let unanswered: [QueuedTicketView]
     let connected: [QueuedTicketView]
-    /// The number that wait or ring. Without a media type it includes the unread rest of the waiting list.
+    /// The number that wait or ring. For one of several waiting media types it omits the unread rest of the list.
     let waitingCount: Int
     /// False if the queue has more interactions than were read.
     let isComplete: Bool
@@ -30,10 +30,29 @@ struct QueueLoad: Sendable {
             for view in first where next != nil || tickets[view.ticket] != nil { tickets[view.ticket] = view }
             listLength = Int(total)
         }
+        if next != nil {
+            for view in try await Self.ticketsWithMembers(of: id, services) { tickets[view.ticket] = view }
+        }
         let selected = tickets.values.filter { $0.media == media ?? $0.media && $0.state != .scheduled }
         unanswered = selected.filter { $0.state != .connected }
         connected = selected.filter { $0.state == .connected }
         isComplete = next == nil
-        waitingCount = next == nil || media != nil ? unanswered.count : max(listLength, unanswered.count)
+        // The unread rest counts as the requested media type if all waiting tickets that were read have it.
+        let countsRest = next != nil && tickets.values.allSatisfy { $0.state != .waiting || $0.media == media ?? $0.media }
+        waitingCount = countsRest ? max(listLength, unanswered.count) : unanswered.count
+    }
+
+    /// Finds ringing and connected tickets through the queue's members, because a long queue's pages miss most of them.
+    private static func ticketsWithMembers(of id: QueueID, _ services: APIServices) async throws -> [QueuedTicketView] {
+        let members = (try await services.centre().members[id]?.document ?? []).prefix(ActivityRoutes.agentLimit)
+        let agents = try await StatisticsReport.each(members.map(\.agent)) { try await services.live($0) }
+        let slots: [AgentSlot] = agents.flatMap { $0.1?.slots ?? [] }.filter { $0.queue == id }
+        let tickets = slots.compactMap { slot -> Ticket? in
+            switch slot.state {
+            case .reserved(let work, _), .connected(let work, _): work.role == .owner ? slot.ticket : nil
+            case .awarded, .wrapUp: nil
+            }
+        }
+        return try await StatisticsReport.each(tickets) { try await services.system.queue(id).ticket($0) }.compactMap(\.1)
     }
 }

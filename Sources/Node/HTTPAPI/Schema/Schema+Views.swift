@@ -198,7 +198,7 @@ extension Schema {
         [
             .required("id", anyText), .required("division", anyText), .required("createdAt", .time),
             .optional("endedAt", .time), .optional("owner", anyText), .optional("label", anyText),
-            .optional("externalId", anyText),
+            .optional("externalId", anyText), .optional("name", anyText, "The name of a work item."),
             .optional("callback", callback, "Where the customer is called instead of waiting."),
             .required("skills", .list(.anything)), .required("customer", .anything), .required("attributes", .anything),
             .optional(
