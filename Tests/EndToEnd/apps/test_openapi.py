@@ -45,6 +45,7 @@ ROLES_BY_PERMISSION = {
     "responses.manage": {"admin", "supervisor"},
     "responses.read": {"admin", "supervisor", "agent"},
     "scripts.manage": {"admin", "rulesAuthor"},
+    "taskViews.use": {"admin", "supervisor", "agent"},
     "thresholds.manage": {"admin", "supervisor"},
     "users.manage": {"admin"},
     "webhooks.manage": {"admin"},
@@ -129,7 +130,7 @@ class Examples:
         """Returns the arguments of `Api.request`. Creates the document that the request is about."""
         kind = operation.path.split("/")[1]
         id = self.chat.id
-        if kind in ("dashboards", "saved-views"):
+        if kind in ("dashboards", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
             (owner or self.chat.agent).api.put(f"/{kind}/{id}", self._bodies()[f"/{kind}/{{id}}"])
         elif kind in ("report-exports", "report-schedules"):
@@ -202,6 +203,7 @@ class Examples:
             "/report-schedules/{id}": export_request() | {"recurrence": DAILY, "isPaused": True},
             "/reports/query": {"view": "interactions"},
             "/reports/roll-ups/check": {"view": "queues"},
+            "/task-views/{id}": {"name": "Example", "query": "sort=dueDate"},
             "/saved-views/{id}": {"name": "Example", "query": {"view": "agents"}},
             "/session/embed-token": {"desktop": self.embedded},
             "/session/password": {"currentPassword": PASSWORD, "newPassword": PASSWORD},

@@ -4,6 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
+from support.task_pages import TaskForm
 from support.waiting import until, until_equal
 
 # Records notifications and tones, and makes the page believe that the agent is in another window.
@@ -80,8 +81,8 @@ def test_calls_callbacks_work_items_and_email_are_handled(open_desk, centre):
         assert desk.ui.accept_offer(about) == conversation
         return conversation
 
-    def finish(conversation):
-        desk.ui.end()
+    def finish(conversation, end=desk.ui.end):
+        end()
         centre.wait_for_state(conversation, "ended")
         desk.ui.act("Close")
         expect(desk.ui.work).to_have_count(0)
@@ -96,7 +97,7 @@ def test_calls_callbacks_work_items_and_email_are_handled(open_desk, centre):
     finish(callback)
 
     item = take("/workitems", {"name": "Check refund 77"}, "Check refund 77")
-    finish(item)
+    finish(item, TaskForm(desk.ui.page).complete)
 
     mail = take("/conversations", {"mediaType": "email", "attributes": {"subject": "Invoice"}}, "Invoice")
     desk.ui.composer.press_sequentially("Hi,\nbye")

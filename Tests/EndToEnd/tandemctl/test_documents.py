@@ -47,6 +47,7 @@ def test_every_document_that_the_api_can_put_is_a_kind(ctl, stack):
         "dashboards",
         "report-schedules",
         "saved-views",
+        "task-views",
     }
 
 

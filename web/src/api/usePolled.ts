@@ -6,8 +6,9 @@ export function usePolled<T>(
   load: (signal: AbortSignal) => Promise<T>,
   key: readonly unknown[],
   pauseMs = 2000,
+  options: { keepPrevious?: boolean } = {},
 ): Loaded<T> {
-  const result = useLoad(load, key);
+  const result = useLoad(load, key, options);
   const { loading, reload } = result;
   useEffect(() => {
     const timer = setInterval(() => loading || document.hidden || reload(), pauseMs);

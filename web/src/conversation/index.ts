@@ -7,5 +7,6 @@ export { type Fact, Facts } from "./Facts";
 export { isImage, storedFileAddress } from "./files";
 export { JourneyList } from "./JourneyList";
 export { summariseJourney } from "./journey";
+export { NoteForm } from "./NoteForm";
 export { ScriptForm } from "./script/ScriptForm";
 export { ScriptSession } from "./script/ScriptSession";

@@ -5,9 +5,10 @@ import { titleOf } from "./model/identity";
 import { conversationPath, desktopPath } from "./paths";
 import { useDesktop } from "./state/context";
 import type { Desktop, Signal } from "./state/Desktop";
+import { t as taskText } from "./task/texts";
 import { t } from "./texts";
 
-/** Draws the agent's attention to work that needed no acceptance, and to messages that are not on screen. */
+/** Draws the agent's attention to work that needed no acceptance, to changed work items, and to messages that are not on screen. */
 export function Signals() {
   const desktop = useDesktop();
   useEffect(() => {
@@ -32,7 +33,10 @@ function announce(desktop: Desktop, signal: Signal): void {
     return;
   }
   const data = desktop.conversation(signal.conversation)?.data;
-  if (!data || (document.hasFocus() && currentPath() === path)) return;
+  if (!data) return;
+  const text = signal.type === "item" ? taskText(`signal.${signal.change}`, { name: titleOf(data) }) : signal.text;
+  if (signal.type === "item") toast(text, signal.change === "changed" ? "accent" : "warning");
+  if (document.hasFocus() && currentPath() === path) return;
   alerts.play("message");
-  alerts.notify(data.id, titleOf(data), signal.text, open);
+  alerts.notify(data.id, titleOf(data), text, open);
 }

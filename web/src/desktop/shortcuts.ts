@@ -12,6 +12,8 @@ export const shortcuts = {
   park: "alt+p",
   consult: "alt+c",
   transfer: "alt+t",
+  giveBack: "alt+b",
+  takeNext: "alt+g",
   end: "alt+w",
   details: "alt+i",
 } as const;

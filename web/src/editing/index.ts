@@ -13,6 +13,7 @@ export { NameDialog, type Naming } from "./NameDialog";
 export { type ListedProblem, ProblemList } from "./ProblemList";
 export { PublishDialog } from "./PublishDialog";
 export { PublishState } from "./PublishState";
+export { Sharing } from "./Sharing";
 export { UndoButtons } from "./UndoButtons";
 export { type Draft, useDraft } from "./useDraft";
 export { type History, useHistory } from "./useHistory";

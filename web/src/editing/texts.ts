@@ -54,4 +54,7 @@ export const t = defineTexts({
   row: "{noun} {number}",
   addRow: "Add {noun}",
   fileTooLarge: "The file is larger than {kilobytes} kB.",
+  sharing: "Sharing",
+  divisions: "Divisions",
+  everyDivision: "All",
 } as const);

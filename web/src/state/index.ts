@@ -1,3 +1,4 @@
+export { SavedValues } from "./SavedValues";
 export { Store, useStore } from "./store";
 export { useDebounced } from "./useDebounced";
 export { useFields } from "./useFields";

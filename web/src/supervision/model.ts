@@ -56,9 +56,9 @@ export const percent = (share?: number | null) =>
 
 export const attributesOf = ({ attributes }: Conversation) => (attributes ?? {}) as Record<string, string | undefined>;
 
-/** Returns the name or address that the customer gave, or a work item's external tag. */
+/** Returns the name or address that the customer gave, or a work item's name. */
 export function customerOf(conversation: Conversation): string {
-  if (conversation.mediaType === "workitem") return conversation.externalId ?? mediumOf("workitem").label;
+  if (conversation.mediaType === "workitem") return conversation.name || mediumOf("workitem").label;
   const [contact] = Object.values((conversation.customer ?? {}) as Record<string, string>);
   return attributesOf(conversation).visitorName || contact || conversation.callback?.number || t("unknownCustomer");
 }

@@ -132,9 +132,8 @@ export const t = defineTexts({
   noMessages: "No messages yet.",
   newestMessages: "Only the newest {count} messages are shown.",
   automatic: "Automatic message",
-  note: "Internal note",
   notePlaceholder: "Coach the agent. The customer cannot see this.",
-  sendNote: "Send note",
+  openWorkItem: "Open work item",
 
   members: "Members",
   membersOf: "Members of {queue}",

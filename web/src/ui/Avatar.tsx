@@ -8,12 +8,14 @@ const seriesCount = 6;
 interface AvatarProps {
   /** Without a name, the avatar shows an anonymous figure. */
   name?: string | null;
+  /** Replaces the anonymous figure. */
+  icon?: string;
   size?: "small" | "medium" | "large";
   status?: Tone;
 }
 
 /** A person's initials, in a colour that follows from the name. It is decorative: show the name beside it. */
-export function Avatar({ name, size = "medium", status }: AvatarProps) {
+export function Avatar({ name, icon = personIcon, size = "medium", status }: AvatarProps) {
   const letters = initials(name ?? "");
   const series = [...(name ?? "")].reduce((sum, letter) => sum + (letter.codePointAt(0) ?? 0), 0) % seriesCount;
   return (
@@ -24,7 +26,7 @@ export function Avatar({ name, size = "medium", status }: AvatarProps) {
       aria-hidden="true"
       style={letters ? { color: `var(--color-series-${series})` } : undefined}
     >
-      {!letters && <Icon icon={personIcon} />}
+      {!letters && <Icon icon={icon} />}
       {status && <StatusDot tone={status} />}
     </span>
   );

@@ -3,6 +3,7 @@ import "./Choice.css";
 
 interface ChoiceProps {
   label: string;
+  hideLabel?: boolean;
   hint?: string;
   checked: boolean;
   onChange: (checked: boolean) => void;
@@ -18,7 +19,7 @@ export function Switch(props: ChoiceProps) {
   return <Choice role="switch" {...props} />;
 }
 
-function Choice({ label, hint, onChange, ...rest }: ChoiceProps & { role?: "switch" }) {
+function Choice({ label, hideLabel, hint, onChange, ...rest }: ChoiceProps & { role?: "switch" }) {
   const id = useId();
   return (
     <div className="ui-choice">
@@ -29,7 +30,9 @@ function Choice({ label, hint, onChange, ...rest }: ChoiceProps & { role?: "swit
         onChange={(event) => onChange(event.target.checked)}
         {...rest}
       />
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={id} className={hideLabel ? "visually-hidden" : undefined}>
+        {label}
+      </label>
       {hint && <p id={`${id}-hint`}>{hint}</p>}
     </div>
   );

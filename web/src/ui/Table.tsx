@@ -10,6 +10,8 @@ export interface Column<Row> {
   /** Names the column in `sort`. The default is the header. */
   id?: string;
   header: string;
+  /** Replaces the header's text, for example with a checkbox. */
+  headerCell?: ReactNode;
   cell: (row: Row) => ReactNode;
   /** Left out at phone width. */
   secondary?: boolean;
@@ -111,7 +113,7 @@ function Header<Row>({ column, sort, onSort }: { column: Column<Row>; sort: stri
   );
   return (
     <th scope="col" aria-sort={order} data-wide={wide} {...cellAttributes(column)}>
-      {hint ? <Tooltip text={hint}>{button}</Tooltip> : sortable ? button : header}
+      {hint ? <Tooltip text={hint}>{button}</Tooltip> : sortable ? button : (column.headerCell ?? header)}
     </th>
   );
 }

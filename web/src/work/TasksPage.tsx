@@ -3,10 +3,20 @@ import { useSession } from "../api";
 import { matchPath, navigate, Redirect, usePath } from "../router";
 import { NoAccessPage, NotFoundPage } from "../shell";
 import { Page, Skeleton, Tabs, useCommands } from "../ui";
+import { DirectoryProvider } from "./directory";
+import { ItemPage } from "./item/ItemPage";
+import { NewItemButton } from "./item/NewItemButton";
+import { seesTasks } from "./rights";
 import { sections } from "./sections";
 import { t } from "./texts";
+import "./Tasks.css";
 
 export function TasksPage() {
+  const id = matchPath("/tasks/items/{id}", usePath())?.id;
+  return <DirectoryProvider>{id ? <ItemPage key={id} id={id} /> : <Sections />}</DirectoryProvider>;
+}
+
+function Sections() {
   const session = useSession();
   const path = usePath();
   const allowed = sections.filter(({ allows }) => allows(session));
@@ -26,7 +36,7 @@ export function TasksPage() {
   }
   const tabs = allowed.map(({ path, title }) => ({ id: path, label: title }));
   return (
-    <Page title={t("area")}>
+    <Page title={t("area")} actions={seesTasks(session) && <NewItemButton />}>
       <div className="tasks">
         <Tabs label={t("area")} tabs={tabs} selected={section.path} onSelect={navigate}>
           <Suspense key={section.path} fallback={<Skeleton />}>

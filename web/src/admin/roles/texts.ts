@@ -18,6 +18,7 @@ export const t = defineTexts({
 
 /** A permission that is not listed appears under its ID. */
 export const permissionNames: Record<string, string> = {
+  "alerts.work": "Receive alerts about work items",
   "alerts.queues": "Receive alerts about queues",
   "alerts.system": "Receive alerts about the system",
   "audit.read": "Read the audit",
@@ -45,6 +46,8 @@ export const permissionNames: Record<string, string> = {
   "responses.manage": "Change standard responses",
   "responses.read": "Use standard responses",
   "scripts.manage": "Change scripts and screen pops",
+  "taskViews.share": "Share views of the task list",
+  "taskViews.use": "Save and open views of the task list",
   "testClock.move": "Move the test clock",
   "thresholds.manage": "Change queue thresholds",
   "users.manage": "Change users, roles and sign-in",

@@ -137,7 +137,7 @@ export function Composer({ work }: { work: Work }) {
           rows={2}
           dir="auto"
           aria-label={t(`kind.${kind}`)}
-          placeholder={t(`placeholder.${kind}`, { name: titleOf(data) })}
+          placeholder={data.item ? t("placeholder.task") : t(`placeholder.${kind}`, { name: titleOf(data) })}
           value={text}
           onKeyDown={handleKey}
           onPaste={handlePaste}

@@ -1,5 +1,6 @@
 import parkIcon from "icons/archive.svg";
 import transferIcon from "icons/arrow-left-right.svg";
+import returnIcon from "icons/arrow-return-left.svg";
 import leaveIcon from "icons/box-arrow-right.svg";
 import unparkIcon from "icons/box-arrow-up.svg";
 import endIcon from "icons/check2-circle.svg";
@@ -9,26 +10,43 @@ import consultIcon from "icons/people.svg";
 import resumeIcon from "icons/play-circle.svg";
 import { useEffect, useState } from "react";
 import { Button, ConfirmDialog, Tooltip, toast, toastError, useCommands } from "../../ui";
+import { CompleteDialog } from "../../workitem";
 import { recoverFocus } from "../composer/useTextField";
 import { titleOf } from "../model/identity";
-import { allowedActions, type Work, type WorkAction } from "../model/work";
+import { allowedActions, type Work } from "../model/work";
 import { shortcuts } from "../shortcuts";
 import { useDesktop } from "../state/context";
+import { type TaskAction, taskActions } from "../task/actions";
+import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { HandOverDialog } from "./HandOverDialog";
 import { useRunOnce } from "./useRunOnce";
 
-const looks: Record<WorkAction, { icon: string; shortcut: string }> = {
+const looks: Record<TaskAction, { icon: string; shortcut: string }> = {
   hold: { icon: holdIcon, shortcut: shortcuts.hold },
+  pause: { icon: holdIcon, shortcut: shortcuts.hold },
   resume: { icon: resumeIcon, shortcut: shortcuts.hold },
   park: { icon: parkIcon, shortcut: shortcuts.park },
   unpark: { icon: unparkIcon, shortcut: shortcuts.park },
   consult: { icon: consultIcon, shortcut: shortcuts.consult },
   transfer: { icon: transferIcon, shortcut: shortcuts.transfer },
+  toBin: { icon: returnIcon, shortcut: shortcuts.giveBack },
+  toQueue: { icon: returnIcon, shortcut: shortcuts.giveBack },
   end: { icon: endIcon, shortcut: shortcuts.end },
   leave: { icon: leaveIcon, shortcut: shortcuts.end },
 };
+
+function labelledActions(work: Work): { action: TaskAction; label: string; command: string }[] {
+  const { item } = work.data;
+  return item
+    ? taskActions(work, item).map((action) => ({
+        action,
+        label: taskText(`action.${action}`),
+        command: taskText(`command.${action}`),
+      }))
+    : allowedActions(work).map((action) => ({ action, label: t(`action.${action}`), command: t(`command.${action}`) }));
+}
 
 /** The buttons and commands for a conversation that the agent is in. */
 export function Actions({ work }: { work: Work }) {
@@ -36,20 +54,23 @@ export function Actions({ work }: { work: Work }) {
   const [dialog, setDialog] = useState<"consult" | "transfer" | "end">();
   const close = () => setDialog(undefined);
   const runOnce = useRunOnce();
-  const run = (action: WorkAction) => {
+  const run = (action: TaskAction) => {
     if (action === "consult" || action === "transfer" || action === "end") setDialog(action);
-    else runOnce(action, () => (action === "leave" ? commands.leave() : commands.handle(action)));
+    else if (action === "toBin" || action === "toQueue") runOnce(action, commands.giveBack);
+    else if (action === "leave" || action === "pause") runOnce(action, commands[action]);
+    else runOnce(action, () => commands.handle(action));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: buttons come and go with the state
   useEffect(() => {
     if (!dialog) recoverFocus();
   }, [dialog, work.state]);
-  const actions = allowedActions(work);
-  const group = t("conversation");
+  const actions = labelledActions(work);
+  const { item, worktype } = work.data;
+  const group = item ? taskText("workItem") : t("conversation");
   useCommands([
-    ...actions.map((action) => ({
+    ...actions.map(({ action, command }) => ({
       id: `desktop.${action}`,
-      label: t(`command.${action}`),
+      label: command,
       group,
       priority: 1,
       ...looks[action],
@@ -65,20 +86,23 @@ export function Actions({ work }: { work: Work }) {
   ]);
   return (
     <div className="conversation-actions">
-      {actions.map((action) => (
+      {actions.map(({ action, label, command }) => (
         // Hold and Resume share a key, so that the button keeps the focus when it changes.
-        <Tooltip key={looks[action].shortcut} text={t(`command.${action}`)} shortcut={looks[action].shortcut}>
+        <Tooltip key={looks[action].shortcut} text={command} shortcut={looks[action].shortcut}>
           <Button
             variant={action === "end" || action === "leave" ? "secondary" : "ghost"}
             icon={looks[action].icon}
-            aria-label={t(`action.${action}`)}
+            aria-label={label}
             onClick={() => run(action)}
           >
-            <span className="conversation-action-label">{t(`action.${action}`)}</span>
+            <span className="conversation-action-label">{label}</span>
           </Button>
         </Tooltip>
       ))}
-      {dialog === "end" && (
+      {dialog === "end" && item && (
+        <CompleteDialog item={item} worktype={worktype} onComplete={commands.complete} onClose={close} />
+      )}
+      {dialog === "end" && !item && (
         <ConfirmDialog
           title={t("endQuestion")}
           description={t("endHint", { title: titleOf(work.data) })}

@@ -25,7 +25,7 @@ export function ConversationHeader({ work, onShowDetails }: HeaderProps) {
       <span className="conversation-back">
         <IconButton icon={backIcon} label={t("backToWork")} onClick={() => navigate(desktopPath)} />
       </span>
-      <Avatar name={personName(data)} />
+      <Avatar name={personName(data)} icon={data.item && mediumOf("workitem").icon} />
       <div className="conversation-title">
         <div className="row">
           <h2 className="truncate">{titleOf(data)}</h2>

@@ -19,6 +19,8 @@ import { canLinkCustomer, servesCustomer, type Work, writableKinds } from "../mo
 import { desktopPath } from "../paths";
 import { shortcuts } from "../shortcuts";
 import { useConversationData, useDesktop } from "../state/context";
+import { itemPropsOf } from "../task/itemProps";
+import { TaskBody } from "../task/TaskBody";
 import { t } from "../texts";
 import { Thread } from "../thread/Thread";
 import { useMediaQuery } from "../useMediaQuery";
@@ -56,6 +58,7 @@ function LoadedConversation({ work }: { work: Work }) {
   const isWide = useMediaQuery("(min-width: 1200px)");
   const [dialog, setDialog] = useState<"details" | "link" | "callback" | "why" | "script">();
   const [side, setSide] = useState<"script" | "details">("script");
+  const task = itemPropsOf(useDesktop(), work);
   const hasScript = !!data.guidance?.script;
   const close = () => setDialog(undefined);
   const drop = useFileDrop(work);
@@ -101,9 +104,9 @@ function LoadedConversation({ work }: { work: Work }) {
         <ConversationHeader work={work} onShowDetails={isWide ? undefined : showDetails} />
         <StatusBanner work={work} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />
-        <Thread work={work} />
+        {task ? <TaskBody work={work} {...task} /> : <Thread work={work} />}
         {state !== "loading" && (!segment || wrapUp) && <Finished key={wrapUp?.segment.id} work={work} />}
-        {segment && <Composer work={work} />}
+        {segment && !task && <Composer work={work} />}
         {drop.isOver && <div className="conversation-drop">{t("dropFiles")}</div>}
       </section>
       {isWide && (hasScript ? <SidePane work={work} selected={side} onSelect={setSide} details={details} /> : details)}

@@ -2,11 +2,13 @@ import closeIcon from "icons/x-lg.svg";
 import { useEffect, useRef } from "react";
 import { api, useLoad } from "../../api";
 import { Button, ErrorState, Skeleton, useCommands } from "../../ui";
+import { endText } from "../../workitem";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import type { Work } from "../model/work";
 import { closeAndMoveOn } from "../paths";
 import { shortcuts } from "../shortcuts";
 import { useDesktop, useDraft } from "../state/context";
+import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { WrapUpForm } from "./WrapUpForm";
 import "./Finished.css";
@@ -58,7 +60,8 @@ function summarise({ segment, data }: Work): string {
   return segment ? t("earlierPart") : whereabouts(data);
 }
 
-function whereabouts({ conversation, names }: ConversationData): string {
+function whereabouts({ conversation, names, item }: ConversationData): string {
+  if (item) return endText(item) ?? taskText("noLongerYours");
   if (!conversation || conversation.state === "ended") return t("hasEnded");
   if (conversation.owner) return t("isWith", { agent: nameOf(names, "agents", conversation.owner) });
   return t("isWaiting", { queue: nameOf(names, "queues", conversation.queue) });

@@ -4,6 +4,7 @@ import { Button, Dialog, Field, Form, TextArea, toast } from "../../ui";
 import { maxTextLength } from "../model/outgoing";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
+import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { Directory, type DirectoryItem } from "./Directory";
@@ -41,6 +42,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
     event.preventDefault();
     submit.run(chosen);
   };
+  const text = (key: `command.${typeof kind}` | `${typeof kind}Hint`) => (work.data.item ? taskText(key) : t(key));
   const footer = chosen && (
     <>
       <Button onClick={() => setChosen(undefined)}>{t("back")}</Button>
@@ -50,7 +52,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
     </>
   );
   return (
-    <Dialog title={t(`command.${kind}`)} description={t(`${kind}Hint`)} footer={footer} onClose={onClose}>
+    <Dialog title={text(`command.${kind}`)} description={text(`${kind}Hint`)} footer={footer} onClose={onClose}>
       {chosen ? (
         <Form id={formId} error={submit.error} onSubmit={() => submit.run(chosen)}>
           <div className="hand-over-target">

@@ -6,24 +6,25 @@ import { Banner, Button, Menu, MenuItem, toastError, useCommands } from "../../u
 import { nameOf } from "../model/conversationData";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
+import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { useRunOnce } from "./useRunOnce";
 
 /** Explains a state other than the ordinary one, and offers the next steps that belong to it. */
 export function StatusBanner({ work }: { work: Work }) {
-  const { conversation, names } = work.data;
+  const { conversation, names, item } = work.data;
   switch (work.state) {
     case "held":
       return (
         <Banner flush tone="warning" icon={holdIcon}>
-          {t("heldHint")}
+          {item ? taskText(item.paused ? "hint.paused" : "hint.held") : t("heldHint")}
         </Banner>
       );
     case "parked":
       return (
         <Banner flush tone="neutral" icon={parkIcon}>
-          {t("parkedHint")}
+          {item ? taskText("hint.parked") : t("parkedHint")}
         </Banner>
       );
     case "consulted":

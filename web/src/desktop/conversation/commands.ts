@@ -1,7 +1,9 @@
 import { ApiError, api } from "../../api";
+import { CaseDrafts } from "../../workitem";
 import type { Work } from "../model/work";
 import { closeAndMoveOn } from "../paths";
 import type { Desktop } from "../state/Desktop";
+import { itemPropsOf } from "../task/itemProps";
 import { t } from "../texts";
 
 /** How long ending or transferring waits for replies that are still being sent. */
@@ -11,21 +13,30 @@ export type Target = { queue: string } | { agent: string };
 export type DialOutcome = "connected" | "busy" | "noAnswer" | "wrongNumber" | "machine" | "failed";
 
 /** What an agent can do with a conversation. Each resolves once the screen shows the result, and throws if refused. */
-export function commandsFor(desktop: Desktop, { id, segment }: Work) {
+export function commandsFor(desktop: Desktop, work: Work) {
+  const { id, segment } = work;
   const request = { path: { id } };
   const apply = (sent: Promise<unknown>) => sent.finally(() => desktop.reloadAfterChange(id));
   const switchTo = (kind: "reply" | "consult") => desktop.drafts.update(id, { kind });
 
-  /** The cluster refuses an agent's replies after the agent has left, so they go first. */
+  /** The cluster refuses an agent's replies and edits after the agent has left, so they go first. */
   const leaveWith = async (send: () => Promise<unknown>) => {
     if (!(await desktop.outbox.repliesSent(id, replyWaitMs))) throw new ApiError(409, { detail: t("repliesUnsent") });
     await desktop.conversation(id)?.script.save();
+    const task = itemPropsOf(desktop, work);
+    if (task?.canEdit) await CaseDrafts.of(desktop.me).save(task);
     await apply(send());
   };
 
   return {
     handle: (change: "hold" | "resume" | "park" | "unpark") =>
-      apply(api.post(`/conversations/{id}/${change}`, request)),
+      work.data.item && (change === "resume" || change === "unpark")
+        ? apply(api.post("/workitems/{id}/resume", request))
+        : apply(api.post(`/conversations/{id}/${change}`, request)),
+    pause: () => apply(api.post("/workitems/{id}/pause", request)),
+    giveBack: () => leaveWith(() => api.post("/workitems/{id}/requeue", request)),
+    complete: (status?: string) =>
+      leaveWith(() => api.post("/workitems/{id}/complete", { ...request, body: { status } })),
     end: () => leaveWith(() => api.post("/conversations/{id}/end", request)),
     transfer: (body: Target) => leaveWith(() => api.post("/conversations/{id}/transfer", { ...request, body })),
     completeConsult: () => leaveWith(() => api.post("/conversations/{id}/consult/complete", request)),

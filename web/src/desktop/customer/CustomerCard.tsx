@@ -18,7 +18,7 @@ export function CustomerCard({ data, onLink }: { data: ConversationData; onLink:
       <div className="details-person">
         <Avatar name={personName(data)} size="large" />
         <div>
-          <h2>{personName(data) ?? titleOf({ ...data, subject: undefined })}</h2>
+          <h2>{personName(data) ?? titleOf({ ...data, item: undefined })}</h2>
           <p className="muted">{standing(data)}</p>
         </div>
       </div>

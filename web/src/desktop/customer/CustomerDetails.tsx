@@ -4,6 +4,7 @@ import callbackIcon from "icons/telephone-outbound.svg";
 import { type Fact, Facts } from "../../conversation";
 import { formatDateTime, labelOf, textFields } from "../../text";
 import { Banner, Button, mediumOf } from "../../ui";
+import { itemFacts } from "../../workitem";
 import type { ConversationData } from "../model/conversationData";
 import { skillNamesOf } from "../model/identity";
 import { canLinkCustomer, servesCustomer, type Work } from "../model/work";
@@ -70,6 +71,7 @@ const shownElsewhere = [
 function conversationFacts(data: ConversationData): Fact[] {
   const { conversation } = data;
   if (!conversation) return [];
+  if (data.item) return [...itemFacts(data.item, data.worktype), [t("skills"), skillNamesOf(data).join(", ")]];
   const attributes = [...textFields(conversation.attributes)].filter(([name]) => !shownElsewhere.includes(name));
   return [
     [t("started"), formatDateTime(conversation.createdAt)],

@@ -1,4 +1,4 @@
-import type { Conversation, Customer, Guidance, Note, ReadMarks } from "../../api/generated";
+import type { Conversation, Customer, Guidance, Note, ReadMarks, WorkItem, Worktype } from "../../api/generated";
 import { textFields } from "../../text";
 import type { Transcript } from "./transcript";
 
@@ -11,8 +11,8 @@ export interface ConversationData {
   conversation?: Conversation;
   conversationError?: unknown;
   names: Names;
-  /** The name of a work item. */
-  subject?: string;
+  item?: WorkItem;
+  worktype?: Worktype;
   customer?: Customer;
   customerError?: unknown;
   transcript?: Transcript;

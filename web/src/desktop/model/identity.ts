@@ -11,13 +11,13 @@ export function personName({ customer, conversation }: ConversationData): string
 export function titleOf(data: ConversationData): string {
   if (!data.conversation) return t("conversation");
   const [contact] = textFields(data.conversation.customer).values();
-  const known = data.subject || personName(data) || contact || data.conversation.callback?.number;
+  const known = data.item?.name || personName(data) || contact || data.conversation.callback?.number;
   return known || t(isFromWeb(data) ? "anonymousVisitor" : "unknownCustomer");
 }
 
-export function topicOf({ conversation }: ConversationData): string | undefined {
+export function topicOf({ conversation, worktype }: ConversationData): string | undefined {
   const attributes = textFields(conversation?.attributes);
-  return attributes.get("topic") ?? attributes.get("subject");
+  return worktype?.name ?? attributes.get("topic") ?? attributes.get("subject");
 }
 
 export function queueNameOf({ conversation, names }: ConversationData): string | undefined {

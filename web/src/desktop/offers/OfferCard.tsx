@@ -6,8 +6,9 @@ import { hasStatus, serverNow, useAction, useServerNow } from "../../api";
 import type { Offer } from "../../api/generated";
 import { type Fact, Facts } from "../../conversation";
 import { navigate } from "../../router";
-import { labelOf } from "../../text";
+import { formatDateTime, labelOf } from "../../text";
 import { Avatar, Badge, Button, Icon, KeyHint, mediumOf, toast, toastError, useCommands } from "../../ui";
+import { caseFacts, RiskBadge } from "../../workitem";
 import { Countdown } from "../Countdown";
 import { WhyMe } from "../customer/WhyMe";
 import { type ConversationData, nameOf } from "../model/conversationData";
@@ -16,7 +17,10 @@ import { noteSummary, offerPreview } from "../model/preview";
 import { conversationPath } from "../paths";
 import { shortcuts } from "../shortcuts";
 import { useConversationData, useDesktop } from "../state/context";
+import { t as taskText } from "../task/texts";
 import { t } from "../texts";
+
+const maxCaseFacts = 10;
 
 /** One offer with its context. The shortcuts answer the first one. */
 export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }) {
@@ -49,7 +53,7 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
   useCommands(isFirst ? commands.map((command) => ({ ...command, priority: 2 })) : []);
 
   const kind = kindOf(offer, data);
-  const name = offer.customer?.name || titleOf(data);
+  const name = offer.workItem?.name || offer.customer?.name || titleOf(data);
   const preview = offerPreview(data);
   const context = data.conversation && [topicOf(data), nameOf(data.names, "queues", offer.queue)].filter(Boolean);
   const [title, body] = [`${kind}: ${name}`, preview.message ?? context?.join(" · ") ?? ""];
@@ -67,13 +71,14 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
         <Countdown until={offer.alertUntil} label={t("timeToAnswer")} />
       </div>
       <div className="row">
-        <Avatar name={offer.customer?.name ?? personName(data)} />
+        <Avatar name={offer.customer?.name ?? personName(data)} icon={data.item && mediumOf("workitem").icon} />
         <div className="offer-customer">
           <strong className="truncate">{name}</strong>
           <span className="muted">{context?.join(" · ") ?? "…"}</span>
         </div>
       </div>
       <CustomerBadges offer={offer} isUnverified={!!unverifiedEmail(data)} />
+      <div className="offer-badges">{data.item && <RiskBadge item={data.item} />}</div>
       <OfferFacts data={data} />
       {preview.message && <blockquote dir="auto">{preview.message}</blockquote>}
       {preview.note && (
@@ -110,7 +115,19 @@ function kindOf({ role, mediaType }: Offer, { conversation, names }: Conversatio
 
 function OfferFacts({ data }: { data: ConversationData }) {
   const { details = [], matches = [], recordId } = data.guidance ?? {};
+  const { item, worktype } = data;
+  const caseData = item ? caseFacts(item, worktype) : [];
   const facts: Fact[] = [
+    [taskText("due"), item?.dueDate && formatDateTime(item.dueDate)],
+    ...caseData.slice(0, maxCaseFacts).map(
+      ([label, value]): Fact => [
+        label,
+        <p key={label} className="truncate" title={value}>
+          {value}
+        </p>,
+      ],
+    ),
+    ["…", caseData.length > maxCaseFacts && taskText("moreCaseData", { count: caseData.length - maxCaseFacts })],
     [t("skills"), skillNamesOf(data).join(", ")],
     ...details.map(({ label, value }): Fact => [label, value]),
     [t("crm"), !recordId && matches.length > 0 && t("contactsMatch", { count: matches.length })],

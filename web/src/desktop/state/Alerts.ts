@@ -1,5 +1,4 @@
-import { Store } from "../../state";
-import { SavedValues } from "./SavedValues";
+import { SavedValues, Store } from "../../state";
 
 /** The notes of each sound, in hertz. */
 const melodies = { offer: [659, 880, 1109], message: [784] };

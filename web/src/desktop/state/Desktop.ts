@@ -1,6 +1,7 @@
 import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEvent } from "../../api";
 import type { Offer } from "../../api/generated";
-import { Store } from "../../state";
+import { SavedValues, Store } from "../../state";
+import { CaseDrafts } from "../../workitem";
 import type { ConversationData } from "../model/conversationData";
 import { lastWritten, noteSummary } from "../model/preview";
 import { describeWork, type Slot, type Work } from "../model/work";
@@ -9,18 +10,19 @@ import { Drafts } from "./Drafts";
 import { LiveAgent } from "./LiveAgent";
 import { LiveConversation } from "./LiveConversation";
 import { Outbox } from "./Outbox";
-import { SavedValues } from "./SavedValues";
 
 /** Queue counts have no events, and a failed load needs another attempt. */
 const pollMs = 10_000;
 /** A conversation's event can arrive before the agent's own shard has applied the change. */
 const settleMs = 500;
 const maxFinished = 20;
+const itemChanges = ["changed", "cancelled", "completed"] as const;
 
 /** Something that the agent should notice. */
 export type Signal =
   | { type: "assigned"; conversation: string }
   | { type: "message"; conversation: string; text: string }
+  | { type: "item"; conversation: string; change: (typeof itemChanges)[number] }
   | { type: "offerWithdrawn" };
 
 /** The desktop's state for one signed-in agent. It follows the event stream and decides what is loaded and watched. */
@@ -93,17 +95,25 @@ export class Desktop {
     this.track();
   }
 
-  async accept({ offerId, conversation }: Offer): Promise<void> {
+  accept({ offerId, conversation }: Offer): Promise<void> {
+    return this.begin(conversation, api.post("/offers/{id}/accept", { path: { id: offerId } }), offerId);
+  }
+
+  take(id: string): Promise<void> {
+    return this.begin(id, api.post("/workitems/{id}/take", { path: { id }, body: {} }));
+  }
+
+  private async begin(conversation: string, request: Promise<unknown>, offerId?: string): Promise<void> {
     this.accepting.add(conversation);
     try {
-      await api.post("/offers/{id}/accept", { path: { id: offerId } });
+      await request;
     } catch (error) {
       this.accepting.delete(conversation);
       this.agent.reload();
       throw error;
     }
     this.addToWork(conversation);
-    this.agent.removeOffer(offerId);
+    if (offerId) this.agent.removeOffer(offerId);
     this.reloadAfterChange(conversation);
     this.popRecord(conversation);
   }
@@ -151,6 +161,7 @@ export class Desktop {
     this.open = this.open.filter((each) => each !== id);
     this.savedOpen.delete(id);
     this.drafts.discard(id);
+    CaseDrafts.of(this.me).discard(id);
     for (const { key, state } of this.outbox.of(id)) if (state !== "sending") this.outbox.remove(key);
     this.track();
   }
@@ -184,7 +195,23 @@ export class Desktop {
     } else if (type === "com.tandem.conversation.deliveryChanged.v1") {
       this.live.get(id)?.reloadDeliveries(Number(data.firstNumber));
     } else {
+      this.signalItemChange(id, type, data);
       this.reloadAfterChange(id);
+    }
+  }
+
+  /** Reports a change that the source or a supervisor has made to one of the agent's work items. */
+  private signalItemChange(
+    conversation: string,
+    type: string,
+    { by, assignee, fields }: Record<string, unknown>,
+  ): void {
+    const change = itemChanges.find((each) => type === `com.tandem.workitem.${each}.v1`);
+    const isAssignment = change === "changed" && Array.isArray(fields) && fields.includes("assignee");
+    const isMine =
+      assignee === this.me && this.work.get().some(({ id, state }) => id === conversation && state !== "left");
+    if (change && by && by !== this.me && isMine && !isAssignment) {
+      this.onSignal({ type: "item", conversation, change });
     }
   }
 

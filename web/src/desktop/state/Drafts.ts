@@ -1,9 +1,8 @@
 import { api, errorMessage, randomId } from "../../api";
-import { Store } from "../../state";
+import { SavedValues, Store } from "../../state";
 import { type Draft, emptyDraft } from "../model/composing";
 import { fileRefusal } from "../model/files";
 import { t } from "../texts";
-import { SavedValues } from "./SavedValues";
 
 /** One user's drafts, saved in the browser with every change. */
 export class Drafts {

@@ -1,6 +1,7 @@
 import { api, hasStatus } from "../../api";
 import type { Conversation, Message, Note } from "../../api/generated";
 import { ScriptSession } from "../../conversation";
+import { readWorktype } from "../../workitem";
 import { type ConversationData, isWritten } from "../model/conversationData";
 import { type MessagePage, withDeliveries, withMessages, withNewest, withOlder } from "../model/transcript";
 import { reloader } from "./reloader";
@@ -50,9 +51,9 @@ export class LiveConversation {
   readonly reloadConversation = reloader(
     async () => {
       const conversation = await api.get("/conversations/{id}", { path: this.path });
-      const [names, subject] = await Promise.all([this.loadNames(conversation), this.loadSubject(conversation)]);
+      const [names, task] = await Promise.all([this.loadNames(conversation), this.loadItem(conversation)]);
       const hasNewCustomer = conversation.customerId !== this.data.conversation?.customerId;
-      this.update({ conversation, names, subject, conversationError: undefined });
+      this.update({ conversation, names, ...task, conversationError: undefined });
       if (hasNewCustomer) this.reloadCustomer();
       const { queue, owner, customerId, identification, attributes } = conversation;
       const inputs = JSON.stringify([queue, owner, customerId, identification, attributes]);
@@ -199,9 +200,11 @@ export class LiveConversation {
     return names ?? this.data.names;
   }
 
-  private async loadSubject({ mediaType }: Conversation): Promise<string | undefined> {
-    if (mediaType !== "workitem" || this.data.subject) return this.data.subject;
-    return (await api.get("/workitems/{id}", { path: this.path })).name;
+  private async loadItem({ mediaType }: Conversation): Promise<Pick<ConversationData, "item" | "worktype">> {
+    if (mediaType !== "workitem") return {};
+    const item = await api.get("/workitems/{id}", { path: this.path });
+    const isUnchanged = item.version === this.data.item?.version;
+    return { item, worktype: isUnchanged ? this.data.worktype : await readWorktype(item.worktype) };
   }
 
   private update(change: Partial<ConversationData>): void {

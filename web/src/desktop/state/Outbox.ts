@@ -1,5 +1,5 @@
 import { ApiError, api, errorMessage, randomId, serverNow } from "../../api";
-import { Store } from "../../state";
+import { SavedValues, Store } from "../../state";
 import {
   baselineOf,
   isEchoed,
@@ -10,7 +10,6 @@ import {
   retryWindowMs,
 } from "../model/outgoing";
 import type { LiveConversation } from "./LiveConversation";
-import { SavedValues } from "./SavedValues";
 
 const pauseMs = 2000;
 

@@ -72,8 +72,8 @@ export function Thread({ work }: { work: Work }) {
           ) : (
             <ErrorState error={transcriptError} onRetry={() => live?.reloadMessages()} />
           )}
-          {segment && conversation && !isWritten(conversation.mediaType) && (
-            <p className="thread-event">{t(conversation.mediaType === "workitem" ? "workItemHint" : "callHint")}</p>
+          {segment && conversation && !data.item && !isWritten(conversation.mediaType) && (
+            <p className="thread-event">{t("callHint")}</p>
           )}
           {transcript && notesError !== undefined && (
             <Banner tone="warning">{t("notesUnavailable", { reason: errorMessage(notesError) })}</Banner>

@@ -14,6 +14,7 @@ import { conversationPath } from "../paths";
 import { usePresence } from "../presence/usePresence";
 import { shortcuts } from "../shortcuts";
 import { useAgent, useDesktop } from "../state/context";
+import { MyBins } from "../task/MyBins";
 import { t } from "../texts";
 import { MyQueues } from "./MyQueues";
 import { WorkRow } from "./WorkRow";
@@ -42,6 +43,7 @@ export function WorkPane({ selected }: { selected: string | undefined }) {
           </ul>
         )}
       </nav>
+      <MyBins />
       <MyQueues />
     </div>
   );

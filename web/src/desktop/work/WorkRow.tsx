@@ -1,7 +1,9 @@
+import { serverNow } from "../../api";
 import { Link } from "../../router";
 import { useStore } from "../../state";
 import { formatTime } from "../../text";
 import { Avatar, Badge, Icon, mediumOf } from "../../ui";
+import { dueText } from "../../workitem";
 import { Countdown } from "../Countdown";
 import { personName, queueNameOf, titleOf, topicOf } from "../model/identity";
 import { lastWritten } from "../model/preview";
@@ -19,6 +21,7 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
   const hasFailed = useStore(outbox.entries).some((entry) => entry.conversation === id && entry.state !== "sending");
   const medium = mediumOf(data.conversation?.mediaType);
   const last = lastWritten(data, me);
+  const task = data.item && [data.item.status, dueText(data.item, serverNow())].filter(Boolean).join(" · ");
   const unsent = !isSelected && unread === 0 && work.segment && draft[draft.kind ?? "reply"].trim();
   const time = last?.time ?? work.segment?.connectedAt;
   return (
@@ -29,7 +32,7 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
         aria-current={isSelected ? "page" : undefined}
         data-unread={unread > 0}
       >
-        <Avatar name={personName(data)} />
+        <Avatar name={personName(data)} icon={data.item && mediumOf("workitem").icon} />
         <span className="work-row-line">
           <strong className="truncate">{titleOf(data)}</strong>
           {time && <time dateTime={time}>{formatTime(time)}</time>}
@@ -43,7 +46,7 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
                 <em>{t("draft")}</em> {unsent}
               </>
             ) : (
-              (last?.text ?? medium.label)
+              (last?.text ?? (task || medium.label))
             )}
           </span>
           <UnreadCount count={unread} />

@@ -1,10 +1,10 @@
 import { useState } from "react";
-import { randomId, useLoad, useSession } from "../../api";
+import { randomId } from "../../api";
+import { Sharing } from "../../editing";
 import { navigate } from "../../router";
-import { Field, FieldGroup, FormDialog, Input, MultiSelect, rejectFields, Switch, toast } from "../../ui";
+import { Field, FormDialog, Input, rejectFields, toast } from "../../ui";
 import { useReadsAll, useReports } from "../context";
 import { t } from "../texts";
-import { readList } from "../view/options";
 import { type Entries, type SavedKind, saveDocument, savedPath } from "./documents";
 
 interface SaveDialogProps<Kind extends SavedKind> {
@@ -44,37 +44,11 @@ export function SaveDialog<Kind extends SavedKind>({
           <Field label={t("name")} error={errors["/name"]}>
             <Input value={name} maxLength={100} onChange={({ target }) => setName(target.value)} />
           </Field>
-          {mayShare && <Sharing divisions={sharedWith} onChange={setSharedWith} />}
+          {mayShare && (
+            <Sharing label={t("share")} hint={t("shareHint")} divisions={sharedWith} onChange={setSharedWith} />
+          )}
         </>
       )}
     </FormDialog>
-  );
-}
-
-function Sharing({ divisions, onChange }: { divisions: string[]; onChange: (divisions: string[]) => void }) {
-  const session = useSession();
-  const seesAll = session.clusterRoles.includes("admin") || session.divisions.includes("*");
-  const own = seesAll ? ["*"] : session.divisions;
-  const queues = useLoad(async (signal) => (seesAll ? readList("queues", signal) : []), [seesAll]);
-  const known = new Set([...own, ...(queues.data ?? []).flatMap(({ division }) => division ?? [])]);
-  // "All divisions" and single divisions exclude each other.
-  const choose = (chosen: string[]) => onChange(chosen.at(-1) === "*" ? ["*"] : chosen.filter((id) => id !== "*"));
-  return (
-    <FieldGroup label={t("sharing")}>
-      <Switch
-        label={t("share")}
-        hint={t("shareHint")}
-        checked={divisions.length > 0}
-        onChange={(isOn) => onChange(isOn ? own : [])}
-      />
-      {known.size > 1 && (
-        <MultiSelect
-          label={t("divisions")}
-          options={[...known].map((id) => ({ id, label: id === "*" ? t("allDivisions") : id }))}
-          selected={divisions}
-          onChange={choose}
-        />
-      )}
-    </FieldGroup>
   );
 }

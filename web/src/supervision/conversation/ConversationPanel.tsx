@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { api, useLoad, usePolled } from "../../api";
 import type { Conversation, ConversationNames, Explanation } from "../../api/generated";
 import { formatList } from "../../text";
-import { Badge, IconButton, mediumOf, WhenLoaded } from "../../ui";
+import { Badge, IconButton, LinkButton, mediumOf, WhenLoaded } from "../../ui";
 import { customerOf, useCanSupervise } from "../model";
 import { t } from "../texts";
 import { explainWait } from "./explainWait";
@@ -56,6 +56,7 @@ function Details({ conversation, onChange }: { conversation: Conversation; onCha
           <div className="live-panel-actions row">
             {canRead && agent && <MonitorButton id={id} segment={monitoring} onChange={onChange} />}
             <Interventions conversation={conversation} onChange={onChange} />
+            {mediaType === "workitem" && <LinkButton to={`/tasks/items/${id}`}>{t("openWorkItem")}</LinkButton>}
           </div>
         )}
         {isUnanswered(conversation) && <WhyWaiting id={id} names={names} />}

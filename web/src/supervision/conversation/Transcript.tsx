@@ -1,8 +1,7 @@
-import { type KeyboardEvent, useState } from "react";
-import { api, randomId, useAction, useLoad, usePolled } from "../../api";
+import { api, useLoad, usePolled } from "../../api";
 import type { Conversation, ConversationNames, Message, Note } from "../../api/generated";
-import { Bubble } from "../../conversation";
-import { Button, Field, Form, MessageCards, QuickReplies, TextArea, WhenLoaded } from "../../ui";
+import { Bubble, NoteForm } from "../../conversation";
+import { MessageCards, QuickReplies, WhenLoaded } from "../../ui";
 import { customerOf } from "../model";
 import { t } from "../texts";
 
@@ -52,42 +51,9 @@ export function Transcript({ conversation, names }: { conversation: Conversation
           </WhenLoaded>
         </div>
       </div>
-      <NoteForm id={id} onSent={notes.reload} />
-    </>
-  );
-}
-
-function NoteForm({ id, onSent }: { id: string; onSent: () => void }) {
-  // An unchanged draft keeps its id, so that sending it again after a failure cannot double the note.
-  const [draft, setDraft] = useState({ text: "", clientId: "" });
-  const send = useAction(async () => {
-    if (!draft.text.trim()) return;
-    await api.post("/conversations/{id}/notes", { path: { id }, body: draft });
-    setDraft({ text: "", clientId: "" });
-    onSent();
-  });
-  const sendOnEnter = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
-    event.preventDefault();
-    send.run();
-  };
-  return (
-    <Form onSubmit={send.run} error={send.error}>
       <div className="live-coach">
-        <Field label={t("note")} hideLabel error={send.fieldErrors["/text"]}>
-          <TextArea
-            rows={2}
-            placeholder={t("notePlaceholder")}
-            value={draft.text}
-            readOnly={send.busy}
-            onKeyDown={sendOnEnter}
-            onChange={(event) => setDraft({ text: event.target.value, clientId: randomId() })}
-          />
-        </Field>
-        <Button type="submit" busy={send.busy}>
-          {t("sendNote")}
-        </Button>
+        <NoteForm id={id} placeholder={t("notePlaceholder")} onSent={notes.reload} />
       </div>
-    </Form>
+    </>
   );
 }

@@ -7,7 +7,7 @@ interface Envelope<T> {
 
 /**
  * One user's values of one kind in the browser's local storage, for seven days. Each value has its own key, so that
- * tabs do not overwrite each other's. Without storage the desktop still works, but a reload loses these values.
+ * tabs do not overwrite each other's. Without storage the app still works, but a reload loses these values.
  */
 export class SavedValues<T> {
   private readonly prefix: string;

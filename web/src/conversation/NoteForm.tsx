@@ -1,0 +1,41 @@
+import { type KeyboardEvent, useState } from "react";
+import { api, randomId, useAction } from "../api";
+import { Button, Field, Form, TextArea } from "../ui";
+import { t } from "./texts";
+import "./NoteForm.css";
+
+/** Adds an internal note to a conversation or work item. */
+export function NoteForm({ id, placeholder, onSent }: { id: string; placeholder: string; onSent: () => void }) {
+  // An unchanged draft keeps its id, so that sending it again after a failure cannot double the note.
+  const [draft, setDraft] = useState({ text: "", clientId: "" });
+  const send = useAction(async () => {
+    if (!draft.text.trim()) return;
+    await api.post("/conversations/{id}/notes", { path: { id }, body: draft });
+    setDraft({ text: "", clientId: "" });
+    onSent();
+  });
+  const sendOnEnter = (event: KeyboardEvent) => {
+    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    send.run();
+  };
+  return (
+    <Form onSubmit={send.run} error={send.error}>
+      <div className="note-form">
+        <Field label={t("kind.note")} hideLabel error={send.fieldErrors["/text"]}>
+          <TextArea
+            rows={2}
+            placeholder={placeholder}
+            value={draft.text}
+            readOnly={send.busy}
+            onKeyDown={sendOnEnter}
+            onChange={(event) => setDraft({ text: event.target.value, clientId: randomId() })}
+          />
+        </Field>
+        <Button type="submit" busy={send.busy}>
+          {t("sendNote")}
+        </Button>
+      </div>
+    </Form>
+  );
+}

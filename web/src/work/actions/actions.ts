@@ -1,0 +1,58 @@
+import { ApiError, api, errorMessage } from "../../api";
+import type { WorkItem } from "../../api/generated";
+
+/** A supervisor's actions, each with its name in the bulk route and the field that it asks for. */
+export const actions = {
+  assign: { action: "assign", field: "agent" },
+  priority: { action: "change", field: "priority" },
+  move: { action: "move", field: "workbin" },
+  requeue: { action: "requeue", field: "queue" },
+  dueDate: { action: "change", field: "dueDate" },
+  status: { action: "change", field: "status" },
+  pause: { action: "pause", field: undefined },
+  resume: { action: "resume", field: undefined },
+  complete: { action: "complete", field: undefined },
+  cancel: { action: "cancel", field: undefined },
+} as const;
+
+export type ActionName = keyof typeof actions;
+
+export interface Outcome {
+  item: WorkItem;
+  error?: unknown;
+}
+
+/** The most items in one request of the bulk route. */
+const batchSize = 100;
+
+/** Applies an action and returns each item's outcome. After a failed request, the remaining items are not sent. */
+export async function perform(
+  name: ActionName,
+  items: readonly WorkItem[],
+  input: Record<string, unknown>,
+  onProgress: (share: number) => void,
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  try {
+    while (outcomes.length < items.length) {
+      const batch = items.slice(outcomes.length, outcomes.length + batchSize);
+      const body = { ids: batch.map(({ id }) => id), action: actions[name].action, input };
+      const results = (await api.post("/workitems/bulk", { body })).items;
+      for (const item of batch) {
+        const { status = 500, detail, errors } = results.find(({ id }) => id === item.id) ?? {};
+        outcomes.push({
+          item,
+          error: status < 300 ? undefined : new ApiError(status, { detail: detail ?? "", errors }),
+        });
+      }
+      onProgress(outcomes.length / items.length);
+    }
+  } catch (error) {
+    if (outcomes.length === 0) throw error;
+    outcomes.push(...items.slice(outcomes.length).map((item) => ({ item, error })));
+  }
+  return outcomes;
+}
+
+export const reasonOf = (error: unknown) =>
+  (error instanceof ApiError && error.reasons.join(" ")) || errorMessage(error);

@@ -1,0 +1,13 @@
+import "./workitem.css";
+
+export { CaseDrafts } from "./CaseDrafts";
+export { CaseForm } from "./CaseForm";
+export { CaseInput, TimeInput } from "./CaseInput";
+export { CompleteDialog } from "./CompleteDialog";
+export { caseFacts, incomplete, labelFor, parseTexts, storedTexts } from "./caseValues";
+export { History } from "./History";
+export { Description, dueText, endText, itemFacts, RiskBadge, riskLabel, risks, Summary } from "./ItemFacts";
+export { Links } from "./Links";
+export { Panel } from "./Panel";
+export { changeItem, type ItemProps, type ListQuery, readWorkbins, readWorktype, takeNext } from "./requests";
+export { StatusLabel, statusOf } from "./StatusMenu";
