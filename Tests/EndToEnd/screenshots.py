@@ -13,6 +13,7 @@ import screenshots_live
 import screenshots_reports
 import screenshots_scripts
 import screenshots_tables
+import screenshots_tasks
 import screenshots_what_if
 import screenshots_widget_flow
 from support.browser import PHONE, People, chromium
@@ -113,6 +114,7 @@ def main() -> None:
         screenshots_flows.capture_editor(flows, save)
         screenshots_customers.capture(browser, site, save, SCREEN)
         screenshots_tables.capture(browser, site, save, SCREEN)
+        screenshots_tasks.capture(browser, site, save, SCREEN)
         screenshots_reports.play(browser, site, SCREEN, save)
         screenshots_what_if.play(browser, site, SCREEN, save)
         assert not people.errors, people.errors

@@ -29,6 +29,7 @@ package enum Dashboards: Feature {
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        registry.routes += SavedRoutes<SavedView>().routes + SavedRoutes<Dashboard>().routes + SavedRoutes<TaskView>().routes
+        registry.routes +=
+            SavedRoutes<SavedView>().routes + SavedRoutes<Dashboard>().routes + SavedRoutes<TaskView>().routes
     }
 }

@@ -14,7 +14,9 @@ protocol SavedDocument: APIModel {
 }
 
 extension SavedDocument {
-    static var rights: SavedRights { SavedRights(use: .readReports, readShared: .readAllReports, share: .readAllReports) }
+    static var rights: SavedRights {
+        SavedRights(use: .readReports, readShared: .readAllReports, share: .readAllReports)
+    }
 }
 
 /// The permissions for one kind of document.

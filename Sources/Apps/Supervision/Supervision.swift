@@ -3,7 +3,9 @@ import AppCore
 /// The wallboard, queue thresholds, alerts about work items, and the time that agents have been in their status.
 package enum Supervision: Feature {
     package static let name = "supervision"
-    package static let permissions: [Permission] = [.readLive, .manageThresholds, .receiveQueueAlerts, .receiveWorkAlerts]
+    package static let permissions: [Permission] = [
+        .readLive, .manageThresholds, .receiveQueueAlerts, .receiveWorkAlerts,
+    ]
     package static let transientTables = ["agent_status_times"]
     package static let migrations = [
         """

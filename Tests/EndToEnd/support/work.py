@@ -1,5 +1,6 @@
 """Builders for the worktypes, workbins and work items of one test's division."""
 
+import json
 from functools import cached_property
 
 from support.api import Json
@@ -41,6 +42,12 @@ class Work:
 
     def item(self, worktype: str, name: str = "Check the claim", **fields: Json) -> str:
         return str(self.source.post("/workitems", {"worktype": worktype, "name": name, **fields})["id"])
+
+    def many(self, count: int, **fields: Json) -> None:
+        """Creates up to 1,000 items in one request."""
+        lines = "".join(json.dumps({"name": f"Item {index}", **fields}) + "\n" for index in range(count))
+        headers = {"Content-Type": "application/x-ndjson"}
+        self.source.request("POST", "/workitems/batch", content=lines, headers=headers).raise_for_status()
 
     def connected(self, worktype: str, agent: User, **fields: Json) -> str:
         """Creates an item and lets the agent, who must be the only one on queue, accept it."""

@@ -38,7 +38,8 @@ struct QueueLoad: Sendable {
         connected = selected.filter { $0.state == .connected }
         isComplete = next == nil
         // The unread rest counts as the requested media type if all waiting tickets that were read have it.
-        let countsRest = next != nil && tickets.values.allSatisfy { $0.state != .waiting || $0.media == media ?? $0.media }
+        let countsRest =
+            next != nil && tickets.values.allSatisfy { $0.state != .waiting || $0.media == media ?? $0.media }
         waitingCount = countsRest ? max(listLength, unanswered.count) : unanswered.count
     }
 
@@ -53,6 +54,7 @@ struct QueueLoad: Sendable {
             case .awarded, .wrapUp: nil
             }
         }
-        return try await StatisticsReport.each(tickets) { try await services.system.queue(id).ticket($0) }.compactMap(\.1)
+        return try await StatisticsReport.each(tickets) { try await services.system.queue(id).ticket($0) }.compactMap(
+            \.1)
     }
 }
