@@ -230,6 +230,7 @@ let package = Package(
         feature("WebChat", ["FlowEngine", "FlowRuns", "Messaging"]),
         feature("AgentScripts", ["DataActions", "Desktop", "Expressions"]),
         feature("ExternalRouting", ["Alerts", "Webhooks"]),
+        feature("WorkCapture", ["Alerts", "Cryptography", "DataActions", "Expressions", "TextFiles", hummingbird]),
         feature("Supervision", ["Alerts"]),
         feature("Webhooks", ["Alerts", "Cryptography"]),
         feature("WhatIf", ["Reporting", "Primitives", nioPosix]),
@@ -237,7 +238,7 @@ let package = Package(
             "Apps", "tandem-apps",
             [
                 "AgentScripts",
-                "WhatIf",
+                "WhatIf", "WorkCapture",
                 "AppCore", "Accounts", "Supervision", "Alerts", "CustomerSearch", "Messaging", "Desktop", "WebChat",
                 "Webhooks", "ExternalRouting", "JourneyAnalysis", "DataActions",
                 "JSONDocuments", "WorkTriggers",

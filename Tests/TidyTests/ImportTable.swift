@@ -113,6 +113,8 @@ enum ImportTable {
             11, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
         "Desktop": Row(9, feature + " Messaging"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
+        "WorkCapture": Row(
+            10, feature + " Alerts Cryptography DataActions Dispatch Expressions Hummingbird TextFiles"),
         "Reporting": Row(8, feature + " Hummingbird"),
         "ReportExports": Row(
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
@@ -124,7 +126,7 @@ enum ImportTable {
         "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
         "tandem-apps": Row(
             13,
-            "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
+            "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(
             6,

@@ -21,6 +21,7 @@ import Supervision
 import WebChat
 import Webhooks
 import WhatIf
+import WorkCapture
 import WorkTriggers
 
 @main
@@ -36,7 +37,7 @@ struct TandemApps: AsyncParsableCommand {
     private static let features: [any Feature.Type] = [
         Accounts.self, Alerts.self, DataActions.self, Flows.self, FlowRuns.self, WorkTriggers.self,
         Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
-        CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self,
+        CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self,
     ]
     /// Requests in progress get this long to finish after a signal.

@@ -1,0 +1,32 @@
+import AppCore
+import JSONDocuments
+import TandemSDK
+
+extension CapturePoint {
+    static let missingWorktype = "The capture point's worktype is gone, or has moved to another division."
+
+    /// Returns a client that is limited to the capture point's division, so that a task cannot reach another.
+    func client(_ services: Services) -> TandemClient {
+        services.cluster.client(
+            for: Principal(
+                id: "apps:capture", name: "capture", clusterRoles: [.integration],
+                divisions: [division ?? "*"], permissions: []))
+    }
+
+    /// Reads `kind/id` as a pending configuration batch will leave it. Returns nil if the capture point cannot use it.
+    /// - Parameter isVersioned: reads the latest published version.
+    func document(_ name: String, isVersioned: Bool = false, _ cluster: TandemClient) async throws -> JSONValue? {
+        var found: JSONValue?
+        if let planned = cluster.plannedChanges.first(where: { $0.name == name }) {
+            if planned.outcome != .deleted { found = planned.document ?? [:] }
+        } else {
+            do {
+                found = try await isVersioned ? cluster.json("\(name)/versions/latest")["document"] : cluster.json(name)
+            } catch let error as TandemError where error.status == 404 || error.status == 409 {
+                return nil
+            }
+        }
+        let owner = found?["division"]?.text ?? ""
+        return division == nil || owner.isEmpty || owner == division ? found : nil
+    }
+}

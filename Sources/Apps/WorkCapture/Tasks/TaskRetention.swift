@@ -1,0 +1,70 @@
+import AppCore
+import Database
+import Foundation
+
+/// Deletes tasks. One that created an item lasts as long as the item, and a pending or held one until it is resolved.
+struct TaskRetention: PersonalData {
+    static let kind = "capture.sweep"
+    /// Assignments that clear the received row, and those that also clear the rest of a task's content.
+    static let input: SQL = "input = NULL, notation = NULL, fields = NULL, customer = NULL"
+    static let allData: SQL = "\(sql: input), name = NULL, steps = '[]'"
+    /// For imports, and for failed, duplicate and discarded tasks.
+    private static let lifetime: TimeInterval = 30 * 86_400
+    private static let rowsPerRun = 10_000
+
+    static func job(_ services: Services) -> JobKind {
+        JobKind(kind, .atLeastOnce(attempts: .max)) { _ in
+            let old: SQL = "received_at < \(services.now - lifetime)"
+            try await services.database.query("DELETE FROM capture_imports WHERE \(sql: old)")
+            let deleted = try await services.database.query(
+                """
+                DELETE FROM captured_tasks WHERE id IN (
+                    SELECT id FROM captured_tasks WHERE state IN ('failed', 'duplicate', 'discarded') AND \(sql: old)
+                    LIMIT \(rowsPerRun) FOR UPDATE) RETURNING id
+                """)
+            return .again(at: services.now + (deleted.count == rowsPerRun ? 1 : 3_600))
+        }
+    }
+
+    func conversations(after cursor: String, limit: Int) -> SQL { ids("conversation", after: cursor, limit) }
+
+    func customers(after cursor: String, limit: Int) -> SQL? { ids("customer", after: cursor, limit) }
+
+    /// Also deletes the failed and discarded rows that had the item's tag.
+    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await delete("conversation", conversations, in: transaction)
+    }
+
+    func erase(customers: [String], in transaction: Transaction) async throws {
+        try await delete("customer", customers, in: transaction)
+    }
+
+    func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        ["capturedTasks": items("conversation", conversations, limit)]
+    }
+
+    func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        ["tasksWithoutItem": items("customer", customers, limit)]
+    }
+
+    private func ids(_ column: SQL, after cursor: String, _ limit: Int) -> SQL {
+        "SELECT DISTINCT \(sql: column) FROM captured_tasks WHERE \(sql: column) > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    private func delete(_ column: SQL, _ ids: [String], in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            DELETE FROM captured_tasks task USING captured_tasks erased
+            WHERE erased.\(sql: column) = ANY(\(ids)) AND task.tag = erased.tag AND task.worktype = erased.worktype
+                AND (task.id = erased.id OR task.state IN ('failed', 'duplicate', 'discarded'))
+            """)
+    }
+
+    private func items(_ column: SQL, _ ids: [String], _ limit: Int) -> SQL {
+        """
+        SELECT json_build_object('capturePoint', point, 'externalTag', tag, 'name', name, 'state', state,
+            'item', conversation, 'receivedAt', received_at, 'input', input, 'steps', steps) AS item
+        FROM captured_tasks WHERE \(sql: column) = ANY(\(ids)) ORDER BY id LIMIT \(limit)
+        """
+    }
+}

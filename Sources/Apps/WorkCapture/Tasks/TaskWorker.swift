@@ -1,0 +1,194 @@
+import Alerts
+import AppCore
+import DataActions
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// Turns pending tasks into items. A job takes one slice of its batch at a time, so a large file delays no other batch.
+struct TaskWorker: Sendable {
+    private static let kind = "capture.run"
+    /// Together they stay within the concurrent calls that an integration allows.
+    private static let (slots, lanes) = (8, 4)
+    private static let slice = (rows: 64, time: Duration.seconds(5))
+    /// Covers the most look-ups with all their attempts.
+    private static let timeLimit: TimeInterval = 900
+    private static let outagePause: TimeInterval = 2
+
+    let points: ConfigurationStore<CapturePoint>
+    let actions: DataActionRunner
+    private let services: Services
+
+    init(_ services: Services) {
+        (points, actions, self.services) = (ConfigurationStore(services), DataActionRunner(services), services)
+    }
+
+    static func wake(_ batches: Set<String>, _ services: Services, in transaction: Transaction) async throws {
+        for batch in batches.sorted() {
+            try await services.jobs.schedule(kind, key: batch, at: services.now, in: transaction)
+        }
+        try await services.hub.publish(JobKind.dueSignal(kind), onCommitOf: transaction)
+    }
+
+    static func alertKey(_ point: String) -> String { "workCapture/\(point)" }
+
+    var job: JobKind {
+        JobKind(
+            Self.kind, .atLeastOnce(attempts: .max), ownSlots: Self.slots, timeLimit: Self.timeLimit,
+            isInteractive: true
+        ) { job in
+            do {
+                return try await run(job.key)
+            } catch let error where !(error is CancellationError) {
+                // The usual back-off would leave tasks waiting long after an outage.
+                services.failures.report("captured tasks are waiting", error)
+                return .again(at: services.now + Self.outagePause)
+            }
+        }
+    }
+
+    private func run(_ batch: String) async throws -> JobKind.Outcome {
+        let pending: SQL = "captured_tasks WHERE batch = \(batch) AND state = 'pending'"
+        let rows = try await services.database.query(
+            "SELECT * FROM \(sql: pending) AND due_at <= \(services.now) ORDER BY id LIMIT \(Self.slice.rows)")
+        if let id: String = try rows.first?.get("point") {
+            var found: Classifier?
+            if let point = try await points.document(id) { found = try await Classifier(id, point, services) }
+            try await process(rows, found)
+        }
+        guard try await !services.database.query("SELECT FROM \(sql: pending) LIMIT 1").isEmpty else { return .done }
+        return .again(at: services.now + (rows.isEmpty ? 0.2 : 0))
+    }
+
+    /// Stops at the first error, and lets the tasks in flight finish.
+    private func process(_ rows: [Row], _ classifier: Classifier?) async throws {
+        let deadline = ContinuousClock.now + Self.slice.time
+        var failure: (any Error)?
+        await withTaskGroup(of: (any Error)?.self) { group in
+            for (index, row) in rows.enumerated() {
+                if index >= Self.lanes { failure = await group.next() ?? nil }
+                guard failure == nil, .now < deadline else { break }
+                group.addTask {
+                    do {
+                        try await process(row, classifier)
+                        return nil
+                    } catch {
+                        // Longer than the job's pause, so that one task cannot block those after it.
+                        try? await postpone(row.get("id"), by: Self.outagePause * 2)
+                        return error
+                    }
+                }
+            }
+            for await error in group { failure = failure ?? error }
+        }
+        if let failure { throw failure }
+    }
+
+    private func postpone(_ id: Int, by seconds: TimeInterval) async throws {
+        try await services.database.query(
+            "UPDATE captured_tasks SET due_at = \(services.now + seconds) WHERE id = \(id)")
+    }
+
+    private func process(_ row: Row, _ classifier: Classifier?) async throws {
+        let (id, tag): (Int, String) = (try row.get("id"), try row.get("tag"))
+        guard let classifier else {
+            let verdict = Classifier.Verdict(errors: [.init(detail: CapturePoint.missingWorktype)])
+            return try await finish(id, .init(fields: [:], verdict: verdict, ending: .held))
+        }
+        let reading = classifier.shape.read(try row.document("input"), try row.json("notation"))
+        var progress = Classifier.Progress(fields: reading.fields.setting(TaskShape.tag, to: .text(tag)))
+        let isResumed = try row.optional("fields", as: String.self) != nil
+        if isResumed { (progress.fields, progress.steps) = (try row.document("fields"), try row.json("steps")) }
+        if reading.errors.isEmpty, let other = try await earlierTask(than: id, tag: tag, classifier.point.worktype) {
+            guard try other.get("state") != "pending" else { return try await postpone(id, by: 0.2) }
+            progress.verdict.item = try other.optional("conversation").map { ["id": .text($0)] }
+            progress.ending = .duplicate
+        } else {
+            try await classifier.admit(&progress, errors: reading.errors)
+            // The previous run created the item, and ended before it could record that.
+            if isResumed, progress.ending == .duplicate, progress.verdict.item?["source"]?.text == classifier.id {
+                progress.ending = .created
+            }
+        }
+        if progress.ending == nil {
+            try await classifier.classify(&progress, with: actions, mayHold: !row.get("is_released", as: Bool.self))
+            let saved = try await services.database.query(
+                """
+                UPDATE captured_tasks SET fields = \(progress.fields.jsonText), steps = \(progress.steps.storedJSON())
+                WHERE id = \(id) AND state = 'pending' RETURNING id
+                """)
+            guard !saved.isEmpty else { return }
+            if progress.state == .created {
+                progress.verdict = try await classifier.submit(progress.fields, isDryRun: false)
+                if !progress.verdict.isNew, !isResumed { progress.ending = .duplicate }
+            }
+        }
+        let customer = try await customer(of: progress, classifier.cluster)
+        try await finish(id, progress, ignored: reading.ignored, customer: customer)
+    }
+
+    /// Returns a task with this tag that has an item, is held, or must be processed first.
+    private func earlierTask(than id: Int, tag: String, _ worktype: String) async throws -> Row? {
+        let same: SQL = "SELECT state, conversation FROM captured_tasks WHERE tag = \(tag) AND worktype = \(worktype)"
+        return try await services.database.query(
+            """
+            (\(sql: same) AND state = 'created' AND id <> \(id) LIMIT 1)
+            UNION ALL (\(sql: same) AND state = 'held' AND fields IS NOT NULL AND id < \(id) LIMIT 1)
+            UNION ALL (\(sql: same) AND state = 'pending' AND id < \(id) LIMIT 1) ORDER BY state
+            """
+        ).first
+    }
+
+    /// Finds the customer of a task that keeps its data and has no item, so that an erasure reaches it.
+    private func customer(of progress: Classifier.Progress, _ cluster: TandemClient) async throws -> String? {
+        guard progress.state == .held || progress.state == .failed else { return nil }
+        for identifier in progress.fields.nested["customer"]?.members ?? [] {
+            do {
+                let found = try await cluster.json("customers/resolve", posting: .object([identifier]))
+                if let id = found["customer"]?["id"]?.text { return id }
+            } catch let error as TandemError where error.isFinal {
+                continue
+            }
+        }
+        return nil
+    }
+
+    private func finish(
+        _ id: Int, _ progress: Classifier.Progress, ignored: [String] = [], customer: String? = nil
+    ) async throws {
+        let state = progress.state
+        let isOver = state == .created || state == .duplicate
+        let item = isOver ? progress.verdict.item?["id"]?.text : nil
+        let cleared: SQL =
+            !isOver ? "customer = \(customer)" : item == nil ? TaskRetention.allData : TaskRetention.input
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                """
+                UPDATE captured_tasks SET \(sql: cleared), conversation = \(item), is_degraded = \(progress.isDegraded),
+                    state = CASE WHEN is_acknowledged AND \(state == .failed) THEN 'held' ELSE \(state.rawValue) END,
+                    errors = \(progress.verdict.errors.storedJSON()), ignored = \(ignored.storedJSON())
+                WHERE id = \(id) AND (state = 'pending' OR \(state == .created)) RETURNING state, point, division
+                """)
+            if let item {
+                do {
+                    try await ErasedConversations.refuse(item, in: transaction)
+                } catch is Problem {
+                    try await transaction.query("DELETE FROM captured_tasks WHERE id = \(id)")
+                }
+            } else if let row = rows.first, try row.get("state") == "held" {
+                try await alert(row.get("point"), division: row.optional("division"), in: transaction)
+            }
+        }
+    }
+
+    private func alert(_ point: String, division: String?, in transaction: Transaction) async throws {
+        let alert = Alert(
+            key: Self.alertKey(point), severity: .warning, title: "Tasks are held at the capture point \(point)",
+            detail: "They have no work item until you retry or release them.",
+            link: "/tasks/captured?capturePoint=\(point)&state=held",
+            audience: .permission(.captureTasks, division: division))
+        try await transaction.lock(Self.alertKey(point))
+        try await AlertInbox(services).raise(alert, in: transaction)
+    }
+}
