@@ -6,6 +6,7 @@ users:
   - {id: supervisor, name: Jordan Blake, roles: [supervisor], divisions: ["*"]}
   - {id: alex, name: Alex Rivera, roles: [agent], divisions: [shop]}
   - {id: sam, name: Sam Okafor, roles: [agent], divisions: [shop]}
+  - {id: noor, name: Noor Haddad, roles: [agent], divisions: [shop]}
 
 # `hoursAgo` counts back from the time of loading.
 customers:

@@ -109,10 +109,16 @@ eventTypes:
   - {id: return.requested, purpose: Answer questions about returns, keepDays: 730}
   - {id: cart.abandoned, purpose: Help with an unfinished purchase, keepDays: 30}
 
+# These leave out the back office, whose tasks wait for hours by design.
 queueThresholds:
-  - {id: long-wait, name: Long wait, metric: longestWaitSeconds, warning: 60, critical: 180}
-  - {id: service-level, name: Service level, metric: serviceLevelPercent, warning: 80, critical: 60}
-  - {id: shop-backlog, name: Fernway backlog, division: shop, metric: waiting, warning: 3, critical: 10}
+  - id: long-wait
+    name: Long wait
+    metric: longestWaitSeconds
+    warning: 60
+    critical: 180
+    queues: &live [north-sales, north-service, north-technical, north-post, south-sales, south-service, south-claims, south-digital, shop-support, shop-sales]
+  - {id: service-level, name: Service level, metric: serviceLevelPercent, warning: 80, critical: 60, queues: *live}
+  - {id: shop-backlog, name: Fernway backlog, division: shop, metric: waiting, warning: 3, critical: 10, queues: [shop-support, shop-sales]}
 
 # The base URL `sample` stands for the small CRM that the demo serves itself. Its records are at /demo/crm?contact=c-1001.
 integrations:

@@ -19,7 +19,7 @@ import YAMLDocuments
     }
 
     @Test func `every topic can reach each agent who has a login, at any hour`() throws {
-        let agents = sample.people.users.filter { $0.roles.contains("agent") }.map(\.id)
+        let agents = sample.people.users.filter { entries("agents")[$0.id] != nil }.map(\.id)
         #expect(agents == ["alex", "sam"])
         let topics = entries("webDeployments").values.flatMap { list($0["topics"]) }
         #expect(topics.count == 5)

@@ -72,7 +72,7 @@ final class SampleCRM: Sendable {
         return Response(201, created.encoded)
     }
 
-    /// The customers of `cluster-config/sample-shop-people.yaml`, and two who share an address.
+    /// The customers of `cluster-config/sample-shop-people.yaml`, two who share an address, and the back office's.
     private static let records = """
         [{"id": "c-1001", "account": "1001", "name": "Maya Lindqvist", "email": "maya@example.com",
           "phone": "+447700900142", "city": "Belfast", "level": "Gold", "skills": ["orders"], "orders": [
@@ -87,6 +87,18 @@ final class SampleCRM: Sendable {
          {"id": "c-1004", "account": "1004", "name": "Chris Walker", "email": "walker@example.com",
           "city": "Keswick", "level": "Gold", "skills": [], "orders": []},
          {"id": "c-1005", "account": "1005", "name": "Dana Walker", "email": "walker@example.com",
-          "city": "Keswick", "level": "Standard", "skills": [], "orders": []}]
+          "city": "Keswick", "level": "Standard", "skills": [], "orders": []},
+         {"id": "c-2001", "account": "2001", "name": "Hannah Weiss", "email": "weiss@example.com",
+          "city": "Munich", "level": "Gold", "skills": [], "orders": []},
+         {"id": "c-2002", "account": "2002", "name": "Daniel Osei", "email": "osei@example.com",
+          "city": "Leeds", "level": "Standard", "skills": [], "orders": []},
+         {"id": "c-2003", "account": "2003", "name": "Lucía Ferrer", "email": "ferrer@example.com",
+          "city": "Girona", "level": "New", "skills": [], "orders": []},
+         {"id": "c-2004", "account": "2004", "name": "Kenji Mori", "email": "mori@example.com",
+          "city": "Glasgow", "level": "Standard", "skills": [], "orders": []},
+         {"id": "c-2005", "account": "2005", "name": "Freya Sinclair", "email": "sinclair@example.com",
+          "city": "Inverness", "level": "Gold", "skills": [], "orders": []},
+         {"id": "c-2006", "account": "2006", "name": "Pavel Horak", "email": "horak@example.com",
+          "city": "Brno", "level": "New", "skills": [], "orders": []}]
         """
 }

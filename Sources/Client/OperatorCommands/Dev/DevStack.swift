@@ -121,6 +121,8 @@ struct DevStack: Sendable {
             try await cluster.createCustomers(sample.people.customers, now: Date())
             try await waitUntilReady(apps, at: url)
             try await applications.apply(sample.shop)
+            try await applications.apply(sample.backOffice)
+            for (point, csv) in sample.tasks { try await applications.capture(csv, at: point, now: Date()) }
         } else {
             Console.say("\(layout.loginsFile) is missing: giving the sample's users new passwords")
             try await waitUntilReady(apps, at: url)

@@ -35,15 +35,23 @@ package struct Sample: Sendable {
 
     static let centreFile = "sample-centre.yaml"
     static let shopFile = "sample-shop.yaml"
+    static let backOfficeFile = "sample-back-office.yaml"
     static let peopleFile = "sample-shop-people.yaml"
 
     package let centre: CentreFile
     package let shop: CentreFile
     package let people: People
+    let backOffice: CentreFile
+    /// The CSV for each capture point of the back office.
+    let tasks: [(capturePoint: String, csv: String)]
 
     package init(directory: String) throws {
         centre = try CentreFile(paths: ["\(directory)/\(Self.centreFile)"]).checked()
         shop = try CentreFile(paths: ["\(directory)/\(Self.shopFile)"]).checked()
+        backOffice = try CentreFile(paths: ["\(directory)/\(Self.backOfficeFile)"]).checked()
+        tasks = try ["refunds", "repairs"].map {
+            ($0, try String(contentsOfFile: "\(directory)/sample-tasks/\($0).csv", encoding: .utf8))
+        }
         let path = "\(directory)/\(Self.peopleFile)"
         do {
             people = try YAMLDecoder().decode(People.self, from: try String(contentsOfFile: path, encoding: .utf8))

@@ -34,6 +34,20 @@ struct SampleLoader: Sendable {
         }
     }
 
+    /// Sends tasks to a capture point. A cell such as `now+5h` becomes that time.
+    func capture(_ csv: String, at point: String, now: Date) async throws {
+        let dated = csv.replacing(/now([+-]\d+)h/) { match -> String in
+            now.addingTimeInterval((Double(match.1) ?? 0) * 3_600).formatted(.iso8601)
+        }
+        let response = try await api.send(
+            "POST", "/api/v1/capture-points/\(point)/batch?waitSeconds=20", body: Array(dated.utf8),
+            headers: [("Content-Type", "text/csv"), ("Idempotency-Key", point)], repeatedBy: ContinuousClock())
+        guard response.status == 200 else {
+            let reasons = ApplyRun.reasons(response).joined(separator: "; ")
+            throw CommandFailure(.failed, "sample-tasks/\(point).csv was refused: \(reasons)")
+        }
+    }
+
     /// Creates or replaces the users with random passwords, and returns the content of `logins.json`.
     func createUsers(_ users: [Sample.User]) async throws -> JSONValue {
         var logins: [String: JSONValue] = [:]
