@@ -25,8 +25,9 @@ extension QueueState {
             if case .held = queued.state { oldest = min(oldest, queued.waitingSince) }
         }
         line.all.forEach { key, ticket in
-            // An age offset makes the key's time earlier than the start of the wait.
-            if key.since < oldest, let queued = tickets[ticket] { oldest = min(oldest, queued.waitingSince) }
+            // Only a negative age offset makes the key's time later than the start of the wait.
+            guard key.since < oldest || tickets.setBackCount > 0, let queued = tickets[ticket] else { return true }
+            oldest = min(oldest, queued.waitingSince)
             return true
         }
         return oldest

@@ -23,6 +23,8 @@ public struct TicketTable: Sendable, Equatable {
     /// These counts spare a backlog of work items a scan at each change of hours or members.
     private var serviceLineCount = 0
     private var aimedCount = 0
+    /// The tickets that rank as younger than they are.
+    private(set) var setBackCount = 0
 
     init() {}
 
@@ -104,5 +106,6 @@ public struct TicketTable: Sendable, Equatable {
         census.add(step, in: queued.state)
         if queued.routing.line != nil { serviceLineCount += step }
         if queued.progress.stage < .own { aimedCount += step }
+        if queued.routing.ageOffset < .zero { setBackCount += step }
     }
 }
