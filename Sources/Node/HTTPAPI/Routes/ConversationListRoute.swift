@@ -48,7 +48,6 @@ enum ConversationListRoute {
     /// - Parameter query: must match every conversation that `isMeant` accepts.
     static func page(
         _ request: APIRequest, _ services: APIServices, matching query: IndexQuery = IndexQuery(),
-        shown show: (ConversationBody) -> JSONValue = { $0.body },
         where isMeant: (ConversationView) -> Bool
     ) async throws -> APIAnswer {
         let paging = Paging(request)
@@ -67,7 +66,7 @@ enum ConversationListRoute {
             for (index, view) in views.enumerated() {
                 scanned += 1
                 last = view.id.key
-                if isMeant(view), let item = try await item(view, request, services) { items.append(show(item)) }
+                if isMeant(view), let item = try await item(view, request, services) { items.append(item.body) }
                 if items.count == paging.limit {
                     isOver = isOver && index == views.count - 1
                     break scan

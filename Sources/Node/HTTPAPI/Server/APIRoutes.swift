@@ -23,7 +23,7 @@ package enum APIRoutes {
             LeaseRoutes.routes, [DeliveryRoute.route],
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],
-            WorkItemListRoute.routes,
+            [WorkItemListRoute.route, WorkItemSummaryRoute.route],
             WorkItemRoutes.routes,
             ApplyRoutes.routes.map(\.offLoop),
             EventRoutes.routes, [StreamTicket.route, FeedRoute.route],
