@@ -12,7 +12,7 @@ extension WorkItemTurn {
         if conversation.owner != nil {
             while progress.plan.takeEscalation(at: context.now) != nil {}
             if hasPassed(progress.breachTime) { progress.hasMetSLA = true }
-        } else if hasPassed(progress.breachTime) {
+        } else if hasPassed(progress.breachTime), isTimer || progress.breachTime != context.now {
             progress.breachedAt = context.now
             fired.append(Announcement("breached"))
         } else if hasPassed(progress.riskTime) {

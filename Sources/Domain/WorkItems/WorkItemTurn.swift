@@ -13,6 +13,8 @@ struct WorkItemTurn {
     var author: String?
     /// Whether the command itself changed the priority.
     var hasSetPriority = false
+    /// Only the timer breaches at the deadline itself, so a connection in that instant meets the SLA.
+    var isTimer = false
     /// The events of the plan, in the order in which they fired.
     var fired: [Announcement] = []
 
@@ -48,6 +50,7 @@ struct WorkItemTurn {
     }
 
     mutating func decide(_ command: WorkItemCommand) -> Decision<WorkItemState> {
+        isTimer = command == .due
         // The timer can be late, and a connected item has none for its SLA.
         passDeadlines()
         var embedded: ConversationReply?

@@ -177,7 +177,25 @@ struct ScenarioReading {
             else { return nil }
             return Scenario.Dial(after: after, outcome: outcome)
         }
+        readPlan(of: &item, value, pointer)
         return item
+    }
+
+    private mutating func readPlan(of item: inout Scenario.Interaction, _ value: JSONValue, _ pointer: String) {
+        item.sla = value["slaSeconds"].flatMap(RuleReading.span)
+        if let list = value["escalations"] {
+            item.escalations = JSONCodec<[Escalation]>.escalations.read(list, "\(pointer)/escalations", &problems) ?? []
+            for (index, escalation) in (list.list ?? []).enumerated() {
+                let place = "\(pointer)/escalations/\(index)"
+                _ = queueID(escalation["queue"], "\(place)/queue")
+                if item.sla == nil, escalation["afterSeconds"] == nil {
+                    note(place, "needs the interaction's slaSeconds")
+                }
+            }
+        }
+        if item.hasPlan, item.media == .callback || item.outboundBy != nil {
+            note(pointer, "a callback or outbound interaction cannot have slaSeconds or escalations")
+        }
     }
 
     private mutating func drawnInteractions() -> [Scenario.Interaction] {

@@ -93,6 +93,12 @@ public struct Scenario: Sendable {
         public var scheduledAt: Instant?
         /// A callback's attempts in their order; further ones connect at once.
         public var dial: [Dial] = []
+        /// The time within which an agent must be connected.
+        public var sla: Span?
+        public var escalations: [Escalation] = []
+
+        /// Whether it runs as a work item entity.
+        var hasPlan: Bool { sla != nil || !escalations.isEmpty }
 
         public init(_ id: String, at: Instant, queue: QueueID) {
             self.id = id

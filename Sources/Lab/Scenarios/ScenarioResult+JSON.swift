@@ -7,7 +7,7 @@ extension ScenarioResult {
     package var json: JSONValue {
         .fields([
             "offers": moments(offers), "starts": moments(starts), "unanswered": moments(unanswered),
-            "declined": moments(declined), "abandoned": moments(abandoned),
+            "declined": moments(declined), "abandoned": moments(abandoned), "breaches": moments(breaches),
             "completed": map(completed) { $0.seconds },
             "ended": map(ended) { .list([$0.at.seconds, .text($0.reason.rawValue)]) },
             "estimates": map(estimates) { $0.map { JSONValue.number($0) } ?? .null },

@@ -80,6 +80,7 @@ public struct ScenarioResult: Sendable, Equatable {
     public var unanswered: [Moment] = []
     public var declined: [Moment] = []
     public var abandoned: [Moment] = []
+    public var breaches: [Moment] = []
     public var completed: [String: Instant] = [:]
     public var ended: [String: End] = [:]
     /// Seconds as told at arrival; a nil value where nothing can be told.
@@ -95,6 +96,6 @@ public struct ScenarioResult: Sendable, Equatable {
     /// How much it tells; the run ends with the last event that adds to it.
     package var momentCount: Int {
         offers.count + starts.count + unanswered.count + declined.count + abandoned.count + ended.count
-            + agentStatus.count + refused.count
+            + agentStatus.count + refused.count + breaches.count
     }
 }

@@ -146,7 +146,8 @@ extension Schema {
         .optional("lastAgent", .identifier), .optional("routing", .object([.optional("direct", .identifier)])),
         .optional("handleSeconds", seconds), .optional("patienceSeconds", seconds), .optional("ringSeconds", seconds),
         .optional("afterContactSeconds", seconds), .optional("number", .text(1...32)),
-        .optional("scheduledAt", seconds), .later("slaSeconds"), .later("escalations"),
+        .optional("scheduledAt", seconds), .optional("slaSeconds", seconds),
+        .optional("escalations", JSONCodec<[Escalation]>.escalations.schema),
         .optional(
             "dial",
             .list(

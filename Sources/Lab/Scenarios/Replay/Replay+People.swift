@@ -95,7 +95,7 @@ extension Replay {
 
     func time(_ scenario: Instant) -> Instant { Self.origin + (scenario - .zero) }
     /// The scenario's time.
-    private var clock: Instant { Instant.zero + (now - Self.origin) }
+    var clock: Instant { Instant.zero + (now - Self.origin) }
 
     // MARK: deeds
 
@@ -131,7 +131,7 @@ extension Replay {
             let place = courses[plan.id]?.place ?? 0
             courses[plan.id]?.abandon = agenda.add(.abandon(plan.id), at: now + patience, place: place)
         }
-        _ = give(plan.id, .create(work))
+        create(work, as: plan)
         guard plan.outboundBy == nil else { return }
         settle()
         var shown: QueuedTicketView?
@@ -272,7 +272,7 @@ extension Replay {
                 .wrapUp(segment, state.id), at: now + (plan(of: course)?.afterContact ?? .zero), place: course.place)
         }
         for slot in state.slots where slot.isConnected {
-            if let talk = conversations[slot.ticket.conversation.key] { followClock(talk.state, state) }
+            if let talk = conversation(slot.ticket.conversation.key) { followClock(talk, state) }
         }
         tell(state)
     }

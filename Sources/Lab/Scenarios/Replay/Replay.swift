@@ -24,10 +24,13 @@ public struct Replay {
     var isTelling = false
     private var queues: [QueueID: Cell<QueueState>] = [:]
     private(set) var agents: [AgentID: Cell<AgentState>] = [:]
-    private(set) var conversations: [String: Cell<ConversationState>] = [:]
+    private var conversations: [String: Cell<ConversationState>] = [:]
+    private var items: [String: Cell<WorkItemState>] = [:]
     private var words = Words()
     private let nodes: Int
     private var timers = TimerTable<EntityID>()
+    /// Separate, because these fire last in an instant, and thousands can be due at once.
+    private var itemTimers = TimerTable<EntityID>()
     private var random = SeededRandom(seed: 1)
 
     /// What becomes of a scenario.
@@ -40,7 +43,8 @@ public struct Replay {
     /// Replays a scenario, and also returns the counts of each queue by half-hour.
     package static func run(_ scenario: Scenario, nodes: Int = 1) -> (result: ScenarioResult, queues: QueueResults) {
         var counts = QueueResults()
-        var replay = Replay(scenario, nodes: nodes)
+        let keys = EntityKeys(scenario)
+        var replay = Replay(keys.applied(to: scenario), nodes: nodes)
         replay.begin()
         var (told, end) = (0, replay.now)
         while replay.step() {
@@ -52,6 +56,7 @@ public struct Replay {
         }
         counts.collect(from: replay)
         replay.result.statistics = replay.figures.statistics(of: counts.total, at: end)
+        keys.restoreNames(in: &replay.result)
         return (replay.result, counts)
     }
 
@@ -66,7 +71,7 @@ public struct Replay {
 
     /// Carries out the next event and settles what follows; false when nothing is left to happen.
     private mutating func step() -> Bool {
-        let next = min(agenda.next?.at ?? .distantFuture, timers.earliest ?? .distantFuture)
+        let next = Instant.earlier(agenda.next?.at, .earlier(timers.earliest, itemTimers.earliest)) ?? .distantFuture
         guard next < scenario.until.map(time) ?? .distantFuture else { return false }
         now = max(now, next)
         // The agent's own clock ends work; that of a queue comes after everything else of an instant.
@@ -76,6 +81,8 @@ public struct Replay {
             carryOut(deed)
         } else if let queue = dueTimer(of: .queue) {
             give(.queue(QueueID(queue.key), .due))
+        } else if let item = itemTimers.due(at: now, limit: 1).first {
+            give(item: item.key, .due)
         }
         settle()
         return true
@@ -102,6 +109,7 @@ public struct Replay {
         case queue(QueueID, QueueCommand)
         case agent(AgentID, AgentCommand)
         case conversation(ConversationID, ConversationCommand)
+        case item(String, WorkItemCommand)
 
         var agent: AgentID? { if case .agent(let agent, _) = self { agent } else { nil } }
         var isOffer: Bool { if case .agent(_, .reserve) = self { true } else { false } }
@@ -177,13 +185,14 @@ public struct Replay {
 
     func agent(_ id: AgentID) -> AgentState? { agents[id]?.state }
     func queue(_ id: QueueID) -> QueueState? { queues[id]?.state }
-    func conversation(_ id: String) -> ConversationState? { conversations[id]?.state }
+    func conversation(_ id: String) -> ConversationState? { conversations[id]?.state ?? items[id]?.state.conversation }
 
     private mutating func give(_ word: Word) {
         switch word {
         case .queue(let id, let command): _ = give(id, command)
         case .agent(let id, let command): _ = give(id, command)
         case .conversation(let id, let command): _ = give(id.key, command)
+        case .item(let id, let command): give(item: id, command)
         }
     }
 
@@ -199,7 +208,7 @@ public struct Replay {
                 apply(event, index, of: decision, to: &cell.state)
             }
         }
-        arm(cell)
+        Self.arm(cell, in: &timers)
         return decision.reply
     }
 
@@ -210,17 +219,45 @@ public struct Replay {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
         }
-        arm(cell)
+        Self.arm(cell, in: &timers)
         return decision.reply
     }
 
     mutating func give(_ id: String, _ command: ConversationCommand) -> ConversationReply {
+        if items[id] != nil {
+            guard case .conversation(let reply) = give(item: id, .conversation(command)) else { return .unknown }
+            return reply
+        }
         let cell = Self.cell(id, named: id, in: &conversations)
         let decision = decide(command, cell, on: node(of: cell.entity))
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
         }
+        return decision.reply
+    }
+
+    /// Creates the entity of an arriving interaction.
+    mutating func create(_ work: NewConversation, as interaction: Scenario.Interaction) {
+        guard interaction.hasPlan,
+            let plan = try? WorkPlan(at: now, sla: interaction.sla, escalations: interaction.escalations)
+        else { return give(.conversation(ConversationID(interaction.id), .create(work))) }
+        let item = NewWorkItem(
+            work: work, details: WorkItemDetails(worktype: "replay", closedStatus: "Closed"),
+            status: WorkItemStatus("Open", category: .open), plan: plan, by: "replay")
+        give(item: interaction.id, .create(item))
+    }
+
+    @discardableResult private mutating func give(item id: String, _ command: WorkItemCommand) -> WorkItemReply {
+        let cell = Self.cell(id, named: id, in: &items)
+        let breach = cell.state.item?.progress.breachedAt
+        let decision = decide(command, cell, on: node(of: cell.entity))
+        for (index, event) in decision.events.enumerated() {
+            apply(event, index, of: decision, to: &cell.state)
+            if case .conversation(let inner) = event { observe(inner, of: cell.state.conversation) }
+        }
+        if cell.state.item?.progress.breachedAt != breach { result.breaches.append(.init(clock, id)) }
+        Self.arm(cell, in: &itemTimers)
         return decision.reply
     }
 
@@ -246,7 +283,7 @@ public struct Replay {
         }
     }
 
-    private mutating func arm<E>(_ cell: Cell<E>) {
+    private static func arm<E>(_ cell: Cell<E>, in timers: inout TimerTable<EntityID>) {
         let due = cell.state.nextDueInPlace(soft: &cell.soft)
         guard due != cell.due else { return }
         cell.due = due
@@ -280,7 +317,10 @@ extension Replay.Word {
         case .agent:
             guard let command = try? AgentCommand(decoding: outgoing.payload) else { return nil }
             self = .agent(AgentID(outgoing.target.key), command)
-        case .conversation:
+        case .workItem where outgoing.method == WorkItemCommand.method:
+            guard let command = try? WorkItemCommand(decoding: outgoing.payload) else { return nil }
+            self = .item(outgoing.target.key, command)
+        case .conversation, .workItem:
             guard let command = try? ConversationCommand(decoding: outgoing.payload) else { return nil }
             self = .conversation(ConversationID(outgoing.target.key), command)
         default: return nil
