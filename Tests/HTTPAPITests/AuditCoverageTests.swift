@@ -18,6 +18,7 @@ import Testing
         ("skills", "skill", ["name": "X"]), ("queues", "queue", ["name": "X"]), ("agents", "agent", ["name": "X"]),
         ("groups", "group", ["name": "X", "members": []]), ("wrap-up-codes", "wrapUpCode", ["name": "X"]),
         ("treatments", "treatment", ["name": "X"]), ("event-types", "eventType", ["purpose": "X"]),
+        ("workbins", "workbin", ["name": "X"]), ("worktypes", "worktype", ["name": "X"]),
         (
             "schedules", "schedule",
             ["name": "X", "timeZone": "UTC", "openings": [["start": "2026-01-05T08:00", "end": "2026-01-05T17:00"]]]

@@ -178,6 +178,7 @@ extension Samples {
             NamedState("with a country", key: CentreState.key, [CentreChange(version: 7, what: organization)]),
             NamedState(
                 "with a table", key: CentreState.key, [CentreChange(version: 7, what: .rules(table, ruleRecord))]),
+            NamedState("with a worktype", key: CentreState.key, workChanges.map { CentreChange(version: 7, what: $0) }),
         ]
     }
 }

@@ -361,7 +361,7 @@ enum Samples {
         line.menu = [MenuOption(1, "Old"), MenuOption(2, "Sales", options: [final])]
         return line
     }
-    static let centreEvents: [CentreChange] = (changes + [organization, .rules(table, ruleRecord)]).map {
+    static let centreEvents: [CentreChange] = (changes + [organization, .rules(table, ruleRecord)] + workChanges).map {
         CentreChange(version: 7, what: $0)
     }
     static let centreCommands: [CentreCommand] =

@@ -105,6 +105,8 @@ def assert_new_content_needs_the_floor(admin):
     for path, body in [
         ("/rules-schemas/new", {"name": "New", "attributes": [{"name": "tier", "type": "string"}]}),
         ("/service-lines/new", {"name": "New", "queue": "backlog", "table": "new"}),
+        ("/worktypes/new", {"name": "New"}),
+        ("/workbins/new", {"name": "New"}),
     ]:
         refused(admin.request("PUT", path, body), 422, "version-floor-too-low")
 

@@ -1,3 +1,4 @@
+import ContactCentre
 internal import JSONDocuments
 import Primitives
 import Routing
@@ -11,6 +12,7 @@ enum WorktypeRoutes {
         configure: { kind in
             kind.listers += [.agent, .channel]
             kind.checkChange = checkCalendars
+            kind.checkRemoval = { try await requireNoOpenItems(.worktype($0), in: "worktype", $2) }
         })
 
     static let workbins = ConfigurationKind(
@@ -18,7 +20,14 @@ enum WorktypeRoutes {
         documents: { $0.workbins }, change: { .workbin($0, $1) }, division: { $0.division },
         configure: { kind in
             kind.listers += [.agent, .channel]
+            kind.checkRemoval = { try await requireNoOpenItems(.workbin($0), in: "workbin", $2) }
         })
+
+    private static func requireNoOpenItems(_ term: IndexTerm, in noun: String, _ services: APIServices) async throws {
+        let count = try await services.system.openWorkItemCount(term)
+        guard count > 0 else { return }
+        throw Problem.conflict("The \(noun) is in use: it has \(count) open work \(count == 1 ? "item" : "items")")
+    }
 
     /// Refuses a worktype or schedule with which new items could not get their deadlines.
     static func checkCalendars(_ what: CentreChange.What, _ centre: CentreState, _ services: APIServices) throws {

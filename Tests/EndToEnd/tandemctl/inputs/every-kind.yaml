@@ -32,6 +32,19 @@ treatments:
   - {id: greeting, name: Greeting, queues: [east], messageTemplate: "Hello {{name|customer}}"}
 eventTypes:
   - {id: page.viewed, purpose: Support}
+workbins:
+  - {id: own, name: Own, owner: {kind: agent, id: 007}}
+worktypes:
+  - id: review
+    name: Review
+    defaults: {queue: east, dueSeconds: 86400}
+    statuses: [{name: New, category: open, next: [Done]}, {name: Done, category: closed, next: []}]
+    attributes:
+      - {name: amount, type: number, default: 1.5}
+      - {name: urgent, type: boolean, default: false}
+      - {name: code, type: text, default: "007"}
+    escalations: [{afterSeconds: 60, action: moveToWorkbin, workbin: own}]
+    reprioritise: {rules: [{waitingSeconds: 60, addPriority: 5, when: [{attribute: urgent, values: [true]}]}]}
 roles:
   - {id: coach, name: Coach, clusterRoles: [supervisor]}
 users:
