@@ -76,5 +76,5 @@ extension AgentState {
 
 extension OfferedWork {
     /// Whether a customer waited for whoever takes it: who is consulted, or begins it, answers nobody.
-    fileprivate var isCounted: Bool { role == .owner && !isOwn }
+    fileprivate var isCounted: Bool { role == .owner && !isOwn && !isPulled }
 }

@@ -196,7 +196,7 @@ extension QueueTurn {
         let isChosen = queued.assignment != nil || approach != .offered
         let asked = isChosen ? [] : queued.requirement.skills
         let dropped = isChosen ? queued.routing.skills.map(\.skill) : queued.unaskedSkills
-        return OfferedWork(
+        var work = OfferedWork(
             ticket: queued.ticket, queue: state.id, attempt: number,
             rank: isChosen ? .first(in: state.id, queued.rank.sequence) : state.rank(queued, for: agent), nonce: nonce,
             media: queued.media, label: queued.label, customer: queued.routing.customer,
@@ -206,6 +206,8 @@ extension QueueTurn {
             afterContactWork: state.settings.offers.afterContactWork,
             defaultWrapUpCode: state.settings.defaultWrapUpCode, alert: state.settings.offers.alert(queued.media),
             declineAction: declineAction(queued), onAgentLost: state.settings.offers.onAgentLost)
+        work.isPulled = queued.assignment != nil && queued.ticket.conversation.isTypedWorkItem
+        return work
     }
 
     /// `held | alerting → waiting` at its old rank; then the next agent is sought. What was for one agent alone is over.

@@ -11,6 +11,9 @@ extension OfferedWork {
         self.rank.encode(into: &writer)
         writer.write(self.nonce)
         self.media.encode(into: &writer)
+        var added = AddedFields()
+        if self.isPulled != false { added.insert(0) }
+        added.write(.beforeField, into: &writer)
         writer.write(self.label)
         writer.write(self.customer)
         writer.write(self.agentMessage)
@@ -24,6 +27,10 @@ extension OfferedWork {
         writer.write(self.alert.microseconds)
         self.declineAction.encode(into: &writer)
         self.onAgentLost.encode(into: &writer)
+        if added.contains(0) {
+            writer.require(.v24)
+            writer.write(self.isPulled)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -33,6 +40,7 @@ extension OfferedWork {
         self.rank = try reader.read()
         self.nonce = try reader.read(UInt64.self)
         self.media = try reader.read()
+        var added = try AddedFields(.beforeField, from: &reader)
         self.label = try reader.readOptional()
         self.customer = try reader.readOptional()
         self.agentMessage = try reader.readOptional()
@@ -46,6 +54,8 @@ extension OfferedWork {
         self.alert = Span(microseconds: try reader.read(Int64.self))
         self.declineAction = try reader.read()
         self.onAgentLost = try reader.read()
+        self.isPulled = added.take(0) ? try reader.readFlag() : false
+        try added.finish("added field of offered work")
     }
 }
 

@@ -29,6 +29,8 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     public var declineAction: DeclineAction
     /// What becomes of the customer should the agent be lost.
     public var onAgentLost: OnAgentLost
+    /// A work item that goes straight to this agent, without waiting in its queue.
+    public var isPulled = false  // wire: since=24
 
     public init(
         ticket: Ticket, queue: QueueID, attempt: UInt32, rank: Rank, nonce: UInt64, media: MediaType,

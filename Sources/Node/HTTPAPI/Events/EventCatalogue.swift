@@ -95,17 +95,35 @@ enum EventCatalogue {
         ("conversation.reopened", "", "The customer wrote again in the thread."),
         ("conversation.erased", "", "The conversation's personal data was erased."),
         ("conversation.deleted", "", "Its retention period is over. The event has no division."),
+        ("workitem.created", "", "The item was created."),
+        ("workitem.changed", "fields attributes", "The named fields and attributes changed."),
+        ("workitem.statusChanged", "from", "The status changed from the given one."),
+        ("workitem.reprioritised", "from", "A rule raised the priority from the given one."),
+        ("workitem.escalated", "action step", "An escalation or the overflow fired."),
+        ("workitem.atRisk", "", "80% of the SLA has passed and no agent has the item."),
+        ("workitem.breached", "", "No agent had the item at its SLA deadline."),
+        ("workitem.dueSoon", "", "The due date is as near as the worktype specifies."),
+        ("workitem.due", "", "The due date passed."),
+        ("workitem.expired", "terminal", "The expiration date passed."),
+        ("workitem.completed", "", "The item was completed."),
+        ("workitem.cancelled", "endReason", "The item ended without being completed or expiring."),
         ("erasure.conversationErased", "conversation", "An erasure covered this conversation."),
         ("erasure.purged", "erasure customers", "The cluster has removed the customers from its disks."),
     ]
+
+    private static let workItemSummary = """
+        worktype version queue workbin? status statusCategory priority assignee? createdAt dueDate? slaDeadline? \
+        breachedAt? escalations paused businessValue? category? segment? source? by?
+        """
 
     /// The description and the JSON Schema of `data`, by CloudEvents type.
     static var openAPI: JSONValue {
         .object(
             types.map { name, fields, meaning in
-                let names = fields.split(separator: " ").map(String.init)
+                let all = name.hasPrefix("workitem.") ? "\(workItemSummary) \(fields)" : fields
+                let names = all.split(separator: " ").map(String.init)
                 let properties = names.map { $0.filter(\.isLetter) }.map {
-                    JSONValue.Member($0, schema(of: $0).openAPI)
+                    JSONValue.Member($0, schema(of: $0, in: name).openAPI)
                 }
                 let required = names.filter { !$0.hasSuffix("?") }.map(JSONValue.text)
                 let data: JSONValue = [
@@ -115,20 +133,20 @@ enum EventCatalogue {
             })
     }
 
-    /// A field has the same type in every event.
-    private static func schema(of field: String) -> Schema {
+    private static func schema(of field: String, in event: String) -> Schema {
         switch field {
-        case "version", "epoch", "attempt", "number", "firstNumber", "lease", "ticket": .count
-        case "talkSeconds", "holdSeconds", "afterContactWorkSeconds", "targetSeconds": .anyNumber
-        case "onQueue", "degraded", "external", "busy": .flag
+        case "version", "epoch", "attempt", "number", "firstNumber", "lease", "ticket", "escalations", "step": .count
+        case "talkSeconds", "holdSeconds", "afterContactWorkSeconds", "targetSeconds", "businessValue": .anyNumber
+        case "onQueue", "degraded", "external", "busy", "paused", "terminal": .flag
         case "priority": .priority
-        case "changed", "skills", "skillTerms", "customers": .list(.anyText)
-        case "alertUntil": .time
+        case "changed", "skills", "skillTerms", "customers", "fields", "attributes": .list(.anyText)
+        case "alertUntil", "createdAt", "dueDate", "slaDeadline", "breachedAt": .time
         case "customer": .anything
         case "workItem": .offeredWorkItem
         case "routingStatus": .routingStatus
         case "kind": .choice(AuditedChangeBody.configurationKinds)
-        case "action": .choice(["created", "updated", "deleted"])
+        case "from" where event == "workitem.reprioritised": .priority
+        case "action" where event == "configuration.changed": .choice(["created", "updated", "deleted"])
         default: .anyText
         }
     }
