@@ -315,7 +315,7 @@ let package = Package(
         .testTarget(
             name: "NodeLogTests", dependencies: ["NodeLog", "NodeIO", "CLZ4", "Primitives"], swiftSettings: tests),
         .testTarget(
-            name: "RoutingTests", dependencies: ["Routing", "NodeIO", "Primitives"], exclude: ["Hours"],
+            name: "RoutingTests", dependencies: ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"],
             swiftSettings: tests),
         .testTarget(
             name: "ClusterTests",

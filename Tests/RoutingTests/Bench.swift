@@ -127,7 +127,7 @@ struct Said<E: Entity> {
     let events: [E.Event]
     let notices: [Notice]
     let archived: [Archived]
-    private let outgoing: [Outgoing]
+    let outgoing: [Outgoing]
 
     init(_ decision: Decision<E>) {
         reply = decision.reply

@@ -170,6 +170,16 @@ import Testing
         try reads(GoldenBytes.conversation, Samples.conversationStates)
     }
 
+    @Test func `a work item's messages, events and states have these bytes`() throws {
+        var all = lines("work item command", Samples.workItemCommands) + lines(Samples.workItemStates)
+        all += lines("work item event", Samples.workItemEvents) + lines("work item reply", Samples.workItemReplies)
+        try check(GoldenBytes.workItem, "workItem", all)
+        try reads(GoldenBytes.workItem, "work item command", Samples.workItemCommands)
+        try reads(GoldenBytes.workItem, "work item event", Samples.workItemEvents)
+        try reads(GoldenBytes.workItem, "work item reply", Samples.workItemReplies)
+        try reads(GoldenBytes.workItem, Samples.workItemStates)
+    }
+
     @Test func `the centre's messages, events and states have these bytes`() throws {
         let lines =
             lines("centre event", Samples.centreEvents, tagAt: 8, error: "centre change") { $0.what }

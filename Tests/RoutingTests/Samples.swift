@@ -295,7 +295,8 @@ enum Samples {
         .post(MessageContent(from: .agent(ann), "a", attachments: [.init(name: "n", contentType: "t", url: "u")])),
         .putAside([Archived(at: time, [4])]),
     ]
-    static let conversationEvents = releasedConversationEvents + channelEvents
+    static let conversationEvents: [ConversationEvent] =
+        releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")]
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
         .reasonGiven(Attribute("r-1", "stuck")), .transferredOut("+4930123456"),

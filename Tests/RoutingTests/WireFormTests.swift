@@ -40,6 +40,11 @@ import Testing
         try comesBack(Samples.queueReplies)
     }
 
+    @Test func `damaged work item messages decode or fail without a trap`() {
+        survives(Samples.workItemCommands, seed: 51)
+        survives(Samples.workItemEvents, seed: 52)
+    }
+
     @Test func `every agent message comes back`() throws {
         try comesBack(Samples.agentCommands)
         try comesBack(Samples.agentEvents)

@@ -10,6 +10,7 @@ final class SimulatedCentre: @unchecked Sendable {
         var queues = 3
         var agents = 5
         var conversations = 40
+        var workItems = 0
         /// Arrivals spread over this time.
         var arrivals = Span.seconds(60)
         /// Whether agents and customers do anything but accept and finish.
@@ -30,6 +31,7 @@ final class SimulatedCentre: @unchecked Sendable {
     let snooper: Snooper
     private(set) var desktops: [Desktop] = []
     private(set) var customers: [Customer] = []
+    private(set) var workItems: [SimulatedWorkItem] = []
     private var world: SimulatedWorld { cluster.world }
     /// False once faults are over: everybody behaves, so that everything can end.
     private(set) var isUnruly: Bool
@@ -123,6 +125,8 @@ final class SimulatedCentre: @unchecked Sendable {
                 customers.append(customer)
                 world.after(world.span(0...settings.arrivals.microseconds)) { customer.arrive() }
             }
+            workItems = (0..<settings.workItems).map { SimulatedWorkItem($0, centre: self) }
+            for item in workItems { world.after(world.span(0...settings.arrivals.microseconds)) { item.create() } }
             if rules != nil {
                 changeRanks()
                 world.after(.microseconds(settings.arrivals.microseconds / 3)) { [self] in deleteAgent() }
@@ -196,6 +200,6 @@ final class SimulatedCentre: @unchecked Sendable {
 
     var isOver: Bool {
         customers.count == settings.conversations && customers.allSatisfy(\.isOver)
-            && desktops.allSatisfy(\.added.isEmpty)
+            && desktops.allSatisfy(\.added.isEmpty) && workItems.allSatisfy(\.isOver)
     }
 }

@@ -23,12 +23,14 @@ public struct Coverage: Sendable {
             + names(of: CustomerState.self) + names(of: IdentifierState.self)
             + names(of: ErasureState.self) + names(of: ThreadState.self) + names(of: DataKeysState.self)
             + names(of: RuleDataState.self) + cases(AuditCommand.self).map { "audit command \($0)" }
-        return Set(all).subtracting(impossible).sorted()
+        return Set(all + names(of: WorkItemState.self)).subtracting(impossible).sorted()
     }()
 
     /// Centre and audit have no timers, and only in a replay does a queue tell agents of work before it is free.
     /// Runs are too short for keys to expire, or for the data of rules to be reviewed.
+    /// Two events of conversations occur only inside those of work items.
     private static let impossible: Set = [
+        "conversation event shelved", "conversation event subjectSet",
         "centre command due", "agent command prospect", "audit command due",
         "keys event timePassed", "centre command reviewRuleData", "ruleData command due", "ruleData command unused",
         "ruleData event reviewed", "ruleData event foundUnused", "ruleData event deleted",

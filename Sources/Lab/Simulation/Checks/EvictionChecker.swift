@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// Checks that every replica can read every conversation, evicted or not, in the state that its logged events produce.
+/// Checks that every replica can read every conversation and work item, evicted or not, as its logged events left it.
 ///
 /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
 final class EvictionChecker: @unchecked Sendable {
@@ -16,7 +16,10 @@ final class EvictionChecker: @unchecked Sendable {
         while true {
             let checker = EvictionChecker()
             for shard in cluster.map.shards {
-                do { try checker.check(shard, in: cluster) } catch { return "history: shard \(shard): \(error)" }
+                do {
+                    try checker.check(ConversationState.self, of: shard, in: cluster)
+                    try checker.check(WorkItemState.self, of: shard, in: cluster)
+                } catch { return "history: shard \(shard): \(error)" }
             }
             world.run(until: world.now + .seconds(5)) { checker.unanswered == 0 }
             if checker.unanswered == 0, checker.finding == nil { return nil }
@@ -25,35 +28,36 @@ final class EvictionChecker: @unchecked Sendable {
         }
     }
 
-    private func check(_ shard: ShardID, in cluster: SimulatedCluster) throws(WireError) {
+    private func check<E: Entity>(_ type: E.Type, of shard: ShardID, in cluster: SimulatedCluster) throws(WireError) {
         let replicas = cluster.alive.filter { $0.map.replicas(of: shard).contains($0.id) }
-        for conversation in try Self.replay(cluster.ledger.records(of: shard)) {
+        for (id, entity) in try Self.replay(type, cluster.ledger.records(of: shard)) {
             var writer = ByteWriter()
-            conversation.encodeState(into: &writer)
+            entity.encodeState(into: &writer)
             for node in replicas {
                 unanswered += 1
-                node.localState(of: conversation.id.entity) { [self, expected = writer.bytes] state in
+                node.localState(of: id) { [self, expected = writer.bytes] state in
                     unanswered -= 1
                     guard state != expected else { return }
                     let problem = state == nil ? "is unavailable" : "differs from its events"
-                    finding = "history: \(conversation.id) \(problem) on \(node.id)"
+                    finding = "history: \(id.key) \(problem) on \(node.id)"
                 }
             }
         }
     }
 
-    /// Applies the events of conversations as a shard that never evicts would.
-    private static func replay(_ records: [[UInt8]]) throws(WireError) -> [ConversationState] {
-        var states: [String: ConversationState] = [:]
+    /// Applies the events of one kind as a shard that never evicts would.
+    private static func replay<E: Entity>(
+        _ type: E.Type, _ records: [[UInt8]]
+    ) throws(WireError) -> [(key: EntityID, value: E)] {
+        var states: [EntityID: E] = [:]
         for record in records {
-            for change in try LoggedEntities.changes(inRecord: record) where change.entity.kind == .conversation {
+            for change in try LoggedEntities.changes(inRecord: record) where change.entity.kind == E.kind {
                 var reader = ByteReader(change.events)
-                let key = change.entity.key
-                for event in try reader.readList(ConversationEvent.self) {
-                    states[key, default: ConversationState(key: key)].apply(event, at: change.time)
+                for event in try reader.readList(E.Event.self) {
+                    states[change.entity, default: E(key: change.entity.key)].apply(event, at: change.time)
                 }
             }
         }
-        return states.values.sorted { $0.id < $1.id }
+        return states.sorted { $0.key < $1.key }
     }
 }

@@ -198,11 +198,11 @@ struct InvariantChecker {
     private func ticketAgrees(_ conversation: ConversationState) -> String? {
         guard conversation.work != nil else { return nil }
         let id = conversation.id
-        if !conversation.isOpen || conversation.isLeased {
+        if !conversation.hasTicket {
             let left = snapshot.queues.filter {
                 !$0.tickets(of: id).isEmpty && snapshot.isSettled(id.entity, $0.id.entity)
             }
-            return left.map(\.id).min().map { "I4: \(id) has ended or is in self-service, but has a ticket in \($0)" }
+            return left.map(\.id).min().map { "I4: \(id) should have no ticket, but has one in \($0)" }
         }
         guard snapshot.isSettled(id.entity, conversation.line.entity) else { return nil }
         guard let queued = contents.queues[conversation.line]?.state.tickets[conversation.ticket]
@@ -211,6 +211,7 @@ struct InvariantChecker {
         if queued.attempt == nil, queued.routing != conversation.work?.routing {
             return "I9: \(conversation.line) does not know what \(id) asks now"
         }
+        if queued.isInLine, queued.routing.recall != nil { return "work item: \(id) waits with an escalation due" }
         let connected: AgentID? = if case .connected(let attempt, _) = queued.state { attempt.agent } else { nil }
         if connected != conversation.owner?.agent {
             return

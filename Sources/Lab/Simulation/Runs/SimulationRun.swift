@@ -128,6 +128,8 @@ public struct SimulationRun {
         centre.knowsCustomers = !settings.isFaultFree
         cluster.isOperated = seed % 8 == 2 && !settings.isFaultFree
         if !settings.isFaultFree { cluster.origin = SimulatedCluster.Origin(seed: seed) }
+        // These seeds start at the newest format.
+        if [3, 6].contains(seed % 7), !settings.isFaultFree { centre.workItems = 12 }
         cluster.history = Self.historySettings(seed: seed)
         self.cluster = SimulatedCluster(world: world, settings: cluster)
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)
@@ -201,7 +203,8 @@ public struct SimulationRun {
         finishUseCases(state)
         guard state.violation == nil else { return }
         guard centre.isOver else {
-            let open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
+            var open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
+            open += centre.workItems.filter { !$0.isOver }.map(\.id)
             state.report(
                 toldWrongly ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)")
             cluster.noteLeaderless()
@@ -224,6 +227,7 @@ public struct SimulationRun {
         state.report(
             foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
                 ?? cluster.outdatedFormat() ?? toldWrongly)
+        state.report(WorkItemChecker(centre: centre).firstViolationInLogs())
         if state.violation == nil { checkWhatIsLeft(state) }
         if state.violation == nil {
             state.report(EvictionChecker.firstViolation(in: cluster, within: settings.patience))
@@ -297,6 +301,7 @@ public struct SimulationRun {
             let checker = InvariantChecker(
                 snapshot: snapshot, now: world.now, clockError: clockError, unparked: supervisor.unparked)
             state.report(foundWhileDeciding ?? checker.firstViolation())
+            state.report(WorkItemChecker(centre: centre).firstLateTimer(in: snapshot, clockError: clockError))
             if !nemesis.isCalm, !settings.isFaultFree, world.chance(200) { centre.snooper.guess(snapshot) }
             check(state)
         }

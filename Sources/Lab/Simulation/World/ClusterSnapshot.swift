@@ -65,6 +65,11 @@ final class ClusterSnapshot {
                     if let one = entity as? Counted<ConversationState>, one.state.ended == nil {
                         ongoing[one.state.id] = Shared(one.state)
                     }
+                case .workItem:
+                    hasConversations = true
+                    if let one = (entity as? Counted<WorkItemState>)?.state.conversation, one.ended == nil {
+                        ongoing[one.id] = Shared(one)
+                    }
                 default: break
                 }
             }
@@ -127,9 +132,18 @@ final class ClusterSnapshot {
         if let ongoing = part.entities.ongoing[id] { return ongoing }
         if let key = part.inspection.evictionKey(of: id.entity) {
             var reader = ByteReader(world.plaintexts[key] ?? [])
+            if id.isTypedWorkItem {
+                return try? Shared(WorkItemState(key: id.key, decodingState: &reader).conversation)
+            }
             return try? Shared(ConversationState(key: id.key, decodingState: &reader))
         }
+        if id.isTypedWorkItem { return workItem(id).map { Shared($0.conversation) } }
         return (part.inspection.entities[id.entity] as? Counted<ConversationState>).map { Shared($0.state) }
+    }
+
+    /// Returns a work item that is in memory.
+    func workItem(_ id: ConversationID) -> WorkItemState? {
+        (shard(of: id.entity)?.inspection.entities[id.entity] as? Counted<WorkItemState>)?.state
     }
 
     /// The groups that had no leader to look at.

@@ -1,0 +1,3 @@
+extension GoldenBytes {
+    static let workItem = ""
+}
