@@ -51,7 +51,8 @@ struct WorkItemInput {
             refuse("queue", "is required, because the worktype has no default queue")
             return work
         }
-        guard let settings = check(queue: queue, in: division) else { return work }
+        // The other fields are checked even if the queue is refused.
+        let settings = check(queue: queue, in: division) ?? QueueSettings(name: "")
         do {
             let shared = NewConversationBody(body: body, medium: .workitem, now: services.now, zones: services.zones)
             work = try shared.work(queue: settings, centre: centre, by: nil)
