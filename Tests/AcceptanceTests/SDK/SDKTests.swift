@@ -29,6 +29,27 @@ struct SDKTests {
         try await bot.abandonConversation(id)
     }
 
+    @Test func `work items are created, changed and completed`() async throws {
+        let admin = try Centre.running.sdk("admin")
+        let worktype = """
+            {"name": "Claim", "defaults": {"queue": "claims"}, "attributes": [{"name": "amount", "type": "number"}]}
+            """
+        _ = try await admin.put(["queues", "claims"], ["name": "Claims"], as: Empty.self)
+        _ = try await admin.send("PUT", "/api/v1/worktypes/claim", body: Array(worktype.utf8))
+        var claim = NewWorkItem(name: "Broken kettle", worktype: "claim")
+        claim.externalTag = "4711"
+        let item = try await admin.createWorkItem(claim).item
+        let results = try await admin.createWorkItems([claim, NewWorkItem(name: "Lost", worktype: "unknown")])
+        #expect(results.map(\.status) == [200, 422])
+        var change = WorkItemChange()
+        change.attributes = ["amount": .number(39.9)]
+        try await admin.changeWorkItem(item.id, change, ifVersion: item.version)
+        #expect(try await admin.workItems(query: ["worktype": "claim"]).items.first?.attributes == change.attributes)
+        try await admin.perform(.complete(attributes: ["amount": .null]), onWorkItem: item.id)
+        let done = try await admin.workItem(item.id)
+        #expect(done.status == "Closed" && done.attributes.isEmpty)
+    }
+
     @Test func `a table is evaluated with typed inputs and outputs`() async throws {
         let admin = try Centre.running.sdk("admin")
         let batch = """

@@ -17,7 +17,7 @@ def seconds(start, end):
 def test_BO01_check_4_an_unhandled_item_escalates_to_a_workbin_at_half_its_sla(stack, centre, work):
     workbin = work.workbin("Escalations", owner={"kind": "supervisor"})
     escalation = {"atPercentOfSla": 50, "action": "moveToWorkbin", "workbin": workbin}
-    position = centre.admin.get("/feed", start="now")["next"]
+    position = centre.admin.get("/feed", after="now")["next"]
     item = work.item(work.worktype(slaSeconds=100, escalations=[escalation]))
     centre.wait_for_state(item, "waiting")
 

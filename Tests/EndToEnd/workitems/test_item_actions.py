@@ -24,7 +24,9 @@ def claim(work):
 
 
 def wait_until_idle(centre, agent):
-    until_equal(lambda: [slot for slot in centre.admin.get(f"/agents/{agent.id}")["inHand"] if slot["state"] != "parked"], [])
+    until_equal(
+        lambda: [slot for slot in centre.admin.get(f"/agents/{agent.id}")["inHand"] if slot["state"] != "parked"], []
+    )
 
 
 def test_a_change_is_validated_merged_and_guarded_by_the_version(work, claim):
@@ -70,7 +72,8 @@ def test_an_agent_is_offered_the_case_data_and_edits_only_an_item_that_they_hold
     ann.go_on_queue()
     [offer] = until(lambda: centre.offers(ann), "an offer")
     assert (offer["workItem"]["name"], offer["workItem"]["attributes"]) == ("Check the claim", {"amount": 5})
-    assert socket.expect("com.tandem.offer.alerting.v1")["data"]["workItem"] == offer["workItem"]
+    alerts = until(lambda: [event for event in socket.events() if "offer.alerting" in event["type"]], "the alert")
+    assert alerts[0]["data"]["workItem"] == offer["workItem"]
     ann.api.post(f"/offers/{offer['offerId']}/accept")
 
     for route in f"{path}/complete", f"/conversations/{item}/end":

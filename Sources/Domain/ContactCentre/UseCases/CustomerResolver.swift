@@ -47,7 +47,9 @@ public struct CustomerResolver {
     /// If a lookup or a table fails, marks the work as degraded so it is still routed.
     func classify(_ work: inout NewConversation, for request: ConversationRequest) async {
         work.identification =
-            if let given = request.customer { .known(given) } else { await resolve(Self.identifiers(of: work)) }
+            if let given = request.customer { .known(given) } else {
+                await resolve(Self.identifiers(of: work, request))
+            }
         if work.identification == .anonymous, let thread = work.thread, let known = await customer(of: thread) {
             work.identification = .known(known)
         }
@@ -82,7 +84,7 @@ public struct CustomerResolver {
         return (try? await system.call(until: deadline) { try await context.configuration.read() }) ?? cached
     }
 
-    private static func identifiers(of work: NewConversation) -> [CustomerIdentifier] {
+    private static func identifiers(of work: NewConversation, _ request: ConversationRequest) -> [CustomerIdentifier] {
         func given(_ kinds: [CustomerIdentifier.Kind]) -> [CustomerIdentifier] {
             kinds.compactMap { kind in
                 work.customer.first { $0.name == kind.rawValue }.flatMap {
@@ -90,6 +92,8 @@ public struct CustomerResolver {
                 }
             }
         }
+        // A work item has no channel, so any identifier that its source names counts.
+        if request.medium == .workitem { return given([.externalID, .email, .phone, .handle]) }
         let identifiers = given(CustomerIdentifier.Kind.identifying(work.media))
         // Web messaging has no number or handle, so it identifies its visitors as a chat does.
         return identifiers.isEmpty && work.media == .message ? given([.email]) : identifiers

@@ -121,7 +121,7 @@ extension CustomerRoutes {
             types.insert(next.event.type)
         }
         var (told, reasons, transcripts): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
-        var room = reportedMessages
+        var (room, items) = (reportedMessages, [JSONValue]())
         let members = group.members.map(\.id)
         let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
         for conversation in conversations.union(mentioning).sorted() {
@@ -134,6 +134,11 @@ extension CustomerRoutes {
                 continue
             }
             told.append(ConversationBody(view, services).body)
+            if conversation.isTypedWorkItem,
+                let item = try await WorkItemBody.read(conversation, withTicket: false, services)
+            {
+                items.append(item.body)
+            }
             reasons += view.reasons.map { ["conversation": .text(conversation.key), "reason": .text($0.value)] }
             let (messages, rest) = try await TranscriptReader(view, services.node).page(from: .start, in: &room)
             if rest != nil { isWhole = false }
@@ -154,8 +159,7 @@ extension CustomerRoutes {
             [
                 "customer": CustomerBody.view(group.whole, at: services.now), "journey": .list(journey),
                 "isWhole": .flag(isWhole && !hasHidden), "conversations": .list(told),
-                "transcripts": .list(transcripts),
-                "eventTypes": .list(purposes),
+                "transcripts": .list(transcripts), "workItems": .list(items), "eventTypes": .list(purposes),
                 "reasons": .list(reasons), "accesses": .list(accesses.items), "asOf": .time(services.now),
             ])
     }

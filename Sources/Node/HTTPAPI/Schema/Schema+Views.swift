@@ -258,6 +258,7 @@ extension Schema {
             .required("customer", customerView), .required("journey", .list(journeyEventView), "The newest first."),
             .required("isWhole", .flag, "False where there is more: GET …/journey and …/messages tell the rest."),
             .required("conversations", .list(conversation)), .required("transcripts", .list(transcript)),
+            .required("workItems", .list(workItem)),
             .required(
                 "reasons",
                 .list(
