@@ -32,6 +32,9 @@ struct TaskLog: Sendable {
             .optional("degraded", .choice(["true"]), "Only tasks with a failed look-up or table."),
             .optional("import", .identifier, "Only the rows of this import, in the file's order."),
         ]
+        let itemReaders = Access<Principal>(.roles([.admin, .supervisor, .agent, .integration, .reporting])) {
+            try await $0.principal()
+        }
         return [
             Route(
                 .get, "/captured-tasks", "List captured tasks, newest first", access: .permission(.captureTasks),
@@ -40,7 +43,7 @@ struct TaskLog: Sendable {
                 .get, "/captured-tasks/{id}", "Read a captured task", access: .permission(.captureTasks), handler: read),
             Route(
                 .get, "/workitems/{id}/capture", "List the task from which a work item was captured, if any",
-                access: .signedIn, handler: readOfItem),
+                access: itemReaders, handler: readOfItem),
             Route(
                 .post, "/capture-points/{id}/held-tasks", "Retry, release or discard held tasks",
                 access: .permission(.captureTasks), handler: resolve),
