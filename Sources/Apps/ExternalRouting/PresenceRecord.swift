@@ -41,7 +41,7 @@ struct PresenceRecord: APIModel, Equatable {
     private var expected: String?
     private var expectedUntil: Date?
 
-    mutating func expect(_ presence: String, now: Date) {
+    mutating func expect(_ presence: String?, now: Date) {
         (expected, expectedUntil) = (presence, now + Self.expectationLifetime)
     }
 

@@ -35,7 +35,10 @@ struct PresenceTracker {
         guard target != .notResponding else { throw Problem.invalid("/presence", "\"\(name)\" is set only by Tandem") }
         try await refresh { record, _ in record.expect(name, now: services.now) }
         try await change(to: target)
-        guard let changed = try await refresh()?.reported else { throw missing }
+        let record = try await refresh { record, status in
+            if status != target { record.expect(nil, now: services.now) }
+        }
+        guard let changed = record?.reported else { throw missing }
         return changed
     }
 
