@@ -4,6 +4,7 @@ import { ProviderSetup } from "./access/ProviderSetup";
 import { ProvisionedGroups } from "./access/ProvisionedGroups";
 import { agentDesign } from "./agents/agentDesign";
 import { skillDesign } from "./agents/skillDesign";
+import { caseSystemDesign } from "./caseSystems/caseSystemDesign";
 import { scheduleDesign } from "./hours/scheduleDesign";
 import type { Design } from "./kinds/design";
 import { WidgetSnippet } from "./kinds/WidgetSnippet";
@@ -19,6 +20,7 @@ export const designs: Record<string, Design> = {
   skills: skillDesign,
   schedules: scheduleDesign,
   roles: roleDesign,
+  "case-systems": caseSystemDesign,
   "embedded-desktops": { Preface: ({ form: { id, stored } }) => (stored ? <EmbedAddress id={id} /> : null) },
   "group-mappings": { ListFooter: ProvisionedGroups },
   "identity-providers": { Preface: ({ form: { id, stored } }) => <ProviderSetup id={id} isSaved={!!stored} /> },

@@ -1,6 +1,7 @@
 import eventTypesIcon from "icons/activity.svg";
 import thresholdsIcon from "icons/bell.svg";
 import identityProvidersIcon from "icons/box-arrow-in-right.svg";
+import caseSystemsIcon from "icons/briefcase.svg";
 import organizationIcon from "icons/building.svg";
 import schedulesIcon from "icons/calendar-week.svg";
 import standardResponsesIcon from "icons/chat-quote.svg";
@@ -61,6 +62,7 @@ const appearances: Record<string, Appearance> = {
   "standard-responses": { group: "channels", icon: standardResponsesIcon },
   "screen-pops": { group: "channels", icon: screenPopsIcon },
   "embedded-desktops": { group: "channels", icon: embeddedIcon },
+  "case-systems": { group: "channels", icon: caseSystemsIcon },
   users: { group: "access", icon: usersIcon, title: t("users"), description: t("usersAbout") },
   roles: { group: "access", icon: rolesIcon },
   "identity-providers": { group: "access", icon: identityProvidersIcon },

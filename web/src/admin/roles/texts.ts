@@ -52,6 +52,9 @@ export const permissionNames: Record<string, string> = {
   "thresholds.manage": "Change queue thresholds",
   "users.manage": "Change users, roles and sign-in",
   "users.provision": "Provision users by SCIM",
+  "caseSystems.manage": "Change case systems",
+  "caseSystems.read": "See case systems and their requests",
+  "caseSystems.route": "Send a case system's requests",
   "webhooks.manage": "Change webhooks",
   "whatIf.run": "Run what-if replays",
 };

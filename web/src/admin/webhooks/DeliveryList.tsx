@@ -3,9 +3,10 @@ import { useState } from "react";
 import { api, usePolled } from "../../api";
 import type { WebhookDelivery } from "../../api/generated";
 import { formatDateTime } from "../../text";
-import { Button, type Column, EmptyState, Table, WhenLoaded } from "../../ui";
+import { type Column, EmptyState, Table, WhenLoaded } from "../../ui";
 import { DeliveryDialog } from "./DeliveryDialog";
 import { describeAttempt, StateBadge, shortType } from "./delivery";
+import { Pager } from "./Pager";
 import { t } from "./texts";
 
 export type Filter = "all" | "pending" | "dead";
@@ -53,16 +54,7 @@ export function DeliveryList({ id, filter }: { id: string; filter: Filter }) {
           )
         }
       </WhenLoaded>
-      {(next || cursors.length > 0) && (
-        <div className="row">
-          <Button size="small" disabled={cursors.length === 0} onClick={() => setCursors(cursors.slice(0, -1))}>
-            {t("newer")}
-          </Button>
-          <Button size="small" disabled={!next} onClick={() => next && setCursors([...cursors, next])}>
-            {t("older")}
-          </Button>
-        </div>
-      )}
+      <Pager cursors={cursors} next={next} onChange={setCursors} />
       {opened && <DeliveryDialog webhook={id} delivery={opened} onClose={() => setOpened(undefined)} />}
     </div>
   );

@@ -12,7 +12,7 @@ export function StateBadge({ delivery }: { delivery: WebhookDelivery }) {
 }
 
 /** Returns the type as it is written in a webhook's filter. */
-export function shortType({ type }: WebhookDelivery): string {
+export function shortType({ type }: { type: string }): string {
   return type.replace(/^com\.tandem\.|\.v1$/g, "");
 }
 
