@@ -5,7 +5,7 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 # Debian's Python. A version manager's would change the environment, which makes SwiftPM plan the build again.
 PYTHON := /usr/bin/python3
-.PHONY: help run stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
+.PHONY: help run run-case-system stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
 	test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
 	bench-journey bench-route bench-replay package install clean
 
@@ -14,6 +14,7 @@ help:
 	@echo '  make run               start the sample centre on three nodes, at http://127.0.0.1:8080'
 	@echo '  make stop              stop it and keep its data'
 	@echo '  make reset             stop it and delete its data'
+	@echo '  make run-case-system   connect the sample case system to it, at http://127.0.0.1:8090'
 	@echo 'Install'
 	@echo '  make package           a Debian package and a tarball, in dist'
 	@echo '  make install           install into /usr/local (PREFIX=DIR: elsewhere; DESTDIR=DIR: below a staging folder)'
@@ -55,6 +56,9 @@ programs: setup
 run: programs
 	@Scripts/build web
 	@Scripts/run
+
+run-case-system:
+	@python3 -B samples/case-system/casebook.py
 
 package:
 	@Scripts/setup package

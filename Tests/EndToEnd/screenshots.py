@@ -6,6 +6,7 @@ from playwright.sync_api import Page, expect
 
 import screenshots_actions
 import screenshots_admin
+import screenshots_case_system
 import screenshots_customers
 import screenshots_flows
 import screenshots_journeys
@@ -112,6 +113,7 @@ def main() -> None:
         flows = people.signed_in(stack.sample_user("admin"), "/automation", **SCREEN)
         screenshots_flows.capture_report(flows, save)
         screenshots_flows.capture_editor(flows, save)
+        screenshots_case_system.capture(browser, site, save, SCREEN)
         screenshots_customers.capture(browser, site, save, SCREEN)
         screenshots_tables.capture(browser, site, save, SCREEN)
         screenshots_tasks.capture(browser, site, save, SCREEN)

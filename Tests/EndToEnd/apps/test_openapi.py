@@ -9,6 +9,7 @@ import openapi_spec_validator
 import pytest
 
 from support.api import Api, refused
+from support.case_system import CaseSystem
 from support.centre import Centre
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, publish_flow, step
@@ -24,6 +25,9 @@ ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance
 ROLES_BY_PERMISSION = {
     "audit.read": {"admin"},
     "backups.manage": {"admin"},
+    "caseSystems.manage": {"admin"},
+    "caseSystems.read": {"admin", "supervisor", "integration"},
+    "caseSystems.route": {"admin", "integration"},
     "conversations.notes": {"admin", "supervisor", "agent"},
     "customers.export": {"admin", "compliance"},
     "customers.search": {"admin", "supervisor", "integration", "compliance"},
@@ -101,8 +105,10 @@ class Examples:
         action = {"integration": centre.create("integrations", **integration), "rest": {"method": "POST"}}
         pages = [page("start", field("order"))]
         centre.create("agent-scripts", "Script", division=division, queues=[self.chat.queue], pages=pages)
+        self.case_system = CaseSystem(centre, receiver)
         self.documents = {
             "agent-scripts": {"name": "Example", "division": division, "pages": pages},
+            "case-systems": self.case_system.document | {"agents": []},
             "data-actions": {"name": "Example", "division": division, **action},
             "embedded-desktops": {"name": "Example", "allowedParents": [centre.origin]},
             "flows": {"name": "Example", "division": division, "steps": [{"id": "done", "type": "end"}]},
@@ -129,6 +135,8 @@ class Examples:
     def request(self, operation, owner=None):
         """Returns the arguments of `Api.request`. Creates the document that the request is about."""
         kind = operation.path.split("/")[1]
+        if operation.path.startswith("/case-systems/{id}/"):
+            return self.case_system.example(operation.method, operation.path, prepares=owner is not None)
         id = self.chat.id
         if kind in ("dashboards", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
@@ -239,7 +247,9 @@ def user_operations(operations):
 @pytest.fixture(scope="module")
 def examples(stack, site):
     with Centre(stack, site.origin) as centre, Receiver(centre) as receiver:
-        yield Examples(centre, receiver)
+        examples = Examples(centre, receiver)
+        yield examples
+        examples.case_system.remove()
 
 
 def assert_as_documented(document, operation, response):
@@ -275,6 +285,9 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
     for operation in user_operations:
         if role == "admin" and operation.path.startswith("/application-restores/"):
             continue  # This would replace the shared database. test_backup.py covers it.
+        if role == "integration" and operation.spec.get("x-permission") == "caseSystems.route":
+            refused(user.api.request(**examples.request(operation)), 403)  # Only the case system's own client may.
+            continue
         response = user.api.request(**examples.request(operation, user if role in operation.spec["x-roles"] else None))
         if role in operation.spec["x-roles"]:
             assert_as_documented(document, operation, response)
@@ -316,6 +329,7 @@ def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations,
 
 def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre, receiver):
     examples = Examples(centre, receiver)
+    examples.case_system.remove()
     visitor = examples.chat.visitor
     stranger = Api(stack.url, visitor.token, "https://other.example")
     routes = [operation for operation in operations if operation.path.startswith("/widget/")]

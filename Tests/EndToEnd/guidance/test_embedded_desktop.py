@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 
 from support.api import pointers
 from support.crm_host import CrmHost
-from support.scripts import start_chat
+from support.scripts import create_pop, ready_agent, start_chat
+from support.waiting import until
 
 PIXEL = base64.b64decode("R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7")
 
@@ -110,3 +111,31 @@ def test_a_failed_renewal_keeps_the_token(centre, people, crm):
 
     host.open().event("accepted", conversation=chat.id)
     people.errors[:] = [error for error in people.errors if "500" not in error]
+
+
+@pytest.mark.slow
+def test_the_parent_chooses_a_contact_parks_and_leaves_a_conference(centre, people, crm):
+    queue = centre.queue()
+    create_pop(centre, crm.origin, queue)
+    ann = centre.agent("Ann Lee", queue)
+    host = CrmHost(centre, crm, people.anonymous()).open().sign_in(ann).go_on_queue()
+    id = start_chat(centre, queue, crmMatches='[{"id": "c1", "name": "Jo"}, {"id": "c2", "name": "Kim"}]')
+    host.run("accept", offer=host.event("offer", conversation=id)["offer"])
+    host.event("accepted", conversation=id)
+
+    assert not host.reply("chooseContact", {"conversation": id, "contact": "c3"})["ok"]
+    host.run("chooseContact", conversation=id, contact="c2")
+    assert host.event("screenPop", recordId="c2")["recordUrl"] == f"{crm.origin}/records/c2"
+
+    for command, shown, stored in [("park", "parked", "parked"), ("unpark", "active", "connected")]:
+        host.run(command, conversation=id)
+        host.event("stateChanged", conversation=id, state=shown)
+        centre.wait_for_state(id, stored)
+
+    bob = ready_agent(centre, "Bob Ray", queue)
+    ann.api.post(f"/conversations/{id}/participants", {"agent": bob.id, "role": "conference"})
+    centre.accept(bob)
+    until(lambda: "leave" in host.run("getState")["conversations"][0]["actions"], "the conference")
+    host.run("leave", conversation=id)
+    host.event("ended", conversation=id)
+    until(lambda: centre.conversation(id).get("owner") == bob.id, "Bob to be the owner")

@@ -14,6 +14,7 @@ def test_an_export_of_every_kind_rebuilds_an_empty_installation(ctl):
     signing, client = new_secret(), "the-client-secret"
     (ctl.folder / "secrets.yaml").write_text(f"""
         webhooks: [{{id: crm, secret: "{signing}"}}]
+        caseSystems: [{{id: crm, secret: "{signing}"}}]
         identityProviders: [{{id: company, clientSecret: {client}}}]
         users: [{{id: cleo, password: "{PASSWORD}"}}]""")
     ctl("apply", "-f", ROOT / "cluster-config/sample-centre.yaml", "-f", ROOT / "cluster-config/sample-shop.yaml")

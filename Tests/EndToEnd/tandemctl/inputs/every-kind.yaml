@@ -85,6 +85,12 @@ embeddedDesktops:
   - {id: crm, name: CRM, allowedParents: ["https://crm.example"]}
 webhooks:
   - {id: crm, name: CRM, url: "http://127.0.0.1:9/events", eventTypes: [conversation.ended], paused: true}
+caseSystems:
+  - id: crm
+    name: CRM
+    client: crm
+    callbackUrl: http://127.0.0.1:9/callbacks
+    queues: [{external: Level 1, queue: east, enabled: false}]
 journeys:
   - id: escalation
     name: Bot to agent
