@@ -41,6 +41,7 @@ extension WorkItemTurn {
         if names.contains("handling"), let owner = conversation.owner {
             result.append(.init("handling", .text(owner.handling.rawValue)))
         }
+        if let reservedFor { result.append(.init("reservedFor", .text(reservedFor.key))) }
         let changed = Announcement("changed", fields, result: names == ["status"] ? nil : result, by: author)
         guard names.contains("status") else { return [changed] }
         let from = Notice.Pair("from", .text(old.progress.status.name))
@@ -62,6 +63,7 @@ extension WorkItemTurn {
         compare("queue", was.line, now.line)
         compare("workbin", old.progress.workbin, progress.workbin)
         compare("assignee", was.owner?.agent, now.owner?.agent)
+        if reservedFor != nil { names.append("reservedFor") }
         compare("paused", old.progress.pausedAt == nil, progress.pausedAt == nil)
         if let one = was.owner, let other = now.owner { compare("handling", one.handling, other.handling) }
         compare("dueDate", old.progress.plan.dueDate, plan.dueDate)

@@ -89,6 +89,7 @@ extension WorkItemTurn {
         } else {
             progress.claim = assignment
         }
+        if assignment.approach == .offered { reservedFor = assignment.agent }
         inner.notice("conversation.assigned", [.init("agent", .text(assignment.agent.key))])
         return nil
     }

@@ -15,6 +15,8 @@ struct WorkItemTurn {
     var hasSetPriority = false
     /// Only the timer breaches at the deadline itself, so a connection in that instant meets the SLA.
     var isTimer = false
+    /// The agent to whom the command has offered the item.
+    var reservedFor: AgentID?
     /// The events of the plan, in the order in which they fired.
     var fired: [Announcement] = []
 

@@ -73,9 +73,12 @@ final class UseCaseClients: @unchecked Sendable {
     }
 
     /// Repeats an operation until it returns a value or fails in a way that a client would not retry.
-    func request<Value>(_ operation: (UseCaseContext) async throws -> Value?) async throws -> Value {
+    /// - Parameter format: nodes that have not seen this format's floor are skipped.
+    func request<Value>(
+        at format: FormatVersion = .oldest, _ operation: (UseCaseContext) async throws -> Value?
+    ) async throws -> Value {
         while true {
-            if let value = try await attempt(operation) { return value }
+            if let value = try await attempt(at: format, operation) { return value }
             await pause(upTo: .milliseconds(500))
         }
     }
@@ -97,9 +100,11 @@ final class UseCaseClients: @unchecked Sendable {
         }
     }
 
-    private func attempt<Value>(_ operation: (UseCaseContext) async throws -> Value?) async throws -> Value? {
+    private func attempt<Value>(
+        at format: FormatVersion, _ operation: (UseCaseContext) async throws -> Value?
+    ) async throws -> Value? {
         guard let node = cluster.alive.randomElement(using: &random), let machine = cluster.machines[node.id],
-            let follower = machine.running?.follower
+            let follower = machine.running?.follower, node.format >= format
         else { return nil }
         let request = SimulatedRequest(on: node, life: machine.life, world: world, nextFault: nextFault)
         defer { request.close() }

@@ -9,7 +9,7 @@ internal import Routing
 /// A scenario has queues of its own, without agents, and ends every conversation that a response named. So a duplicate
 /// that no client saw stays in its queue, where the run's final check finds it.
 struct UseCaseScenario: Sendable {
-    enum Kind: CaseIterable { case customer, key, thread, drain, supervision, lease, table }
+    enum Kind: CaseIterable { case customer, key, thread, drain, supervision, lease, table, workItem }
 
     private static let racerCount = 3
 
@@ -27,6 +27,7 @@ struct UseCaseScenario: Sendable {
         case .supervision: try await checkInterventionsAreAudited()
         case .lease: try await checkLeaseEndsInOneQueue()
         case .table: try await checkTableVersionsRoute()
+        case .workItem: try await checkOneWorkItemPerTag()
         }
     }
 
@@ -178,8 +179,8 @@ struct UseCaseScenario: Sendable {
         }
     }
 
-    func drain(to target: QueueID) async throws {
-        try await clients.request { context -> Void? in
+    func drain(to target: QueueID, at format: FormatVersion = .oldest) async throws {
+        try await clients.request(at: format) { context -> Void? in
             let centre = try await context.configuration.read()
             let drain = try QueueDrain(from: queue, to: target, in: centre, context) { _ in true }
             return try await drain.run {

@@ -97,7 +97,7 @@ extension Schema {
             .optional("dueDate", .time),
         ]
         fields += optional(anyText, "byName", "assigneeName", "queueName", "workbinName")
-        fields += optional(anyText, "action", "status", "queue", "workbin", "assignee", "handling")
+        fields += optional(anyText, "action", "status", "queue", "workbin", "assignee", "reservedFor", "handling")
         fields += optional(anyText, "category", "segment", "endReason") + optional(.flag, "paused", "terminal")
         return .object("WorkItemHistoryEntry", fields + optional(anyNumber, "priority", "step", "businessValue"))
     }()
