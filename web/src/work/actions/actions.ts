@@ -1,4 +1,4 @@
-import { ApiError, api, errorMessage } from "../../api";
+import { ApiError, api, errorMessage, hasStatus } from "../../api";
 import type { WorkItem } from "../../api/generated";
 
 /** A supervisor's actions, each with its name in the bulk route and the field that it asks for. */
@@ -33,9 +33,12 @@ export async function perform(
   onProgress: (share: number) => void,
 ): Promise<Outcome[]> {
   const outcomes: Outcome[] = [];
+  const singles = items.filter(({ worktype }) => name === "requeue" && !worktype);
+  const ordered = [...singles, ...items.filter((item) => !singles.includes(item))];
   try {
+    for (const item of singles) onProgress(outcomes.push(await moveUntyped(item, input)) / items.length);
     while (outcomes.length < items.length) {
-      const batch = items.slice(outcomes.length, outcomes.length + batchSize);
+      const batch = ordered.slice(outcomes.length, outcomes.length + batchSize);
       const body = { ids: batch.map(({ id }) => id), action: actions[name].action, input };
       const results = (await api.post("/workitems/bulk", { body })).items;
       for (const item of batch) {
@@ -49,9 +52,22 @@ export async function perform(
     }
   } catch (error) {
     if (outcomes.length === 0) throw error;
-    outcomes.push(...items.slice(outcomes.length).map((item) => ({ item, error })));
+    outcomes.push(...ordered.slice(outcomes.length).map((item) => ({ item, error })));
   }
   return outcomes;
+}
+
+/** An item without a worktype changes its queue as a conversation does. */
+async function moveUntyped(item: WorkItem, input: object): Promise<Outcome> {
+  const path = { id: item.id };
+  try {
+    if (item.assignee) await api.post("/conversations/{id}/transfer", { path, body: { ...input, keepAge: true } });
+    else await api.patch("/workitems/{id}", { path, body: input });
+    return { item };
+  } catch (error) {
+    if (hasStatus(error, 403, 404, 409, 422)) return { item, error };
+    throw error;
+  }
 }
 
 export const reasonOf = (error: unknown) =>
