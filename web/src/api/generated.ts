@@ -214,7 +214,7 @@ export type AuditedChange = {
   before?: unknown;
   division?: string | null;
   id: string;
-  kind: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
+  kind: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
   truncated?: boolean | null;
   version?: number | null;
 };
@@ -242,7 +242,7 @@ export type BackupRecord = {
   customer?: string | null;
   format?: number | null;
   id: string;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory";
 };
 
 export type BackupRecordPage = {
@@ -343,6 +343,115 @@ export type CandidateCounts = {
   total: number;
 };
 
+export type CaptureColumn = { column: string; field?: string | null };
+
+export type CaptureImport = {
+  author: string;
+  capturePoint: string;
+  counts: Record<string, number>;
+  id: string;
+  name: string;
+  receivedAt: string;
+  total: number;
+};
+
+export type CaptureImportList = { items: CaptureImport[]; nextCursor?: string | null };
+
+export type CaptureLookup = {
+  action: string;
+  inputs?: Record<string, string> | null;
+  onFailure?: "continue" | "hold" | null;
+  outputs?: Record<string, string> | null;
+  retries?: number | null;
+  timeoutSeconds?: number | null;
+};
+
+export type CaptureMistake = { detail: string; field?: string | null };
+
+export type CapturePoint = {
+  columns?: CaptureColumn[] | null;
+  dateOrder?: "dayFirst" | "monthFirst" | null;
+  decimalMark?: "point" | "comma" | null;
+  description?: string | null;
+  division?: string | null;
+  id: string;
+  lookups?: CaptureLookup[] | null;
+  name: string;
+  tables?: CaptureTable[] | null;
+  timeZone?: string | null;
+  worktype: string;
+};
+
+export type CapturePointInput = {
+  columns?: CaptureColumn[] | null;
+  dateOrder?: "dayFirst" | "monthFirst" | null;
+  decimalMark?: "point" | "comma" | null;
+  description?: string | null;
+  division?: string | null;
+  id?: string | null;
+  lookups?: CaptureLookup[] | null;
+  name: string;
+  tables?: CaptureTable[] | null;
+  timeZone?: string | null;
+  worktype: string;
+};
+
+export type CapturePointList = { items: CapturePoint[]; nextCursor?: string | null };
+
+export type CapturePreview = { columns: CapturePreviewColumn[]; rows: CapturePreviewRow[]; total: number };
+
+export type CapturePreviewColumn = { column: string; fields: string[] };
+
+export type CapturePreviewRow = {
+  errors: CaptureMistake[];
+  line: number;
+  state: "pending" | "created" | "duplicate" | "held" | "failed" | "discarded";
+  values: CaptureValue[];
+};
+
+export type CaptureStep = {
+  attempts: number;
+  error?: string | null;
+  id: string;
+  kind: "lookup" | "table";
+  milliseconds: number;
+  outcome: "applied" | "noMatch" | "skipped" | "failed";
+  rows?: number[] | null;
+  values: CaptureValue[];
+  version?: number | null;
+};
+
+export type CaptureTable = { onFailure?: "continue" | "hold" | null; table: string };
+
+export type CaptureTest = {
+  errors: CaptureMistake[];
+  ignoredColumns: string[];
+  state: "pending" | "created" | "duplicate" | "held" | "failed" | "discarded";
+  steps: CaptureStep[];
+  values: CaptureValue[];
+};
+
+export type CaptureTestInput = { capturePoint?: unknown; task: unknown };
+
+export type CaptureValue = { field: string; value: string };
+
+export type CapturedTask = {
+  capturePoint: string;
+  errors: CaptureMistake[];
+  externalTag: string;
+  id: string;
+  ignoredColumns: string[];
+  input: CaptureValue[];
+  item?: string | null;
+  line: number;
+  name?: string | null;
+  receivedAt: string;
+  state: "pending" | "created" | "duplicate" | "held" | "failed" | "discarded";
+  steps: CaptureStep[];
+};
+
+export type CapturedTaskList = { items: CapturedTask[]; nextCursor?: string | null };
+
 export type Card = {
   buttons?: CardButton[] | null;
   imageDescription?: string | null;
@@ -359,6 +468,68 @@ export type CascadeStep = {
   dropSupplementary?: boolean | null;
   lowerMinimumBy?: number | null;
 };
+
+export type CaseCallback = {
+  attempts: number;
+  body: string;
+  id: string;
+  lastAttempt?: WebhookAttempt | null;
+  messageId: string;
+  queuedAt: string;
+  state: "pending" | "delivered" | "skipped" | "failed";
+  subject: string;
+  type: string;
+};
+
+export type CaseCallbackList = { items: CaseCallback[]; nextCursor?: string | null };
+
+export type CaseSystem = {
+  agents?: CaseSystemAgent[] | null;
+  assignmentRetrySeconds?: number | null;
+  callbackUrl: string;
+  client: string;
+  division?: string | null;
+  id: string;
+  name: string;
+  presences?: CaseSystemPresence[] | null;
+  queues?: CaseSystemQueue[] | null;
+  timeToLiveSeconds?: number | null;
+  worktype?: string | null;
+};
+
+export type CaseSystemAgent = { agent: string; external: string };
+
+export type CaseSystemHealth = {
+  lastAttempt?: WebhookAttempt | null;
+  pausedAgents: number;
+  pendingCallbacks: number;
+  waiting: number;
+  withAgents: number;
+};
+
+export type CaseSystemInput = {
+  agents?: CaseSystemAgent[] | null;
+  assignmentRetrySeconds?: number | null;
+  callbackUrl: string;
+  client: string;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  presences?: CaseSystemPresence[] | null;
+  queues?: CaseSystemQueue[] | null;
+  secret?: string | null;
+  timeToLiveSeconds?: number | null;
+  worktype?: string | null;
+};
+
+export type CaseSystemList = { items: CaseSystem[]; nextCursor?: string | null };
+
+export type CaseSystemPresence = {
+  external: string;
+  status: "onQueue" | "available" | "busy" | "away" | "break" | "meal" | "meeting" | "training" | "offline" | "notResponding";
+};
+
+export type CaseSystemQueue = { enabled?: boolean | null; external: string; queue: string };
 
 export type ClaimMapping = {
   claim?: string | null;
@@ -519,7 +690,7 @@ export type Conversation = {
   degraded?: boolean | null;
   direction: string;
   division: string;
-  endReason?: "completed" | "abandoned" | "cancelled" | "failed" | "flowOut" | "exhausted" | "transferredOut" | null;
+  endReason?: "completed" | "abandoned" | "cancelled" | "failed" | "flowOut" | "exhausted" | "transferredOut" | "expired" | null;
   endedAt?: string | null;
   ewt?: WaitEstimate | null;
   externalId?: string | null;
@@ -530,6 +701,7 @@ export type Conversation = {
   lease?: Lease | null;
   mediaType: string;
   messageCount?: number | null;
+  name?: string | null;
   owner?: string | null;
   partOf?: string | null;
   participants?: Participant[] | null;
@@ -663,6 +835,7 @@ export type CustomerReport = {
   journey: JourneyEvent[];
   reasons: InterventionReason[];
   transcripts: Transcript[];
+  workItems: WorkItem[];
 };
 
 export type CustomerSearchResult = { hasMore: boolean; isIndexComplete: boolean; items: FoundCustomer[] };
@@ -899,6 +1072,15 @@ export type ErasureParticipant = { id: string; owner: string; unconfirmed: strin
 
 export type ErasureParticipantList = { items: ErasureParticipant[] };
 
+export type Escalation = {
+  action: "setPriority" | "addPriority" | "moveToQueue" | "moveToWorkbin" | "alert";
+  afterSeconds?: number | null;
+  atPercentOfSla?: number | null;
+  priority?: number | null;
+  queue?: string | null;
+  workbin?: string | null;
+};
+
 export type EventType = { id: string; keepDays?: number | null; purpose: string };
 
 export type EventTypeInput = { id?: string | null; keepDays?: number | null; purpose: string };
@@ -950,6 +1132,7 @@ export type Flow = {
   division?: string | null;
   document: unknown;
   id: string;
+  kind: "conversation" | "workItem";
   name: string;
   publishedAt?: string | null;
   publishedBy?: string | null;
@@ -1072,6 +1255,43 @@ export type FlowSimulationInput = {
       phone?: string | null;
       segment?: string | null;
     } | null;
+    event?: {
+      by?: unknown;
+      changedAttributes?: unknown;
+      changedFields?: unknown;
+      key?: unknown;
+      previousStatus?: unknown;
+      time?: unknown;
+      type?: unknown;
+    } | null;
+    item?: {
+      assignee?: unknown;
+      attributes?: Record<string, unknown> | null;
+      breachedAt?: unknown;
+      businessValue?: unknown;
+      category?: unknown;
+      createdAt?: unknown;
+      customerId?: unknown;
+      description?: unknown;
+      dueDate?: unknown;
+      escalations?: unknown;
+      expirationDate?: unknown;
+      externalTag?: unknown;
+      id?: unknown;
+      name?: unknown;
+      paused?: unknown;
+      priority?: unknown;
+      queue?: unknown;
+      routingState?: unknown;
+      segment?: unknown;
+      slaDeadline?: unknown;
+      source?: unknown;
+      status?: unknown;
+      statusCategory?: unknown;
+      version?: unknown;
+      workbin?: unknown;
+      worktype?: unknown;
+    } | null;
     now?: string | null;
   } | null;
   document: unknown;
@@ -1105,6 +1325,7 @@ export type FlowStepType = {
   description: string;
   example: unknown;
   group: string;
+  kinds: ("conversation" | "workItem")[];
   schema: unknown;
   summary: string;
   title: string;
@@ -1117,6 +1338,7 @@ export type FlowSummary = {
   description?: string | null;
   division?: string | null;
   id: string;
+  kind: "conversation" | "workItem";
   name: string;
   publishedAt?: string | null;
   publishedBy?: string | null;
@@ -1222,6 +1444,10 @@ export type Guidance = {
 
 export type Health = { status: string };
 
+export type HeldTaskAction = { action: "retry" | "release" | "discard"; tasks?: string[] | null };
+
+export type HeldTaskCount = { count: number; hasMore: boolean };
+
 export type IdentityProvider = {
   agentClaim?: string | null;
   clientId: string;
@@ -1310,7 +1536,7 @@ export type IntegrationList = { items: Integration[]; nextCursor?: string | null
 export type Interaction = {
   consult?: "alerting" | "talking" | "held" | null;
   direction: string;
-  endReason?: "completed" | "abandoned" | "cancelled" | "failed" | "flowOut" | "exhausted" | "transferredOut" | null;
+  endReason?: "completed" | "abandoned" | "cancelled" | "failed" | "flowOut" | "exhausted" | "transferredOut" | "expired" | null;
   ewt?: WaitEstimate | null;
   id: string;
   mediaType: string;
@@ -1560,6 +1786,19 @@ export type LiveStatistics = {
 
 export type LiveWork = { conversation: string; mediaType: string; state: string };
 
+export type MappedPresence = {
+  agent: string;
+  paused: boolean;
+  presence?: string | null;
+  status: "onQueue" | "available" | "busy" | "away" | "break" | "meal" | "meeting" | "training" | "offline" | "notResponding";
+  tandemAgent: string;
+  version: number;
+};
+
+export type MappedPresenceInput = { agent: string; presence: string };
+
+export type MappedPresenceList = { items: MappedPresence[]; nextCursor?: string | null };
+
 export type MediaUtilization = {
   afterContactWorkBlocks?: "all" | "slot" | null;
   maximum?: number | null;
@@ -1662,6 +1901,8 @@ export type MessageInput = {
 };
 
 export type MessagePage = { asOf: string; items: Message[]; nextCursor?: string | null };
+
+export type MoveInput = { reason?: string | null; workbin: string };
 
 export type NewClientSecret = { expiresInDays?: number | null };
 
@@ -1766,6 +2007,7 @@ export type Offer = {
   offerId: string;
   queue: string;
   role: "owner" | "consult" | "conference" | "monitor" | "coach";
+  workItem?: OfferedWorkItem | null;
 };
 
 export type OfferCustomer = {
@@ -1778,6 +2020,20 @@ export type OfferCustomer = {
 };
 
 export type OfferList = { asOf: string; items: Offer[] };
+
+export type OfferedWorkItem = {
+  attributes: Record<string, unknown>;
+  category?: string | null;
+  dueDate?: string | null;
+  externalTag?: string | null;
+  name: string;
+  priority: number;
+  segment?: string | null;
+  slaDeadline?: string | null;
+  source?: string | null;
+  status?: string | null;
+  worktype?: string | null;
+};
 
 export type Opening = { end: string; recurrence?: string | null; start: string };
 
@@ -1874,6 +2130,17 @@ export type PresenceInput = {
   onQueue: boolean;
   presence: "available" | "busy" | "away" | "break" | "meal" | "meeting" | "training" | "offline";
   reason?: string | null;
+};
+
+export type PriorityCondition = { attribute: string; values: (string | number | boolean)[] };
+
+export type PriorityRule = {
+  addPriority: number;
+  dueWithinSeconds?: number | null;
+  everySeconds?: number | null;
+  maximum?: number | null;
+  waitingSeconds?: number | null;
+  when?: PriorityCondition[] | null;
 };
 
 export type Problem = {
@@ -2066,7 +2333,7 @@ export type ReportColumn = {
   formula?: string | null;
   id: string;
   title: string;
-  type: "text" | "time" | "count" | "seconds" | "ratio";
+  type: "text" | "time" | "count" | "number" | "seconds" | "ratio";
 };
 
 export type ReportDimension = { choices?: string[] | null; id: string; references?: string | null; title: string };
@@ -2157,10 +2424,15 @@ export type ReportView = {
   dimensions: ReportDimension[];
   id: string;
   isList: boolean;
+  list: string;
   title: string;
 };
 
 export type ReportViewList = { items: ReportView[]; nextCursor?: string | null };
+
+export type Reprioritisation = { intervalSeconds?: number | null; rules?: PriorityRule[] | null };
+
+export type RequeueInput = { queue?: string | null; reason?: string | null };
 
 export type ResolvedCustomer = { customer?: Customer | null; match: "one" | "none" | "several" };
 
@@ -2175,7 +2447,7 @@ export type RestoredRecord = {
   format?: number | null;
   id: string;
   keys?: string | null;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory";
 };
 
 export type Role = {
@@ -2197,6 +2469,59 @@ export type RoleList = { items: Role[]; nextCursor?: string | null };
 export type RollUpCheck = { factSeconds: number; matches: boolean; rollUpSeconds: number };
 
 export type RollUpStatus = { pendingQuarterHours: number };
+
+export type RoutingRequest = {
+  acceptedAt?: string | null;
+  agent?: string | null;
+  alertUntil?: string | null;
+  assignment?: string | null;
+  attributes?: Record<string, string> | null;
+  conversation?: string | null;
+  createdAt: string;
+  endReason?: string | null;
+  endedAt?: string | null;
+  expiresAt?: string | null;
+  externalId: string;
+  kind: "chat" | "case" | "voice";
+  position?: number | null;
+  priority: number;
+  queue?: string | null;
+  skills: string[];
+  state: "requested" | "queued" | "alerting" | "accepted" | "held" | "parked" | "closed" | "cancelled" | "expired" | "failed";
+  tandemAgent?: string | null;
+  tandemQueue: string;
+  version: number;
+};
+
+export type RoutingRequestChange = {
+  attributes?: Record<string, string | number | boolean> | null;
+  priority?: number | null;
+  queue?: string | null;
+  skills?: {
+    maximumProficiency?: number | null;
+    minimumProficiency?: number | null;
+    skill: string;
+    supplementary?: boolean | null;
+  }[] | null;
+};
+
+export type RoutingRequestInput = {
+  attributes?: Record<string, string | number | boolean> | null;
+  customer?: { email?: string | null; externalId?: string | null; phone?: string | null } | null;
+  externalId: string;
+  kind: "chat" | "case" | "voice";
+  priority?: number | null;
+  queue: string;
+  skills?: {
+    maximumProficiency?: number | null;
+    minimumProficiency?: number | null;
+    skill: string;
+    supplementary?: boolean | null;
+  }[] | null;
+  subject?: string | null;
+};
+
+export type RoutingRequestList = { items: RoutingRequest[]; nextCursor?: string | null };
 
 export type RoutingRing = { addGroups?: string[] | null; dropSkills?: string[] | null; waitSeconds: number };
 
@@ -2726,6 +3051,12 @@ export type TableVersionUsage = {
 
 export type TakeInput = { agent?: string | null; reason?: string | null };
 
+export type TaskView = { name: string; query: string; sharedWith?: string[] | null };
+
+export type TaskViewEntry = { canEdit: boolean; document: TaskView; id: string; ownerName: string; version: number };
+
+export type TaskViewEntryList = { items: TaskViewEntry[]; nextCursor?: string | null };
+
 export type ThreadingHours = {
   chat?: number | null;
   email?: number | null;
@@ -2814,6 +3145,82 @@ export type TreatmentInput = {
 };
 
 export type TreatmentPage = { asOf: string; items: Treatment[]; nextCursor?: string | null };
+
+export type Trigger = {
+  attributes?: string[] | null;
+  condition?: string | null;
+  dataAction?: string | null;
+  description?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  events: ("created" | "changed" | "statusChanged" | "dueSoon" | "due" | "escalated" | "breached" | "expired" | "completed" | "cancelled")[];
+  flow?: string | null;
+  id: string;
+  inputs?: Record<string, string> | null;
+  name: string;
+  retryHours?: number | null;
+  url?: string | null;
+  worktypes?: string[] | null;
+};
+
+export type TriggerBacklog = { dead: number; pending: number; trigger: string };
+
+export type TriggerBacklogList = { items: TriggerBacklog[]; nextCursor?: string | null };
+
+export type TriggerInput = {
+  attributes?: string[] | null;
+  condition?: string | null;
+  dataAction?: string | null;
+  description?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  events: ("created" | "changed" | "statusChanged" | "dueSoon" | "due" | "escalated" | "breached" | "expired" | "completed" | "cancelled")[];
+  flow?: string | null;
+  id?: string | null;
+  inputs?: Record<string, string> | null;
+  name: string;
+  retryHours?: number | null;
+  secret?: string | null;
+  url?: string | null;
+  worktypes?: string[] | null;
+};
+
+export type TriggerList = { items: Trigger[]; nextCursor?: string | null };
+
+export type TriggerPreview = { error?: string | null; matches: boolean; payload?: string | null };
+
+export type TriggerPreviewInput = {
+  attributes?: string[] | null;
+  condition?: string | null;
+  event: "created" | "changed" | "statusChanged" | "dueSoon" | "due" | "escalated" | "breached" | "expired" | "completed" | "cancelled";
+  inputs?: Record<string, string> | null;
+  item: string;
+};
+
+export type TriggerRun = {
+  attempts: number;
+  endedAt?: string | null;
+  event: "created" | "changed" | "statusChanged" | "dueSoon" | "due" | "escalated" | "breached" | "expired" | "completed" | "cancelled";
+  externalTag?: string | null;
+  id: string;
+  item: string;
+  itemName?: string | null;
+  key: string;
+  nextAttemptAt?: string | null;
+  path?: { detail?: string | null; step: string }[] | null;
+  queuedAt: string;
+  result?: string | null;
+  state: "pending" | "succeeded" | "skipped" | "dead" | "discarded";
+  trigger: string;
+  triggerName: string;
+  variables?: string | null;
+};
+
+export type TriggerRunCount = { count: number };
+
+export type TriggerRunList = { items: TriggerRun[]; nextCursor?: string | null };
+
+export type TriggerRunSelection = { item?: string | null; run?: string | null; trigger?: string | null };
 
 export type UnmergeInput = { customer: string };
 
@@ -3158,45 +3565,283 @@ export type WidgetTopic = { id: string; label: string };
 
 export type WorkItem = {
   assignee?: string | null;
-  attributes: unknown;
+  assigneeName?: string | null;
+  attributes: Record<string, unknown>;
+  breachedAt?: string | null;
+  businessValue?: number | null;
+  category?: string | null;
   createdAt: string;
+  customer?: Contact | null;
+  customerId?: string | null;
+  description?: string | null;
   division: string;
+  dueDate?: string | null;
   endReason?: string | null;
   endedAt?: string | null;
+  escalations?: number | null;
+  expirationDate?: string | null;
+  expiredAt?: string | null;
   externalTag?: string | null;
   id: string;
+  links?: WorkItemLink[] | null;
   name: string;
+  paused?: boolean | null;
   priority: number;
   queue: string;
-  routingState: "queued" | "alerting" | "connected" | "held" | "parked" | "disconnected";
+  queueName?: string | null;
+  reservedFor?: string | null;
+  routingState: "none" | "queued" | "alerting" | "connected" | "held" | "parked" | "disconnected";
+  segment?: string | null;
   segments: Segment[];
   skills: unknown[];
+  slaDeadline?: string | null;
+  slaRisk?: "onTrack" | "atRisk" | "breached" | "overdue" | null;
+  slaSeconds?: number | null;
+  source?: string | null;
+  status?: string | null;
+  statusCategory?: "open" | "inProgress" | "waiting" | "closed" | null;
+  version?: number | null;
+  workbin?: string | null;
+  worktype?: string | null;
 };
 
+export type WorkItemBulkInput = {
+  action: "change" | "assign" | "take" | "park" | "pause" | "resume" | "complete" | "cancel" | "requeue" | "move";
+  ids: string[];
+  input?: unknown;
+};
+
+export type WorkItemBulkResult = {
+  detail?: string | null;
+  errors?: FieldProblem[] | null;
+  id: string;
+  item?: WorkItem | null;
+  status: number;
+};
+
+export type WorkItemBulkResults = { items: WorkItemBulkResult[] };
+
+export type WorkItemChange = {
+  attributes?: Record<string, unknown> | null;
+  businessValue?: number | null;
+  category?: string | null;
+  description?: string | null;
+  dueDate?: string | null;
+  expirationDate?: string | null;
+  links?: WorkItemLink[] | null;
+  name?: string | null;
+  priority?: number | null;
+  queue?: string | null;
+  reason?: string | null;
+  routingAgeOffset?: number | null;
+  segment?: string | null;
+  skills?: SkillRequest[] | null;
+  slaSeconds?: number | null;
+  status?: string | null;
+  workbin?: string | null;
+};
+
+export type WorkItemCompletion = {
+  attributes?: Record<string, unknown> | null;
+  reason?: string | null;
+  status?: string | null;
+};
+
+export type WorkItemGroup = {
+  ages: number[];
+  count: number;
+  id: string;
+  oldest?: { createdAt: string; id: string } | null;
+  slaRisk: { atRisk: number; breached: number; onTrack: number; overdue: number };
+  takeable: number;
+  unassigned: number;
+};
+
+export type WorkItemHistoryEntry = {
+  action?: string | null;
+  assignee?: string | null;
+  assigneeName?: string | null;
+  attributes?: string[] | null;
+  businessValue?: number | null;
+  by?: string | null;
+  byName?: string | null;
+  category?: string | null;
+  dueDate?: string | null;
+  endReason?: string | null;
+  fields?: string[] | null;
+  from?: string | number | null;
+  handling?: string | null;
+  paused?: boolean | null;
+  priority?: number | null;
+  queue?: string | null;
+  queueName?: string | null;
+  segment?: string | null;
+  status?: string | null;
+  step?: number | null;
+  terminal?: boolean | null;
+  time: string;
+  type: string;
+  workbin?: string | null;
+  workbinName?: string | null;
+};
+
+export type WorkItemHistoryEntryPage = { asOf: string; items: WorkItemHistoryEntry[]; nextCursor?: string | null };
+
 export type WorkItemInput = {
-  attributes?: Record<string, string> | null;
+  attributes?: Record<string, unknown> | null;
+  businessValue?: number | null;
+  category?: string | null;
+  customer?: Contact | null;
+  description?: string | null;
+  dueDate?: string | null;
   excludedAgents?: string[] | null;
+  expirationDate?: string | null;
   externalTag?: string | null;
   label?: string | null;
   language?: string | null;
+  links?: WorkItemLink[] | null;
   menuKeys?: string | null;
   name: string;
+  paused?: boolean | null;
   preferredAgents?: PreferredAgent[] | null;
   priority?: number | null;
   queue?: string | null;
   routing?: RoutingTargets | null;
+  segment?: string | null;
   serviceLine?: string | null;
   skills?: SkillRequest[] | null;
+  slaSeconds?: number | null;
+  source?: string | null;
+  status?: string | null;
+  workbin?: string | null;
+  worktype?: string | null;
 };
 
-export type WorkItemPage = { asOf: string; items: WorkItem[]; nextCursor?: string | null };
+export type WorkItemLink = { name: string; url: string };
+
+export type WorkItemPage = { asOf: string; items: WorkItem[]; nextCursor?: string | null; total?: number | null };
 
 export type WorkItemResult = {
   detail?: string | null;
   errors?: FieldProblem[] | null;
+  id?: string | null;
   item?: WorkItem | null;
   line: number;
   status: number;
+};
+
+export type WorkItemSummary = {
+  ageBands: { fromSeconds: number; toSeconds?: number | null }[];
+  asOf: string;
+  groups: {
+    assignee?: WorkItemGroup[] | null;
+    queue?: WorkItemGroup[] | null;
+    status?: WorkItemGroup[] | null;
+    workbin?: WorkItemGroup[] | null;
+    worktype?: WorkItemGroup[] | null;
+  };
+  total: WorkItemTotal;
+};
+
+export type WorkItemTotal = {
+  ages: number[];
+  agesByRisk: { atRisk: number[]; breached: number[]; onTrack: number[]; overdue: number[] };
+  count: number;
+  oldest?: { createdAt: string; id: string } | null;
+  slaRisk: { atRisk: number; breached: number; onTrack: number; overdue: number };
+  takeable: number;
+  unassigned: number;
+};
+
+export type Workbin = {
+  description?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  owner?: WorkbinOwner | null;
+};
+
+export type WorkbinInput = {
+  description?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  owner?: WorkbinOwner | null;
+};
+
+export type WorkbinOwner = { id?: string | null; kind: "general" | "agent" | "group" | "supervisor" };
+
+export type WorkbinPage = { asOf: string; items: Workbin[]; nextCursor?: string | null };
+
+export type Worktype = {
+  attributes?: WorktypeAttribute[] | null;
+  calendar?: string | null;
+  completion?: WorktypeCompletion | null;
+  defaults?: WorktypeDefaults | null;
+  description?: string | null;
+  distribution?: "push" | "pull" | null;
+  division?: string | null;
+  dueSoonSeconds?: number | null;
+  escalations?: Escalation[] | null;
+  holidays?: string | null;
+  id: string;
+  name: string;
+  overflow?: WorktypeOverflow | null;
+  pullIgnoresCapacity?: boolean | null;
+  reprioritise?: Reprioritisation | null;
+  skills?: SkillRequest[] | null;
+  slaSeconds?: number | null;
+  statuses?: WorktypeStatus[] | null;
+};
+
+export type WorktypeAttribute = {
+  choices?: string[] | null;
+  default?: string | number | boolean | null;
+  label?: string | null;
+  name: string;
+  required?: boolean | null;
+  type: "text" | "integer" | "number" | "boolean" | "date" | "dateTime" | "choice" | "url";
+};
+
+export type WorktypeCompletion = { attributes?: string[] | null; webhook: string };
+
+export type WorktypeDefaults = {
+  dueSeconds?: number | null;
+  expirationSeconds?: number | null;
+  priority?: number | null;
+  queue?: string | null;
+  workbin?: string | null;
+};
+
+export type WorktypeInput = {
+  attributes?: WorktypeAttribute[] | null;
+  calendar?: string | null;
+  completion?: WorktypeCompletion | null;
+  defaults?: WorktypeDefaults | null;
+  description?: string | null;
+  distribution?: "push" | "pull" | null;
+  division?: string | null;
+  dueSoonSeconds?: number | null;
+  escalations?: Escalation[] | null;
+  holidays?: string | null;
+  id?: string | null;
+  name: string;
+  overflow?: WorktypeOverflow | null;
+  pullIgnoresCapacity?: boolean | null;
+  reprioritise?: Reprioritisation | null;
+  skills?: SkillRequest[] | null;
+  slaSeconds?: number | null;
+  statuses?: WorktypeStatus[] | null;
+};
+
+export type WorktypeOverflow = { maxWaitSeconds: number; queue: string };
+
+export type WorktypePage = { asOf: string; items: Worktype[]; nextCursor?: string | null };
+
+export type WorktypeStatus = {
+  category: "open" | "inProgress" | "waiting" | "closed";
+  name: string;
+  next?: string[] | null;
 };
 
 export type WrapUpChoice = { id: string; name: string };
@@ -3276,7 +3921,7 @@ export type Routes = {
           division?: string;
           from?: string;
           id?: string;
-          kind?: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
+          kind?: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
           limit?: number;
           q?: string;
           sort?: "id";
@@ -3293,6 +3938,53 @@ export type Routes = {
       response: ConversationPage;
     };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
+    "/capture-imports": { request: { query?: { cursor?: string; limit?: number } }; response: CaptureImportList };
+    "/capture-imports/{id}": { request: { path: { id: string } }; response: CaptureImport };
+    "/capture-imports/{id}/failed-rows": { request: { path: { id: string } }; response: Blob };
+    "/capture-points": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CapturePointList;
+    };
+    "/capture-points/{id}": { request: { path: { id: string } }; response: CapturePoint };
+    "/captured-tasks": {
+      request: {
+        query?: {
+          capturePoint?: string;
+          cursor?: string;
+          degraded?: "true";
+          externalTag?: string;
+          import?: string;
+          limit?: number;
+          state?: "pending" | "created" | "duplicate" | "held" | "failed" | "discarded";
+        };
+      };
+      response: CapturedTaskList;
+    };
+    "/captured-tasks/{id}": { request: { path: { id: string } }; response: CapturedTask };
+    "/case-systems": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CaseSystemList;
+    };
+    "/case-systems/{id}": { request: { path: { id: string } }; response: CaseSystem };
+    "/case-systems/{id}/callbacks": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; subject?: string } };
+      response: CaseCallbackList;
+    };
+    "/case-systems/{id}/health": { request: { path: { id: string } }; response: CaseSystemHealth };
+    "/case-systems/{id}/presence": { request: { path: { id: string } }; response: MappedPresenceList };
+    "/case-systems/{id}/requests": {
+      request: {
+        path: { id: string };
+        query?: {
+          cursor?: string;
+          externalId?: string;
+          limit?: number;
+          state?: "open" | "requested" | "queued" | "alerting" | "accepted" | "held" | "parked" | "closed" | "cancelled" | "expired" | "failed";
+        };
+      };
+      response: RoutingRequestList;
+    };
+    "/case-systems/{id}/requests/{externalId}": { request: { path: { externalId: string; id: string } }; response: RoutingRequest };
     "/cluster": { request: unknown; response: Cluster };
     "/cluster/backups": { request: { query?: { cursor?: string } }; response: BackupRecordPage };
     "/cluster/backups/keys": { request: { query?: { cursor?: string } }; response: BackupKeysPage };
@@ -3324,7 +4016,7 @@ export type Routes = {
         query: {
           cursor?: string;
           id?: string;
-          kind: "organization" | "utilization" | "skills" | "groups" | "agents" | "schedules" | "wrap-up-codes" | "queues" | "members" | "rules-schemas" | "decision-tables" | "service-lines" | "treatments" | "event-types";
+          kind: "organization" | "utilization" | "skills" | "groups" | "agents" | "schedules" | "wrap-up-codes" | "queues" | "members" | "rules-schemas" | "decision-tables" | "service-lines" | "treatments" | "event-types" | "workbins" | "worktypes";
           limit?: number;
         };
       };
@@ -3642,11 +4334,32 @@ export type Routes = {
       response: Statistics;
     };
     "/statistics/continuity": { request: { query?: { queue?: string } }; response: ContinuityReport };
+    "/task-views": { request: { query?: { cursor?: string; limit?: number } }; response: TaskViewEntryList };
+    "/task-views/{id}": { request: { path: { id: string } }; response: TaskViewEntry };
     "/treatments": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: TreatmentPage;
     };
     "/treatments/{id}": { request: { path: { id: string } }; response: Treatment };
+    "/trigger-backlogs": { request: unknown; response: TriggerBacklogList };
+    "/trigger-runs": {
+      request: {
+        query?: {
+          cursor?: string;
+          item?: string;
+          limit?: number;
+          state?: "pending" | "succeeded" | "skipped" | "dead" | "discarded";
+          trigger?: string;
+        };
+      };
+      response: TriggerRunList;
+    };
+    "/trigger-runs/{id}": { request: { path: { id: string } }; response: TriggerRun };
+    "/triggers": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TriggerList;
+    };
+    "/triggers/{id}": { request: { path: { id: string } }; response: Trigger };
     "/users": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: UserList;
@@ -3693,21 +4406,70 @@ export type Routes = {
     "/widget/files/{id}": { request: { path: { id: string } }; response: Blob };
     "/widget/messages": { request: { query?: { after?: string } }; response: WidgetMessageList };
     "/widget/status": { request: unknown; response: WidgetStatus };
+    "/workbins": {
+      request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
+      response: WorkbinPage;
+    };
+    "/workbins/{id}": { request: { path: { id: string } }; response: Workbin };
     "/workitems": {
       request: {
         query?: {
           assignee?: string;
+          createdBefore?: string;
+          createdFrom?: string;
           cursor?: string;
+          division?: string;
+          dueBefore?: string;
           externalTag?: string;
           includeTerminated?: "true" | "false";
           limit?: number;
           queue?: string;
-          sort?: "id";
+          routingState?: string;
+          slaRisk?: string;
+          sort?: "id" | "priority" | "-priority" | "dueDate" | "-dueDate" | "slaDeadline" | "-slaDeadline" | "createdAt" | "-createdAt";
+          source?: string;
+          status?: string;
+          statusCategory?: string;
+          unassigned?: "true" | "false";
+          workbin?: string;
+          worktype?: string;
         };
       };
       response: WorkItemPage;
     };
+    "/workitems/summary": {
+      request: {
+        query?: {
+          assignee?: string;
+          createdBefore?: string;
+          createdFrom?: string;
+          division?: string;
+          dueBefore?: string;
+          externalTag?: string;
+          groupBy?: string;
+          queue?: string;
+          slaRisk?: string;
+          source?: string;
+          status?: string;
+          statusCategory?: string;
+          unassigned?: "true" | "false";
+          workbin?: string;
+          worktype?: string;
+        };
+      };
+      response: WorkItemSummary;
+    };
     "/workitems/{id}": { request: { path: { id: string } }; response: WorkItem };
+    "/workitems/{id}/capture": { request: { path: { id: string } }; response: CapturedTaskList };
+    "/workitems/{id}/history": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; sort?: "id" } };
+      response: WorkItemHistoryEntryPage;
+    };
+    "/worktypes": {
+      request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
+      response: WorktypePage;
+    };
+    "/worktypes/{id}": { request: { path: { id: string } }; response: Worktype };
     "/wrap-up-codes": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: WrapUpCodePage;
@@ -3730,6 +4492,115 @@ export type Routes = {
     };
     "/callbacks": { request: { body: CallbackInput }; response: Conversation };
     "/callbacks/{id}/attempts": { request: { path: { id: string }; body: CallbackAttemptInput }; response: Conversation };
+    "/capture-imports/{id}/stop": { request: { path: { id: string } }; response: CaptureImport };
+    "/capture-points/{id}/batch": {
+      request: {
+        path: { id: string };
+        query?: {
+          dateOrder?: "dayFirst" | "monthFirst";
+          decimalMark?: "point" | "comma";
+          timeZone?: string;
+          waitSeconds?: number;
+        };
+        body: Blob;
+      };
+      response: CapturedTaskList;
+    };
+    "/capture-points/{id}/held-tasks": { request: { path: { id: string }; body: HeldTaskAction }; response: HeldTaskCount };
+    "/capture-points/{id}/imports": {
+      request: {
+        path: { id: string };
+        query?: {
+          dateOrder?: "dayFirst" | "monthFirst";
+          decimalMark?: "point" | "comma";
+          name?: string;
+          timeZone?: string;
+        };
+        body: Blob;
+      };
+      response: CaptureImport;
+    };
+    "/capture-points/{id}/preview": {
+      request: {
+        path: { id: string };
+        query?: {
+          dateOrder?: "dayFirst" | "monthFirst";
+          decimalMark?: "point" | "comma";
+          timeZone?: string;
+        };
+        body: Blob;
+      };
+      response: CapturePreview;
+    };
+    "/capture-points/{id}/tasks": {
+      request: { path: { id: string }; query?: { waitSeconds?: number }; body: Record<string, unknown> };
+      response: CapturedTask;
+    };
+    "/capture-points/{id}/test": { request: { path: { id: string }; body: CaptureTestInput }; response: CaptureTest };
+    "/case-systems/{id}/requests": { request: { path: { id: string }; body: RoutingRequestInput }; response: RoutingRequest };
+    "/case-systems/{id}/requests/{externalId}/accept": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/cancel": { request: { path: { externalId: string; id: string } }; response: RoutingRequest };
+    "/case-systems/{id}/requests/{externalId}/close": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/hold": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/park": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/reject": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/resume": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/transfer": {
+      request: {
+        path: { externalId: string; id: string };
+        body: {
+          agent: string;
+          assignment?: string | null;
+          queue?: string | null;
+          toAgent?: string | null;
+        };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/requests/{externalId}/wrap-up": {
+      request: {
+        path: { externalId: string; id: string };
+        body: { agent: string; assignment?: string | null; code: string };
+      };
+      response: RoutingRequest;
+    };
+    "/case-systems/{id}/test": { request: { path: { id: string } }; response: WebhookTest };
     "/cluster/backups": { request: { body: Blob }; response: Blob };
     "/cluster/backups/keys/written": { request: { body: WrittenKeysInput }; response: undefined };
     "/cluster/join-tokens": { request: { body: JoinTokenInput }; response: CreatedJoinToken };
@@ -3859,6 +4730,9 @@ export type Routes = {
     "/session": { request: { body: Credentials }; response: Session };
     "/session/embed-token": { request: { body: EmbedTokenRequest }; response: EmbedGrant };
     "/setup": { request: { body: FirstAdministrator }; response: Session };
+    "/trigger-previews": { request: { body: TriggerPreviewInput }; response: TriggerPreview };
+    "/trigger-runs/discard": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
+    "/trigger-runs/redeliver": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
     "/webhooks/{id}/redeliver": {
       request: { path: { id: string }; body: WebhookRedeliveryInput };
       response: WebhookRedelivery;
@@ -3869,16 +4743,24 @@ export type Routes = {
     "/widget/end": { request: unknown; response: undefined };
     "/widget/files": { request: { query: { name: string }; body: Blob }; response: StoredFile };
     "/widget/messages": { request: { body: NewWidgetMessage }; response: SentWidgetMessage };
-    "/workitems": { request: { body: WorkItemInput }; response: WorkItem };
-    "/workitems/batch": { request: { body: Blob }; response: Blob };
+    "/workitems": {
+      request: { query?: { dryRun?: "true" | "false" }; body: WorkItemInput };
+      response: WorkItem;
+    };
+    "/workitems/batch": {
+      request: { query?: { dryRun?: "true" | "false"; view?: "items" | "ids" }; body: Blob };
+      response: Blob;
+    };
+    "/workitems/bulk": { request: { body: WorkItemBulkInput }; response: WorkItemBulkResults };
     "/workitems/{id}/assign": { request: { path: { id: string }; body: AssignmentInput }; response: WorkItem };
     "/workitems/{id}/cancel": { request: { path: { id: string }; body?: InterventionInput }; response: WorkItem };
-    "/workitems/{id}/complete": { request: { path: { id: string }; body?: InterventionInput }; response: WorkItem };
+    "/workitems/{id}/complete": { request: { path: { id: string }; body?: WorkItemCompletion }; response: WorkItem };
+    "/workitems/{id}/move": { request: { path: { id: string }; body: MoveInput }; response: WorkItem };
     "/workitems/{id}/park": { request: { path: { id: string }; body?: EmptyInput }; response: WorkItem };
-    "/workitems/{id}/pause": { request: { path: { id: string }; body?: EmptyInput }; response: WorkItem };
-    "/workitems/{id}/requeue": { request: { path: { id: string }; body?: InterventionInput }; response: WorkItem };
-    "/workitems/{id}/resume": { request: { path: { id: string }; body?: EmptyInput }; response: WorkItem };
-    "/workitems/{id}/take": { request: { path: { id: string }; body: TakeInput }; response: WorkItem };
+    "/workitems/{id}/pause": { request: { path: { id: string }; body?: InterventionInput }; response: WorkItem };
+    "/workitems/{id}/requeue": { request: { path: { id: string }; body?: RequeueInput }; response: WorkItem };
+    "/workitems/{id}/resume": { request: { path: { id: string }; body?: InterventionInput }; response: WorkItem };
+    "/workitems/{id}/take": { request: { path: { id: string }; body?: TakeInput }; response: WorkItem };
   };
   put: {
     "/agent-scripts/{id}": { request: { path: { id: string }; body: AgentScriptInput }; response: AgentScript };
@@ -3888,6 +4770,9 @@ export type Routes = {
     "/agents/{id}/presence": { request: { path: { id: string }; body: PresenceInput }; response: Agent };
     "/application-restores/{id}": { request: { path: { id: string }; body: RestoreInput }; response: ApplicationRestore };
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
+    "/capture-points/{id}": { request: { path: { id: string }; body: CapturePointInput }; response: CapturePoint };
+    "/case-systems/{id}": { request: { path: { id: string }; body: CaseSystemInput }; response: CaseSystem };
+    "/case-systems/{id}/presence": { request: { path: { id: string }; body: MappedPresenceInput }; response: MappedPresence };
     "/conversations/{id}/contact": { request: { path: { id: string }; body: ContactChoice }; response: Guidance };
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
     "/conversations/{id}/read-marks": { request: { path: { id: string }; body: ReadMarkInput }; response: ReadMarks };
@@ -3949,26 +4834,36 @@ export type Routes = {
       request: { path: { id: string }; body: StandardResponseInput };
       response: StandardResponse;
     };
+    "/task-views/{id}": { request: { path: { id: string }; body: TaskView }; response: TaskViewEntry };
     "/treatments/{id}": { request: { path: { id: string }; body: TreatmentInput }; response: Treatment };
+    "/triggers/{id}": { request: { path: { id: string }; body: TriggerInput }; response: Trigger };
     "/users/{id}": { request: { path: { id: string }; body: UserInput }; response: User };
     "/utilization": { request: { body: Utilization }; response: Utilization };
     "/web-deployments/{id}": { request: { path: { id: string }; body: WebDeploymentInput }; response: WebDeployment };
     "/webhooks/{id}": { request: { path: { id: string }; body: WebhookInput }; response: Webhook };
     "/widget/delivery-mark": { request: { body: WidgetDeliveryMark }; response: undefined };
     "/widget/read-mark": { request: { body: WidgetReadMark }; response: undefined };
+    "/workbins/{id}": { request: { path: { id: string }; body: WorkbinInput }; response: Workbin };
+    "/worktypes/{id}": { request: { path: { id: string }; body: WorktypeInput }; response: Worktype };
     "/wrap-up-codes/{id}": { request: { path: { id: string }; body: WrapUpCodeInput }; response: WrapUpCode };
   };
   patch: {
     "/callbacks/{id}": { request: { path: { id: string }; body: CallbackChange }; response: Conversation };
+    "/case-systems/{id}/requests/{externalId}": {
+      request: { path: { externalId: string; id: string }; body: RoutingRequestChange };
+      response: RoutingRequest;
+    };
     "/conversations/{id}": { request: { path: { id: string }; body: ConversationChange }; response: Conversation };
     "/customers/{id}": { request: { path: { id: string }; body: CustomerInput }; response: Customer };
-    "/workitems/{id}": { request: { path: { id: string }; body: ConversationChange }; response: WorkItem };
+    "/workitems/{id}": { request: { path: { id: string }; body: WorkItemChange }; response: WorkItem };
   };
   delete: {
     "/agent-scripts/{id}": { request: { path: { id: string } }; response: undefined };
     "/agents/{id}": { request: { path: { id: string } }; response: undefined };
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
+    "/capture-points/{id}": { request: { path: { id: string } }; response: undefined };
+    "/case-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/customers/{id}": { request: { path: { id: string } }; response: Erasure };
@@ -4004,13 +4899,17 @@ export type Routes = {
     "/session": { request: unknown; response: undefined };
     "/skills/{id}": { request: { path: { id: string } }; response: undefined };
     "/standard-responses/{id}": { request: { path: { id: string } }; response: undefined };
+    "/task-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/treatments/{id}": { request: { path: { id: string } }; response: undefined };
+    "/triggers/{id}": { request: { path: { id: string } }; response: undefined };
     "/users/{id}": { request: { path: { id: string } }; response: undefined };
     "/users/{id}/identities": { request: { path: { id: string } }; response: undefined };
     "/web-deployments/{id}": { request: { path: { id: string } }; response: undefined };
     "/webhooks/{id}": { request: { path: { id: string } }; response: undefined };
     "/webhooks/{id}/dead-letters": { request: { path: { id: string } }; response: undefined };
     "/what-ifs/{id}": { request: { path: { id: string } }; response: undefined };
+    "/workbins/{id}": { request: { path: { id: string } }; response: undefined };
+    "/worktypes/{id}": { request: { path: { id: string } }; response: undefined };
     "/wrap-up-codes/{id}": { request: { path: { id: string } }; response: undefined };
   };
 };
