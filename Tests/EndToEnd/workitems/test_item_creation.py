@@ -47,7 +47,15 @@ def test_all_mistakes_are_reported_at_once(centre, other_centre, work):
         "status": "Closed",
         "workbin": Work(other_centre).workbin(),
     }
-    expected = "/attributes/colour /attributes/order /dueDate /links/0/url /skills/0/skill /status /workbin".split()
+    expected = [
+        "/attributes/colour",
+        "/attributes/order",
+        "/dueDate",
+        "/links/0/url",
+        "/skills/0/skill",
+        "/status",
+        "/workbin",
+    ]
 
     assert pointers(work.source.request("POST", "/workitems", body)) == expected
     response = centre.admin.request("POST", "/workitems", body | {"queue": other_centre.queue()})
