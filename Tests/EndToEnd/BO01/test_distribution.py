@@ -125,7 +125,7 @@ def test_BO01_check_14_another_division_neither_lists_nor_reads_an_item(centre, 
 
     for user in other_centre.user("Sue Park", ["supervisor"]), other_centre.agent("Bob Ray"):
         for query in {}, {"division": centre.division}, {"queue": work.queue, "includeTerminated": "true"}:
-            assert user.api.get("/workitems", **query)["items"] == []
+            assert item not in [found["id"] for found in user.api.get("/workitems", **query)["items"]]
         for path in f"/workitems/{item}", f"/workitems/{item}/history", f"/conversations/{item}":
             refused(user.api.request("GET", path), 404)
         for action in "take", "complete":

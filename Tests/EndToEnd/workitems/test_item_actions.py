@@ -88,6 +88,8 @@ def test_an_agent_is_offered_the_case_data_and_edits_only_an_item_that_they_hold
 
 
 def test_conversation_routes_keep_the_rules_of_the_worktype(centre, work, claim):
+    code = centre.wrap_up_code("Done")
+    centre.queue("Back office", wrapUpCodes=[code])
     item = work.item(claim, status="Review", attributes={"note": "Old"})
     path = f"/conversations/{item}"
     assert pointers(work.source.request("PATCH", path, {"attributes": {"amount": "many"}})) == ["/attributes/amount"]
@@ -106,7 +108,6 @@ def test_conversation_routes_keep_the_rules_of_the_worktype(centre, work, claim)
     bob.api.post(f"{path}/end")
     work.wait_for(item, endReason="completed", status="Approved")
     segment = work.read(item)["segments"][-1]["id"]
-    code = centre.wrap_up_code("Done")
     assert bob.api.post(f"/segments/{segment}/wrap-up", {"code": code})["wrapUpCode"] == code
 
 

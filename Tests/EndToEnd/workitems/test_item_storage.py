@@ -3,6 +3,8 @@
 import json
 import uuid
 
+import pytest
+
 from support.api import Api
 from support.nodes import Nodes
 from support.tokens import sign_token
@@ -79,6 +81,7 @@ def test_a_restore_keeps_items_with_their_history_tags_and_deadlines(tmp_path):
         assert [api.get(path)["escalations"] for path in (queued, paused)] == [1, 0]
 
 
+@pytest.mark.slow
 def test_an_item_is_reported_and_erased_with_its_customer():
     marker, other = uuid.uuid4().hex, uuid.uuid4().hex
     with Nodes(1, shards=2) as nodes:

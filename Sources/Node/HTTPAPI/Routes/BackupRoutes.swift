@@ -8,7 +8,7 @@ import Routing
 /// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys go apart from the rest.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
-    private static let places = PlaceCursor(numbers: "0[0-3]0[01][0-9a-f]{32}")
+    private static let places = PlaceCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .text(1...1_000), note: "nextCursor of the page before.")
 

@@ -91,7 +91,7 @@ struct TypedItemActions {
             if handling == .unpark, conversation.handling == .parked, !type.pullIgnoresCapacity,
                 let owner = conversation.owner
             {
-                try await editor.requireCapacity(of: owner, for: conversation.work)
+                try await editor.requireCapacity(of: owner, for: conversation)
             }
             change.handling = handling
         }

@@ -36,10 +36,17 @@ extension WorkItemEditor {
         throw Refusal.contended
     }
 
-    /// Refuses if the agent's utilization leaves no capacity for the work.
-    public func requireCapacity(of agent: AgentID, for work: NewConversation) async throws {
-        let live = try await context.system.agent(agent).view()
-        if live?.fits(work.media, work.label) == false { throw Refusal.noCapacity(agent) }
+    /// Refuses if the agent's utilization leaves no capacity for the item.
+    ///
+    /// Waits briefly first, because the message that frees a slot can still be in flight after a park or a completion.
+    public func requireCapacity(of agent: AgentID, for item: ConversationView) async throws {
+        for pause in [.zero] + UseCaseContext.pollPauses.prefix(3) {
+            if pause > .zero { try await context.system.sleep(for: pause) }
+            guard let live = try await context.system.agent(agent).view() else { return }
+            let hasSlot = live.slots.contains { $0.ticket == Ticket(item.id, item.ticket) && $0.isInHand }
+            if hasSlot || live.fits(item.work.media, item.work.label) { return }
+        }
+        throw Refusal.noCapacity(agent)
     }
 
     /// Uses the cached reply of an empty change, so that a retry recognizes a connection that has already ended.
@@ -67,7 +74,9 @@ extension WorkItemEditor {
         }
         let isOnline = live.map { $0.isThere && $0.presence != .offline } ?? false
         guard isOnline || author == agent.key else { throw Refusal.offline(agent) }
-        if approach == .taken, live?.fits(work.media, work.label) == false { throw Refusal.noCapacity(agent) }
+        if approach == .taken, live?.fits(work.media, work.label) == false {
+            try await requireCapacity(of: agent, for: conversation)
+        }
     }
 
     /// Waits for the agent, who has the final decision about capacity.
