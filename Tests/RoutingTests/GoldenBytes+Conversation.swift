@@ -106,6 +106,10 @@ extension GoldenBytes {
           2301
         conversation event ticketIssued (2)
           02030000000573616c6573
+        conversation event shelved
+          280573616c6573
+        conversation event subjectSet
+          290173
         conversation command follow
           1e0573616c6573056e6f727468000007010178ff3200000103616e6e010362656e00000203616e6e640362656e280000
           000001046e616d65045a6fc3ab020463617365013100000103652d31010362656e000001054f7264657202000103742d
