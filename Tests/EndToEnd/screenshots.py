@@ -17,6 +17,7 @@ import screenshots_tables
 import screenshots_tasks
 import screenshots_what_if
 import screenshots_widget_flow
+import screenshots_worktypes
 from support.browser import PHONE, People, chromium
 from support.desktop_page import DesktopPage
 from support.processes import ROOT
@@ -109,6 +110,7 @@ def main() -> None:
         screenshots_journeys.capture(stack, people.signed_in(stack.sample_user("admin"), "/journeys", **SCREEN), save)
         screenshots_scripts.capture(browser, site, save, SCREEN)
         screenshots_actions.capture(browser, site, save, SCREEN)
+        screenshots_worktypes.capture(browser, site, save, SCREEN)
         screenshots_flows.play_days(stack)
         flows = people.signed_in(stack.sample_user("admin"), "/automation", **SCREEN)
         screenshots_flows.capture_report(flows, save)

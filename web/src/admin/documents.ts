@@ -16,6 +16,7 @@ interface DocumentTypes {
   users: Api.UserInput;
   utilization: Api.Utilization;
   "web-deployments": Api.WebDeployment;
+  worktypes: Api.Worktype;
 }
 
 /** Documents by kind and ID. A kind is absent if it was not requested or the user may not read it. */

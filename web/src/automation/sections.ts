@@ -3,6 +3,7 @@ import { flowReportsSection, flowsSection } from "../flows";
 import { rulesSections } from "../rules";
 import { scriptsSection } from "../scripts";
 import type { AreaSection } from "../shell";
+import { worktypeSections } from "../worktypes";
 
 /** The features of the area, in the order of its navigation. */
 export const sections: readonly AreaSection[] = [
@@ -12,4 +13,5 @@ export const sections: readonly AreaSection[] = [
   actionsSection,
   integrationsSection,
   scriptsSection,
+  ...worktypeSections,
 ];

@@ -37,6 +37,8 @@ const fixedKinds = {
     "treatment",
     "organization",
     "utilization",
+    "workbin",
+    "worktype",
     "wrapUpCode",
   ],
   cluster: ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "shard"],

@@ -44,6 +44,8 @@ export const t = defineTexts({
   "kind.rulesSchema": "Rules schema",
   "kind.decisionTable": "Decision table",
   "kind.utilization": "Utilization",
+  "kind.workbin": "Workbin",
+  "kind.worktype": "Worktype",
   "kind.wrapUpCode": "Wrap-up code",
   "kind.backup": "Backup",
   "kind.cluster": "Cluster",

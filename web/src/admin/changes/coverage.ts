@@ -16,6 +16,7 @@ export const coverageKinds = [
   "utilization",
   "service-lines",
   "treatments",
+  "worktypes",
   "web-deployments",
   "users",
 ];

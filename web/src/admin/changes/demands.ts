@@ -26,7 +26,7 @@ function skillsOf({ skills, language }: Requirements): SkillRequest[] {
   return [...(skills ?? []), ...(language ? [{ skill: language }] : [])];
 }
 
-/** Returns the work of service lines, their menus, web deployments' topics, and treatments that name queues. */
+/** Returns the work of service lines, their menus, web deployments' topics, and treatments and worktypes that name queues. */
 export function demandsIn(snapshot: Snapshot): Demand[] {
   const demands: Demand[] = [];
   const lines = documentsOf(snapshot, "service-lines");
@@ -60,6 +60,11 @@ export function demandsIn(snapshot: Snapshot): Demand[] {
   for (const { id, name, queues, skills } of listOf(snapshot, "treatments")) {
     for (const queue of queues ?? [])
       demands.push({ owner: `treatments/${id}`, source: t("treatment", { name }), queue, skills: skills ?? [] });
+  }
+  for (const { id, name, defaults, distribution, skills } of listOf(snapshot, "worktypes")) {
+    if (!defaults?.queue || distribution === "pull") continue;
+    const source = t("worktype", { name });
+    demands.push({ owner: `worktypes/${id}`, source, queue: defaults.queue, skills: skills ?? [], medium: "workitem" });
   }
   return demands;
 }

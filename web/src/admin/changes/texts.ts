@@ -29,5 +29,6 @@ export const t = defineTexts({
   option: "The option “{option}” of the service line “{name}”",
   topic: "The topic “{topic}” of the web deployment “{name}”",
   treatment: "The treatment “{name}”",
+  worktype: "The worktype “{name}”",
   level: "{skill} at proficiency {minimum} to {maximum}",
 } as const);

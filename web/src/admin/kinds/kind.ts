@@ -1,6 +1,7 @@
 import { createContext } from "react";
 import { api, hasStatus } from "../../api";
 import type { ConfigurationKind, KindDescriptor, Session } from "../../api/generated";
+import { coverageKinds } from "../changes/coverage";
 import { everyDivision } from "../divisions";
 import { appearanceOf } from "./appearance";
 import { formSchema } from "./formSchema";
@@ -23,6 +24,8 @@ const otherWriters: Record<string, string> = { members: "supervisor", treatments
 export const automationKinds = [
   "rules-schemas",
   "decision-tables",
+  "worktypes",
+  "workbins",
   "flows",
   "data-actions",
   "integrations",
@@ -48,7 +51,7 @@ export async function loadKinds(session: Session, signal: AbortSignal): Promise<
     return { id, singular, singleton, plane, title, description, canWrite, schema: formSchema(descriptor) };
   };
   return [
-    ...cluster.items.filter(({ id }) => !automationKinds.includes(id)).map((each) => describe(each, "cluster")),
+    ...cluster.items.filter(({ id }) => coverageKinds.includes(id) || !automationKinds.includes(id)).map((each) => describe(each, "cluster")),
     ...applications.items.map((each) => describe(each, "apps")),
   ];
 }

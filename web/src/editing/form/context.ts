@@ -24,6 +24,8 @@ export function useValue<Value>(pointer: string) {
   return {
     value: pointer.split("/").slice(1).reduce(member, document) as Value | undefined,
     error: errors[pointer],
+    /** The first error of the value or of any part of it. */
+    errorWithin: Object.entries(errors).find(([at]) => `${at}/`.startsWith(`${pointer}/`))?.[1],
     readOnly,
     set: (value: Value | undefined) => set(pointer, value),
   };

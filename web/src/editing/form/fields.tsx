@@ -83,11 +83,13 @@ interface RowsProps {
   divided?: boolean;
   title?: string;
   blank?: object;
+  /** Stores the rows after a removal, for a list whose rows refer to each other. */
+  onRemove?: (remaining: object[]) => void;
   /** Draws the fields of the row at a pointer. */
   children: (at: string) => ReactNode;
 }
 
-export function Rows({ at, noun, ordered, divided, title, blank = {}, children }: RowsProps) {
+export function Rows({ at, noun, ordered, divided, title, blank = {}, onRemove, children }: RowsProps) {
   const { value: rows = [], error, readOnly, set } = useValue<object[]>(at);
   if (readOnly && rows.length === 0) return null;
   return (
@@ -103,7 +105,7 @@ export function Rows({ at, noun, ordered, divided, title, blank = {}, children }
             {ordered && !readOnly && (
               <IconButton icon={upIcon} label={t("moveUp", { label })} disabled={index === 0} onClick={moveUp} />
             )}
-            {!readOnly && <IconButton icon={removeIcon} label={t("remove", { label })} onClick={() => set(others)} />}
+            {!readOnly && <IconButton icon={removeIcon} label={t("remove", { label })} onClick={() => (onRemove ?? set)(others)} />}
           </fieldset>
         );
       })}

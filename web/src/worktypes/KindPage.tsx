@@ -1,0 +1,71 @@
+import addIcon from "icons/plus-lg.svg";
+import type { ComponentType } from "react";
+import { request, useLoad, useSession, type Versioned } from "../api";
+import { newId } from "../editing";
+import { matchPath, usePath, useQueryParameter } from "../router";
+import { NoAccessPage } from "../shell";
+import { type Column, EmptyState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../ui";
+import { type Kind, type Listed, type Referenced, type References, readAll, readReferences } from "./documents";
+import { t } from "./texts";
+import "./worktypes.css";
+
+export interface EditorProps<Draft> {
+  initial: Versioned<Draft>;
+  references: References;
+}
+
+interface Props<Row, Draft> {
+  kind: Kind;
+  needs: Referenced[];
+  columns: (references: References) => Column<Row>[];
+  blank: Draft;
+  Editor: ComponentType<EditorProps<Draft>>;
+}
+
+/** The list of worktypes or workbins, or the editor that the path names. */
+export function KindPage<Row extends Listed, Draft>(props: Props<Row, Draft>) {
+  const session = useSession();
+  const id = matchPath("/automation/{kind}/{id}", usePath())?.id;
+  if (id === newId && !props.kind.canManage(session)) return <NoAccessPage />;
+  return id ? <EditorLoader key={id} id={id} {...props} /> : <List {...props} />;
+}
+
+function EditorLoader<Row, Draft>({ id, kind, needs, blank, Editor }: Props<Row, Draft> & { id: string }) {
+  const [original] = useQueryParameter("copy");
+  const read = async (signal: AbortSignal): Promise<Versioned<Draft>> => {
+    const source = id === newId ? original : id;
+    if (!source) return { data: blank, etag: undefined };
+    const stored = await request<Draft & Listed>("GET", `/${kind.id}/{id}`, { path: { id: source }, signal });
+    if (id !== newId) return stored;
+    return { data: { ...stored.data, id: undefined, name: t("copyOf", { name: stored.data.name }) }, etag: undefined };
+  };
+  const loaded = useLoad((signal) => Promise.all([read(signal), readReferences(needs, signal)]), [id, original]);
+  return <WhenLoaded result={loaded}>{([initial, references]) => <Editor initial={initial} references={references} />}</WhenLoaded>;
+}
+
+function List<Row extends Listed, Draft>({ kind, needs, columns }: Props<Row, Draft>) {
+  const [search, setSearch] = useQueryParameter("q");
+  const loaded = useLoad((signal) => Promise.all([readAll<Row>(kind.id, signal), readReferences(needs, signal)]), []);
+  const matches = ({ id, name, division }: Row) => [id, name, division].join(" ").toLowerCase().includes(search.trim().toLowerCase());
+  const create = kind.canManage(useSession()) && (
+    <LinkButton to={`${kind.path}/${newId}`} variant="primary" icon={addIcon}>{kind.newTitle}</LinkButton>
+  );
+  const table = (rows: Row[], references: References) => {
+    const empty = search ? "match" : kind.id;
+    if (rows.length === 0) return <EmptyState icon={kind.icon} title={t(`no.${empty}`)} description={t(`about.${empty}`)} />;
+    const all: Column<Row>[] = [
+      { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name, wide: true },
+      ...columns(references),
+      { header: t("division"), cell: (row) => row.division ?? t("all"), sortBy: (row) => row.division, secondary: true },
+    ];
+    return <Table label={kind.title} columns={all} rows={rows} link={({ id }) => `${kind.path}/${id}`} />;
+  };
+  return (
+    <Page title={kind.title} actions={create}>
+      <div className="editing-toolbar">
+        <SearchInput label={t("search")} value={search} onChange={(event) => setSearch(event.target.value)} />
+      </div>
+      <WhenLoaded result={loaded}>{([rows, references]) => table(rows.filter(matches), references)}</WhenLoaded>
+    </Page>
+  );
+}

@@ -1,0 +1,12 @@
+import { lazy } from "react";
+import type { Session } from "../api/generated";
+import type { AreaSection } from "../shell";
+import { workbins, worktypes } from "./documents";
+
+const allows = ({ clusterRoles }: Session) =>
+  clusterRoles.some((role) => ["admin", "supervisor", "rulesAuthor"].includes(role));
+
+export const worktypeSections: AreaSection[] = [
+  { ...worktypes, allows, Page: lazy(async () => ({ default: (await import("./WorktypesPage")).WorktypesPage })) },
+  { ...workbins, allows, Page: lazy(async () => ({ default: (await import("./WorkbinsPage")).WorkbinsPage })) },
+];
