@@ -25,6 +25,8 @@ extension CentreState {
         switch what {
         case .worktype(_, let type?): missing(type.references, from: type.division)
         case .workbin(_, let bin?): missing(bin.references, from: "") + workUsers(of: what, movingTo: bin.division)
+        case .queue(_, let queue?) where !queue.takes(.workitem):
+            workUsers(of: what, movingTo: nil).map { .init("/mediaTypes", "must include workitem: \($0.detail)") }
         case .queue(_, let queue?): workUsers(of: what, movingTo: queue.division)
         default: what.isRemoval ? workUsers(of: what, movingTo: nil) : []
         }
@@ -34,12 +36,15 @@ extension CentreState {
         references.compactMap { pointer, target in
             let name = "\(target.subject.kind) \"\(target.subject.id)\""
             guard currentVersion(of: target) != nil else { return .init(pointer, "there is no \(name)") }
+            if case .queue(let id, _) = target, queues[id]?.document.takes(.workitem) == false {
+                return .init(pointer, "the \(name) does not take work items")
+            }
             guard let other = division(of: target), !Self.mayRefer(from: own, to: other) else { return nil }
             return .init(pointer, "the \(name) belongs to another division, \(other)")
         }
     }
 
-    /// - Parameter division: the document's new division, or nil if it is deleted.
+    /// - Parameter division: the document's new division, or nil to get all its users.
     private func workUsers(of what: CentreChange.What, movingTo division: String?) -> [CentreReply.Reference] {
         let name = what.name
         var users: [String] = []
