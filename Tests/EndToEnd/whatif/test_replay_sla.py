@@ -41,33 +41,52 @@ def replay(tmp_path):
 
 EXAMPLES = {
     "a start at the deadline is in time, and a breached item is still served": (
-        [item("a", 0, 10), item("b", 10, 90), item("c", 20, 179)], {},
-        [[0, "a", "ann"], [100, "b", "ann"], [200, "c", "ann"]], [[199, "c"]],
+        [item("a", 0, 10), item("b", 10, 90), item("c", 20, 179)],
+        {},
+        [[0, "a", "ann"], [100, "b", "ann"], [200, "c", "ann"]],
+        [[199, "c"]],
     ),
     "an item that is raised at 20 + 60 s overtakes": (
-        [item("a", 0), item("b", 10, priority=5), item("c", 20, 120, {"action": "setPriority", "priority": 6})], {},
-        [[0, "a", "ann"], [100, "c", "ann"], [200, "b", "ann"]], [],
+        [item("a", 0), item("b", 10, priority=5), item("c", 20, 120, {"action": "setPriority", "priority": 6})],
+        {},
+        [[0, "a", "ann"], [100, "c", "ann"], [200, "b", "ann"]],
+        [],
     ),
     "only a waiting item moves": (
-        [item("a", 0, 20, TO_SENIORS), item("b", 10, 60, TO_SENIORS)], {}, [[0, "a", "ann"], [40, "b", "bob"]], [],
+        [item("a", 0, 20, TO_SENIORS), item("b", 10, 60, TO_SENIORS)],
+        {},
+        [[0, "a", "ann"], [40, "b", "bob"]],
+        [],
     ),
     "an item in a workbin is not offered": (
-        [item("a", 0), item("b", 10, 150, {"action": "moveToWorkbin", "workbin": "late"})], {},
-        [[0, "a", "ann"]], [[160, "b"]],
+        [item("a", 0), item("b", 10, 150, {"action": "moveToWorkbin", "workbin": "late"})],
+        {},
+        [[0, "a", "ann"]],
+        [[160, "b"]],
     ),
     "a move waits for the end of the alert, but the breach does not": (
-        [item("a", 0, 20, TO_SENIORS)], {"unanswered": [["ann", "a"]]}, [[30, "a", "bob"]], [[20, "a"]],
+        [item("a", 0, 20, TO_SENIORS)],
+        {"unanswered": [["ann", "a"]]},
+        [[30, "a", "bob"]],
+        [[20, "a"]],
     ),
     "an accepted alert cancels the move": (
-        [item("a", 0, 20, TO_SENIORS)], {"answerDelay": [["ann", "a", 15]]}, [[15, "a", "ann"]], [],
+        [item("a", 0, 20, TO_SENIORS)],
+        {"answerDelay": [["ann", "a", 15]]},
+        [[15, "a", "ann"]],
+        [],
     ),
     "an abandoned item does not breach": (
-        [item("a", 0), item("b", 0, 50, patienceSeconds=40)], {}, [[0, "a", "ann"]], [],
+        [item("a", 0), item("b", 0, 50, patienceSeconds=40)],
+        {},
+        [[0, "a", "ann"]],
+        [],
     ),
     "any id and medium can be controlled": (
         [item("w-" + "0" * 26, 0), item("b", 0, 50, mediaType="email")],
         {"controls": [{"at": 5, "interaction": "b", "queue": "seniors"}]},
-        [[0, "w-" + "0" * 26, "ann"], [5, "b", "bob"]], [],
+        [[0, "w-" + "0" * 26, "ann"], [5, "b", "bob"]],
+        [],
     ),
 }
 

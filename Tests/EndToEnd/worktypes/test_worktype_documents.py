@@ -49,7 +49,9 @@ def test_contradictions_are_reported_together(centre):
 
 
 def test_references_hold_in_both_directions(centre, other_centre, work):
-    missing = put(centre, defaults={"queue": other_centre.queue(), "workbin": "x"}, skills=[{"skill": "x"}], holidays="x")
+    missing = put(
+        centre, defaults={"queue": other_centre.queue(), "workbin": "x"}, skills=[{"skill": "x"}], holidays="x"
+    )
     assert set(pointers(missing)) == {"/defaults/queue", "/defaults/workbin", "/skills/0/skill", "/holidays"}
 
     group, skill = centre.create("groups", "Seniors", members=[]), centre.skill("Tax")
@@ -62,6 +64,14 @@ def test_references_hold_in_both_directions(centre, other_centre, work):
         assert f"worktype {worktype}" in refused(centre.admin.request("DELETE", path), 409)["detail"]
     assert f"workbin {workbin}" in refused(centre.admin.request("DELETE", f"/groups/{group}"), 409)["detail"]
     assert pointers(put(centre, "workbins", "Late", division=other_centre.division)) == ["/division"]
+
+
+def test_the_queues_of_a_worktype_must_take_work_items(centre, work):
+    work.worktype()
+    overflow = {"maxWaitSeconds": 5, "queue": centre.queue("Calls", mediaTypes=["voice"])}
+
+    assert pointers(put(centre, overflow=overflow)) == ["/overflow/queue"]
+    assert pointers(put(centre, "queues", "Back office", mediaTypes=["chat"])) == ["/mediaTypes"]
 
 
 def test_a_calendar_must_stay_open_long_enough(centre, work):

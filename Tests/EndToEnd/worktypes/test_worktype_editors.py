@@ -49,8 +49,12 @@ def test_an_administrator_builds_a_worktype(centre, work, people):
     expect(field(page, "To workbin")).to_be_focused()
     field(page, "To workbin").select_option(workbin)
     expect(field(page, "Timeline").get_by_role("listitem")).to_have_text(
-        ["0 min Arrives in Back office", "1 min Priority changes by 10, if the conditions hold",
-         "2 h Moves to the workbin Late claims", "2 h 30 min SLA is breached"]
+        [
+            "0 min Arrives in Back office",
+            "1 min Priority changes by 10, if the conditions hold",
+            "2 h Moves to the workbin Late claims",
+            "2 h 30 min SLA is breached",
+        ]
     )
     assert_accessible(page)
     press(page, "Create")

@@ -7,7 +7,9 @@ import { t } from "./texts";
 
 export const defaultPercent = 80;
 
-const actions = (["alert", "addPriority", "setPriority", "moveToQueue", "moveToWorkbin"] as const).map((id) => [id, t(`action.${id}`)] as const);
+const actions = (["alert", "addPriority", "setPriority", "moveToQueue", "moveToWorkbin"] as const).map(
+  (id) => [id, t(`action.${id}`)] as const,
+);
 
 export function Deadlines({ schedules }: References) {
   return (
@@ -29,7 +31,12 @@ export function Deadlines({ schedules }: References) {
 export function Escalations(references: References) {
   return (
     <Section title={t("escalations")} description={t("escalationsAbout")}>
-      <Rows at="/escalations" noun={t("escalation")} blank={{ atPercentOfSla: defaultPercent, action: "alert" }} divided>
+      <Rows
+        at="/escalations"
+        noun={t("escalation")}
+        blank={{ atPercentOfSla: defaultPercent, action: "alert" }}
+        divided
+      >
         {(at) => <EscalationFields at={at} {...references} />}
       </Rows>
       <OptionalPart at="/overflow" label={t("overflows")}>
@@ -45,15 +52,22 @@ export function Escalations(references: References) {
 function EscalationFields({ at, queues, workbins }: References & { at: string }) {
   const { value, set } = useValue<Escalation>(at);
   const action = value?.action ?? "alert";
-  const choose = (chosen: string) => set({ ...value, action: chosen as typeof action, priority: undefined, queue: undefined, workbin: undefined });
-  const percent = <TextField at={`${at}/atPercentOfSla`} type="number" label={t("percent")} placeholder={`${defaultPercent}`} />;
+  const choose = (chosen: string) =>
+    set({ ...value, action: chosen as typeof action, priority: undefined, queue: undefined, workbin: undefined });
+  const percent = (
+    <TextField at={`${at}/atPercentOfSla`} type="number" label={t("percent")} placeholder={`${defaultPercent}`} />
+  );
   const delay = <DurationField at={`${at}/afterSeconds`} label={t("time")} business />;
   return (
     <>
-      <EitherField at={at} label={t("when")} options={[
-        { member: "atPercentOfSla", label: t("atPercent"), initial: defaultPercent, field: percent },
-        { member: "afterSeconds", label: t("afterWaiting"), initial: 3600, field: delay },
-      ]} />
+      <EitherField
+        at={at}
+        label={t("when")}
+        options={[
+          { member: "atPercentOfSla", label: t("atPercent"), initial: defaultPercent, field: percent },
+          { member: "afterSeconds", label: t("afterWaiting"), initial: 3600, field: delay },
+        ]}
+      />
       <SelectField at={`${at}/action`} label={t("action")} options={actions} onChange={choose} />
       {action.endsWith("Priority") && <TextField at={`${at}/priority`} type="number" label={t("points")} />}
       {action === "moveToQueue" && <ReferenceField at={`${at}/queue`} label={t("toQueue")} among={queues} />}

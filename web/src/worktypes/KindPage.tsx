@@ -40,23 +40,36 @@ function EditorLoader<Row, Draft>({ id, kind, needs, blank, Editor }: Props<Row,
     return { data: { ...stored.data, id: undefined, name: t("copyOf", { name: stored.data.name }) }, etag: undefined };
   };
   const loaded = useLoad((signal) => Promise.all([read(signal), readReferences(needs, signal)]), [id, original]);
-  return <WhenLoaded result={loaded}>{([initial, references]) => <Editor initial={initial} references={references} />}</WhenLoaded>;
+  return (
+    <WhenLoaded result={loaded}>
+      {([initial, references]) => <Editor initial={initial} references={references} />}
+    </WhenLoaded>
+  );
 }
 
 function List<Row extends Listed, Draft>({ kind, needs, columns }: Props<Row, Draft>) {
   const [search, setSearch] = useQueryParameter("q");
   const loaded = useLoad((signal) => Promise.all([readAll<Row>(kind.id, signal), readReferences(needs, signal)]), []);
-  const matches = ({ id, name, division }: Row) => [id, name, division].join(" ").toLowerCase().includes(search.trim().toLowerCase());
+  const matches = ({ id, name, division }: Row) =>
+    [id, name, division].join(" ").toLowerCase().includes(search.trim().toLowerCase());
   const create = kind.canManage(useSession()) && (
-    <LinkButton to={`${kind.path}/${newId}`} variant="primary" icon={addIcon}>{kind.newTitle}</LinkButton>
+    <LinkButton to={`${kind.path}/${newId}`} variant="primary" icon={addIcon}>
+      {kind.newTitle}
+    </LinkButton>
   );
   const table = (rows: Row[], references: References) => {
     const empty = search ? "match" : kind.id;
-    if (rows.length === 0) return <EmptyState icon={kind.icon} title={t(`no.${empty}`)} description={t(`about.${empty}`)} />;
+    if (rows.length === 0)
+      return <EmptyState icon={kind.icon} title={t(`no.${empty}`)} description={t(`about.${empty}`)} />;
     const all: Column<Row>[] = [
       { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name, wide: true },
       ...columns(references),
-      { header: t("division"), cell: (row) => row.division ?? t("all"), sortBy: (row) => row.division, secondary: true },
+      {
+        header: t("division"),
+        cell: (row) => row.division ?? t("all"),
+        sortBy: (row) => row.division,
+        secondary: true,
+      },
     ];
     return <Table label={kind.title} columns={all} rows={rows} link={({ id }) => `${kind.path}/${id}`} />;
   };

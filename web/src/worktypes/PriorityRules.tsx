@@ -18,18 +18,29 @@ export function PriorityRules() {
 }
 
 function Rule({ at }: { at: string }) {
-  const start = (member: string, label: string) => ({ member, label, initial: 3600, field: <DurationField at={`${at}/${member}`} label={t("time")} /> });
+  const start = (member: string, label: string) => ({
+    member,
+    label,
+    initial: 3600,
+    field: <DurationField at={`${at}/${member}`} label={t("time")} />,
+  });
   return (
     <div className="worktypes-rule">
       <div className="editing-row">
-        <EitherField at={at} label={t("when")} options={[start("waitingSeconds", t("afterWaiting")), start("dueWithinSeconds", t("beforeDue"))]} />
+        <EitherField
+          at={at}
+          label={t("when")}
+          options={[start("waitingSeconds", t("afterWaiting")), start("dueWithinSeconds", t("beforeDue"))]}
+        />
         <TextField at={`${at}/addPriority`} type="number" label={t("addPoints")} />
       </div>
       <div className="editing-row">
         <DurationField at={`${at}/everySeconds`} label={t("repeatEvery")} optional />
         <TextField at={`${at}/maximum`} type="number" label={t("maximum")} />
       </div>
-      <Rows at={`${at}/when`} noun={t("condition")}>{(row) => <Condition at={row} />}</Rows>
+      <Rows at={`${at}/when`} noun={t("condition")}>
+        {(row) => <Condition at={row} />}
+      </Rows>
     </div>
   );
 }

@@ -9,7 +9,8 @@ const tones = { open: "neutral", inProgress: "accent", waiting: "warning", close
 
 export const categories = (Object.keys(tones) as Status["category"][]).map((id) => [id, t(`category.${id}`)] as const);
 
-const allows = (from: Status, to: Status) => from !== to && from.category !== "closed" && (from.next?.includes(to.name) ?? true);
+const allows = (from: Status, to: Status) =>
+  from !== to && from.category !== "closed" && (from.next?.includes(to.name) ?? true);
 
 function unreachable(statuses: Status[]): string[] {
   const reached = new Set(statuses.filter(({ category }) => category === "open").slice(0, 1));
@@ -62,7 +63,12 @@ function StatusName({ at }: { at: string }) {
   };
   return (
     <Field label={t("name")} error={errorWithin} hideLabel>
-      <Input value={status?.name} readOnly={readOnly} autoComplete="off" onChange={({ target }) => rename(target.value)} />
+      <Input
+        value={status?.name}
+        readOnly={readOnly}
+        autoComplete="off"
+        onChange={({ target }) => rename(target.value)}
+      />
     </Field>
   );
 }
@@ -82,21 +88,37 @@ function Transitions() {
         <caption>{t("transitions")}</caption>
         <thead>
           <tr>
-            <th scope="col" className="muted">{t("fromTo")}</th>
-            {numbered.map(([column, to]) => (<th key={column} scope="col">{badge(to)}</th>))}
+            <th scope="col" className="muted">
+              {t("fromTo")}
+            </th>
+            {numbered.map(([column, to]) => (
+              <th key={column} scope="col">
+                {badge(to)}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
-          {numbered.filter(([, from]) => from.category !== "closed").map(([row, from]) => (
-            <tr key={row}>
-              <th scope="row">{badge(from)}</th>
-              {numbered.map(([column, to]) => (
-                <td key={column}>
-                  {from !== to && <Checkbox label={t("transition", { from: from.name, to: to.name })} hideLabel checked={allows(from, to)} disabled={readOnly} onChange={(isAllowed) => toggle(from, to, isAllowed)} />}
-                </td>
-              ))}
-            </tr>
-          ))}
+          {numbered
+            .filter(([, from]) => from.category !== "closed")
+            .map(([row, from]) => (
+              <tr key={row}>
+                <th scope="row">{badge(from)}</th>
+                {numbered.map(([column, to]) => (
+                  <td key={column}>
+                    {from !== to && (
+                      <Checkbox
+                        label={t("transition", { from: from.name, to: to.name })}
+                        hideLabel
+                        checked={allows(from, to)}
+                        disabled={readOnly}
+                        onChange={(isAllowed) => toggle(from, to, isAllowed)}
+                      />
+                    )}
+                  </td>
+                ))}
+              </tr>
+            ))}
         </tbody>
       </table>
     </div>

@@ -16,7 +16,8 @@ const day = 86_400;
 
 function businessMoments({ slaSeconds, escalations, overflow }: Draft, { queues, workbins }: References): Moment[] {
   const all: Escalation[] = [...(escalations ?? [])];
-  if (overflow?.maxWaitSeconds) all.push({ afterSeconds: overflow.maxWaitSeconds, action: "moveToQueue", queue: overflow.queue });
+  if (overflow?.maxWaitSeconds)
+    all.push({ afterSeconds: overflow.maxWaitSeconds, action: "moveToQueue", queue: overflow.queue });
   const steps = all.map(({ atPercentOfSla, afterSeconds, action, priority, queue, workbin }): Moment => {
     const target = priority ?? (queue ? nameOf(queues, queue) : nameOf(workbins, workbin));
     return {
@@ -30,7 +31,8 @@ function businessMoments({ slaSeconds, escalations, overflow }: Draft, { queues,
 
 function describeRule({ addPriority, everySeconds, maximum, when }: PriorityRule): string {
   const once = t("step.addPriority", { target: addPriority ?? 0 });
-  const step = everySeconds && maximum ? t("step.repeats", { step: once, period: describeDuration(everySeconds), maximum }) : once;
+  const step =
+    everySeconds && maximum ? t("step.repeats", { step: once, period: describeDuration(everySeconds), maximum }) : once;
   return when?.length ? t("step.conditional", { step }) : step;
 }
 
@@ -38,7 +40,13 @@ function clockMoments({ defaults, slaSeconds, dueSoonSeconds, reprioritise }: Dr
   const due = defaults?.dueSeconds;
   const target = due ?? (hasCalendar ? undefined : slaSeconds);
   const before = (lead?: number | null) => target && Math.max(0, target - (lead ?? 0));
-  const raises = (reprioritise?.rules ?? []).map((rule): Moment => ({ seconds: rule.waitingSeconds ?? before(rule.dueWithinSeconds), text: describeRule(rule), tone: "accent" }));
+  const raises = (reprioritise?.rules ?? []).map(
+    (rule): Moment => ({
+      seconds: rule.waitingSeconds ?? before(rule.dueWithinSeconds),
+      text: describeRule(rule),
+      tone: "accent",
+    }),
+  );
   if (reprioritise && raises.length === 0) raises.push({ seconds: before(day), text: t("step.ramp"), tone: "accent" });
   return [
     ...raises,
@@ -54,7 +62,11 @@ export function Timeline({ type, references }: { type: Draft; references: Refere
   const hasCalendar = !!(type.calendar || type.holidays);
   const isPulled = workbin && (type.distribution === "pull" || !queue);
   const target = isPulled ? nameOf(references.workbins, workbin) : queue && nameOf(references.queues, queue);
-  const arrival: Moment = { seconds: 0, text: target ? t("step.arrives", { target }) : t("step.created"), tone: "success" };
+  const arrival: Moment = {
+    seconds: 0,
+    text: target ? t("step.arrives", { target }) : t("step.created"),
+    tone: "success",
+  };
   const business = [arrival, ...businessMoments(type, references)];
   const clock = clockMoments(type, hasCalendar);
   const lacksSla = !type.slaSeconds && type.escalations?.some(({ afterSeconds }) => afterSeconds === undefined);
@@ -68,17 +80,21 @@ export function Timeline({ type, references }: { type: Draft; references: Refere
 }
 
 function Moments({ moments, business }: { moments: Moment[]; business?: boolean }) {
-  const timed = moments.flatMap(({ seconds, ...rest }, key) => (typeof seconds === "number" ? { seconds, key, ...rest } : []));
+  const timed = moments.flatMap(({ seconds, ...rest }, key) =>
+    typeof seconds === "number" ? { seconds, key, ...rest } : [],
+  );
   if (timed.length === 0) return null;
   return (
     <div className="worktypes-timeline">
       <h3>{t(business ? "businessTime" : "elapsedTime")}</h3>
       <ol>
-        {timed.sort((a, b) => a.seconds - b.seconds).map(({ key, seconds, text, tone }) => (
-          <li key={key} data-tone={tone}>
-            <span className="muted">{describeDuration(seconds, business)}</span> <span>{text}</span>
-          </li>
-        ))}
+        {timed
+          .sort((a, b) => a.seconds - b.seconds)
+          .map(({ key, seconds, text, tone }) => (
+            <li key={key} data-tone={tone}>
+              <span className="muted">{describeDuration(seconds, business)}</span> <span>{text}</span>
+            </li>
+          ))}
       </ol>
     </div>
   );

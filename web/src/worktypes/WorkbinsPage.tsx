@@ -19,7 +19,9 @@ function columns({ groups, agents }: References): Column<Workbin>[] {
 }
 
 export function WorkbinsPage() {
-  return <KindPage kind={workbins} needs={["agents", "groups"]} columns={columns} blank={blank} Editor={WorkbinEditor} />;
+  return (
+    <KindPage kind={workbins} needs={["agents", "groups"]} columns={columns} blank={blank} Editor={WorkbinEditor} />
+  );
 }
 
 function WorkbinEditor({ initial, references }: EditorProps<Partial<Workbin>>) {
@@ -31,7 +33,12 @@ function WorkbinEditor({ initial, references }: EditorProps<Partial<Workbin>>) {
         <EditorForm editor={editor} general={<TextField at="/description" label={t("description")} optional />}>
           <Section title={t("access")} description={t("accessAbout")}>
             <div className="editing-row">
-              <SelectField at="/owner/kind" label={t("ownerKind")} options={ownerKinds} onChange={() => editor.set("/owner/id", undefined)} />
+              <SelectField
+                at="/owner/kind"
+                label={t("ownerKind")}
+                options={ownerKinds}
+                onChange={() => editor.set("/owner/id", undefined)}
+              />
               {kind === "group" && <ReferenceField at="/owner/id" label={t("group")} among={references.groups} />}
               {kind === "agent" && <ReferenceField at="/owner/id" label={t("agent")} among={references.agents} />}
               {kind === "supervisor" && <TextField at="/owner/id" label={t("supervisor")} optional />}

@@ -18,7 +18,10 @@ export function WorktypeEditor({ initial, references }: EditorProps<Draft>) {
   const editor = useEditor(worktypes, initial);
   const copy = () => navigate(`${worktypes.path}/${newId}?copy=${editor.id}`);
   return (
-    <EditorPage editor={editor} actions={!editor.isNew && <IconButton icon={copyIcon} label={t("copy")} onClick={copy} />}>
+    <EditorPage
+      editor={editor}
+      actions={!editor.isNew && <IconButton icon={copyIcon} label={t("copy")} onClick={copy} />}
+    >
       <div className="worktypes-editor">
         <EditorForm editor={editor} general={<TextField at="/description" label={t("description")} optional />}>
           <Routing {...references} />
@@ -69,7 +72,11 @@ function Completion() {
     <Section title={t("completion")}>
       <OptionalPart at="/completion" label={t("callsSource")}>
         <TextField at="/completion/webhook" label={t("webhook")} hint={t("webhookHint")} />
-        {attributes.length > 0 ? <SubsetField {...sent} hint={t("sentHint")} options={attributes} /> : <LinesField {...sent} optional />}
+        {attributes.length > 0 ? (
+          <SubsetField {...sent} hint={t("sentHint")} options={attributes} />
+        ) : (
+          <LinesField {...sent} optional />
+        )}
       </OptionalPart>
     </Section>
   );

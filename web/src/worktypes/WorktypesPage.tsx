@@ -16,10 +16,23 @@ function columns({ queues, workbins }: References): Column<Worktype>[] {
     { header: t("distribution"), cell: ({ distribution }) => <Badge>{t(distribution ?? "push")}</Badge> },
     { header: t("queue"), cell: queue, sortBy: queue, secondary: true },
     { header: t("workbin"), cell: workbin, sortBy: workbin, secondary: true },
-    { header: t("sla"), cell: ({ slaSeconds }) => (slaSeconds ? describeDuration(slaSeconds, true) : "–"), sortBy: ({ slaSeconds }) => slaSeconds, numeric: true },
+    {
+      header: t("sla"),
+      cell: ({ slaSeconds }) => (slaSeconds ? describeDuration(slaSeconds, true) : "–"),
+      sortBy: ({ slaSeconds }) => slaSeconds,
+      numeric: true,
+    },
   ];
 }
 
 export function WorktypesPage() {
-  return <KindPage kind={worktypes} needs={["queues", "workbins", "skills", "schedules"]} columns={columns} blank={blank} Editor={WorktypeEditor} />;
+  return (
+    <KindPage
+      kind={worktypes}
+      needs={["queues", "workbins", "skills", "schedules"]}
+      columns={columns}
+      blank={blank}
+      Editor={WorktypeEditor}
+    />
+  );
 }

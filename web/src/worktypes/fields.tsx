@@ -23,10 +23,25 @@ export function DurationField({ at, business, ...field }: Props & { business?: b
   return (
     <Field error={error} {...field}>
       <div className="worktypes-duration">
-        <Input type="number" min={0} step="any" value={amount} readOnly={readOnly} onChange={({ target }) => change(target.value, size)} />
-        <Select id={undefined} aria-label={t("unitOf", { label: field.label })} value={size} disabled={readOnly} onChange={({ target }) => change(amount, Number(target.value))}>
+        <Input
+          type="number"
+          min={0}
+          step="any"
+          value={amount}
+          readOnly={readOnly}
+          onChange={({ target }) => change(target.value, size)}
+        />
+        <Select
+          id={undefined}
+          aria-label={t("unitOf", { label: field.label })}
+          value={size}
+          disabled={readOnly}
+          onChange={({ target }) => change(amount, Number(target.value))}
+        >
           {units.map((unit) => (
-            <option key={unit.name} value={unit.size}>{t(`unit.${unit.name}`)}</option>
+            <option key={unit.name} value={unit.size}>
+              {t(`unit.${unit.name}`)}
+            </option>
           ))}
         </Select>
       </div>
@@ -57,7 +72,11 @@ export function LinesField({ at, ...field }: Props) {
   };
   return (
     <Field error={errorWithin} hint={t("onePerLine")} {...field}>
-      <TextArea value={linesOf(typed).join("\n") === stored ? typed : stored} readOnly={readOnly} onChange={({ target }) => change(target.value)} />
+      <TextArea
+        value={linesOf(typed).join("\n") === stored ? typed : stored}
+        readOnly={readOnly}
+        onChange={({ target }) => change(target.value)}
+      />
     </Field>
   );
 }
@@ -69,7 +88,13 @@ export function SubsetField({ at, options, ...field }: Props & { options: Listed
     <FieldGroup error={errorWithin} {...field}>
       <div className="editing-row">
         {[...new Set([...options.map(({ id }) => id), ...value])].map((id) => (
-          <Checkbox key={id} label={nameOf(options, id)} checked={value.includes(id)} disabled={readOnly} onChange={(on) => set(on ? [...value, id] : value.filter((each) => each !== id))} />
+          <Checkbox
+            key={id}
+            label={nameOf(options, id)}
+            checked={value.includes(id)}
+            disabled={readOnly}
+            onChange={(on) => set(on ? [...value, id] : value.filter((each) => each !== id))}
+          />
         ))}
       </div>
     </FieldGroup>
@@ -102,9 +127,15 @@ export function EitherField({ at, label, options }: Props & { options: [Alternat
   return (
     <>
       <Field label={label} error={error && t("enterTime")}>
-        <Select value={chosen.member} disabled={readOnly} onChange={({ target }) => target.value === other.member && set({ ...rest, [other.member]: other.initial })}>
+        <Select
+          value={chosen.member}
+          disabled={readOnly}
+          onChange={({ target }) => target.value === other.member && set({ ...rest, [other.member]: other.initial })}
+        >
           {options.map((each) => (
-            <option key={each.member} value={each.member}>{each.label}</option>
+            <option key={each.member} value={each.member}>
+              {each.label}
+            </option>
           ))}
         </Select>
       </Field>

@@ -51,7 +51,9 @@ export async function loadKinds(session: Session, signal: AbortSignal): Promise<
     return { id, singular, singleton, plane, title, description, canWrite, schema: formSchema(descriptor) };
   };
   return [
-    ...cluster.items.filter(({ id }) => coverageKinds.includes(id) || !automationKinds.includes(id)).map((each) => describe(each, "cluster")),
+    ...cluster.items
+      .filter(({ id }) => coverageKinds.includes(id) || !automationKinds.includes(id))
+      .map((each) => describe(each, "cluster")),
     ...applications.items.map((each) => describe(each, "apps")),
   ];
 }

@@ -105,7 +105,9 @@ export function Rows({ at, noun, ordered, divided, title, blank = {}, onRemove, 
             {ordered && !readOnly && (
               <IconButton icon={upIcon} label={t("moveUp", { label })} disabled={index === 0} onClick={moveUp} />
             )}
-            {!readOnly && <IconButton icon={removeIcon} label={t("remove", { label })} onClick={() => (onRemove ?? set)(others)} />}
+            {!readOnly && (
+              <IconButton icon={removeIcon} label={t("remove", { label })} onClick={() => (onRemove ?? set)(others)} />
+            )}
           </fieldset>
         );
       })}
