@@ -41,6 +41,6 @@ import Testing
         #expect(query.clauses.isEmpty)
         for number in 0...IndexQuery.clauseLimit { query.require(IndexTerm("\(number)")) }
         #expect(query.clauses.count == IndexQuery.clauseLimit)
-        #expect(throws: WireError.tooLong(17)) { try IndexQuery(decoding: [17] + [UInt8](repeating: 0, count: 17)) }
+        #expect(throws: WireError.tooLong(33)) { try IndexQuery(decoding: [33] + [UInt8](repeating: 0, count: 33)) }
     }
 }
