@@ -6,9 +6,9 @@ public struct QueuedTicket: Sendable, Equatable {
     public enum State: Sendable, Equatable {
         case waiting
         /// Reserved at an agent who has not said that it rings.
-        case held(Attempt, answerBy: Instant)
-        case alerting(Attempt, until: Instant)
-        case connected(Attempt, since: Instant)
+        indirect case held(Attempt, answerBy: Instant)
+        indirect case alerting(Attempt, until: Instant)
+        indirect case connected(Attempt, since: Instant)
         /// A callback whose time in the line, ``QueuedTicket/waitingSince``, is to come.
         case scheduled
     }

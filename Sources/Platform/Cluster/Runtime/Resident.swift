@@ -117,5 +117,5 @@ extension ShardCore {
 
 extension [UInt8] {
     /// The same without spare room.
-    fileprivate var trimmed: [UInt8] { capacity > count + 16 ? withUnsafeBufferPointer { [UInt8]($0) } : self }
+    var trimmed: [UInt8] { capacity > count + 16 ? withUnsafeBufferPointer { [UInt8]($0) } : self }
 }

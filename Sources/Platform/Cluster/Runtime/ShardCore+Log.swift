@@ -64,7 +64,9 @@ extension ShardCore {
         pending[place].record.check = untold
         untold = nil
         let record = pending[place].record
-        guard let index = log.append(record.encoded, term, record.notices.contains(where: \.isAwaited)) else { return }
+        // The log keeps these bytes in memory until the next snapshot.
+        let bytes = record.encoded.trimmed
+        guard let index = log.append(bytes, term, record.notices.contains(where: \.isAwaited)) else { return }
         precondition(pending.count == 1, "a record is committed before an earlier one")
         commitFirst(index: index, at: record.time)
     }

@@ -1,17 +1,13 @@
 /// The entries that a replica holds in memory: everything since the last compaction and some more.
-///
-/// Positions are found by subtraction; dropping a prefix moves an offset and copies the rest only when half of the
-/// array is dead, so that each entry is moved a bounded number of times.
 package struct RaftLog: Sendable {
     private var slots: [LogEntry]
-    private var dead = 0
     /// The place before the first entry held.
     package private(set) var base: LogPosition
     /// The newest snapshot that the driver can send; not before `base`.
     package private(set) var snapshot: SnapshotMark
 
-    /// Below so many dead slots nothing is copied.
-    private static let slack = 64
+    /// The most bytes of entries that stay although a snapshot covers them. A bulk load writes very large entries.
+    private static let trailingBytes = 1 << 20
 
     package init(snapshot: SnapshotMark, entries: [LogEntry]) {
         self.snapshot = snapshot
@@ -19,11 +15,11 @@ package struct RaftLog: Sendable {
         slots = entries
     }
 
-    package var lastIndex: UInt64 { base.index + UInt64(slots.count - dead) }
+    package var lastIndex: UInt64 { base.index + UInt64(slots.count) }
 
-    package var last: LogPosition { slots.count > dead ? slots[slots.count - 1].position : base }
+    package var last: LogPosition { slots.last?.position ?? base }
 
-    private func slot(_ index: UInt64) -> Int { dead + Int(index - base.index) - 1 }
+    private func slot(_ index: UInt64) -> Int { Int(index - base.index) - 1 }
 
     /// The term at an index, or `nil` where nothing is held.
     package func term(at index: UInt64) -> UInt64? {
@@ -65,25 +61,23 @@ package struct RaftLog: Sendable {
         slots.removeSubrange(slot(index)...)
     }
 
-    /// Takes note of a snapshot and drops what it covers but for `trailing` entries.
+    /// Takes note of a snapshot and drops what it covers but for at most `trailing` entries.
     package mutating func compact(to mark: SnapshotMark, trailing: UInt64) {
         precondition(mark.index <= lastIndex && mark.index >= snapshot.index, "no entry \(mark.index) to compact to")
         snapshot = mark
-        let index = mark.index > trailing ? mark.index - trailing : 0
-        guard index > base.index, let term = term(at: index) else { return }
-        dead = slot(index) + 1
-        base = LogPosition(index: index, term: term)
-        if dead > Self.slack && dead * 2 > slots.count {
-            slots.removeSubrange(..<dead)
-            dead = 0
+        var (index, bytes) = (mark.index, 0)
+        while mark.index - index < trailing, let entry = entry(at: index), bytes + entry.size <= Self.trailingBytes {
+            (index, bytes) = (index - 1, bytes + entry.size)
         }
+        guard index > base.index, let term = term(at: index) else { return }
+        slots.removeSubrange(...slot(index))
+        base = LogPosition(index: index, term: term)
     }
 
     /// Starts anew behind a snapshot, keeping the entries behind it if the log agrees with it.
     package mutating func restart(at mark: SnapshotMark) {
         let keeps = term(at: mark.index) == mark.term
         slots = keeps ? entries(from: mark.index + 1) : []
-        dead = 0
         snapshot = mark
         base = mark.position
     }
