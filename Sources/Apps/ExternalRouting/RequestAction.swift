@@ -74,7 +74,7 @@ enum RequestAction: String, CaseIterable {
         case (.hold, .held), (.park, .parked), (.resume, .accepted), (.close, .closed): return nil
         case (_, .alerting), (_, .closed):
             throw Problem.conflict("The request is \(request.state.rawValue). Nothing changed.")
-        case (.resume, .parked): return request.workPath + (isCase ? "/resume" : "/unpark")
+        case (.resume, let state): return request.workPath + (state == .parked && !isCase ? "/unpark" : "/resume")
         case (.close, _): return request.workPath + (isCase ? "/complete" : "/end")
         default: return "\(request.conversationPath)/\(rawValue)"
         }

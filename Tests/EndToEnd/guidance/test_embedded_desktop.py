@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from support.api import pointers
 from support.crm_host import CrmHost
-from support.scripts import create_pop, ready_agent, start_chat
+from support.scripts import create_pop, start_chat
 from support.waiting import until
 
 PIXEL = base64.b64decode("R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7")
@@ -132,10 +132,11 @@ def test_the_parent_chooses_a_contact_parks_and_leaves_a_conference(centre, peop
         host.event("stateChanged", conversation=id, state=shown)
         centre.wait_for_state(id, stored)
 
-    bob = ready_agent(centre, "Bob Ray", queue)
-    ann.api.post(f"/conversations/{id}/participants", {"agent": bob.id, "role": "conference"})
-    centre.accept(bob)
-    until(lambda: "leave" in host.run("getState")["conversations"][0]["actions"], "the conference")
-    host.run("leave", conversation=id)
-    host.event("ended", conversation=id)
-    until(lambda: centre.conversation(id).get("owner") == bob.id, "Bob to be the owner")
+    chat = centre.chat(name="Bob Ray")
+    chat.agent.api.post(f"{chat.path}/participants", {"agent": ann.id, "role": "conference"})
+    host.run("accept", offer=host.event("offer", conversation=chat.id)["offer"])
+    assert host.event("accepted", conversation=chat.id)["actions"] == ["leave"]
+    host.run("leave", conversation=chat.id)
+    host.event("ended", conversation=chat.id)
+    until(lambda: "participants" not in centre.conversation(chat.id), "Ann to leave")
+    assert centre.conversation(chat.id)["owner"] == chat.agent.id

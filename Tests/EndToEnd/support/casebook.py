@@ -82,7 +82,8 @@ class CasebookPage:
         self._press(self.page.get_by_role("main").get_by_role("button", name=button))
 
     def open(self, subject: str) -> None:
-        self.page.get_by_role("link", name=subject).click()
+        # A callback can reorder the list between the press and the release of a real click.
+        self.page.get_by_role("link", name=subject).dispatch_event("click")
         expect(self.page.get_by_role("heading", name=subject)).to_be_visible()
 
     def fact(self, name: str) -> Locator:

@@ -148,6 +148,13 @@ function render() {
   byId("notice").textContent = paused ? "Tandem could not deliver an assignment. Routing resumes shortly." : "";
 }
 
+/** Opens the selected case in the embedded desktop, if it is among the agent's work there. */
+function showInDesktop() {
+  const conversation = state.cases.find(({ id }) => id === selectedId())?.routing.conversation;
+  const command = { tandem: 1, type: "command", name: "show", data: { conversation } };
+  if (conversation) byId("desktop").contentWindow.postMessage(command, new URL(state.desktop).origin);
+}
+
 function start() {
   const users = Object.keys(state.users);
   user = users.find((id) => id === new URLSearchParams(location.search).get("user")) ?? users[0];
@@ -155,10 +162,13 @@ function start() {
   byId("queues").append(...state.queues.map((queue) => new Option(queue)));
   byId("desktop").src = state.desktop;
   addEventListener("hashchange", render);
+  addEventListener("hashchange", showInDesktop);
   addEventListener("message", ({ origin, data: message }) => {
     if (origin !== new URL(state.desktop).origin || message.tandem !== 1 || message.name !== "accepted") return;
     const accepted = state.cases.find(({ routing }) => routing.conversation === message.data.conversation);
-    if (accepted) location.hash = accepted.id;
+    if (!accepted) return;
+    location.hash = accepted.id;
+    showInDesktop();
   });
 }
 
