@@ -34,7 +34,11 @@ struct RequestTracker {
             let live = try await link.reader.find(new.conversationPath) ?? .null
             guard old.state.isOpen else { return (old, live) }
             new.queue = queue ?? old.queue
-            if live == .null { new.fail("lost", at: services.now) } else { new.observe(live, link.system) }
+            if live == .null {
+                new.fail("lost", at: services.now)
+            } else {
+                new.observe(live, link.system, now: services.now)
+            }
             if new.state == .alerting, new.alertUntil == nil { new.alertUntil = try await alertEnd(new, live) }
             if new == old { return (old, live) }
             new.version = services.now.version(after: old.version)

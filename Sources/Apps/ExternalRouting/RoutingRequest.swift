@@ -55,7 +55,7 @@ struct RoutingRequest: APIModel, Equatable {
     var ringing: String? { state == .alerting && agent != nil ? assignment : nil }
 
     /// Adopts the state of the cluster's conversation.
-    mutating func observe(_ live: JSONValue, _ system: CaseSystem) {
+    mutating func observe(_ live: JSONValue, _ system: CaseSystem, now: Date) {
         let segments = live.ownerSegments
         tandemQueue = live["queue"]?.text ?? tandemQueue
         queue = system.name(ofQueue: tandemQueue, preferring: queue)
@@ -70,7 +70,7 @@ struct RoutingRequest: APIModel, Equatable {
             case "connected", "dialing": .accepted
             case "held": .held
             case "parked": .parked
-            case "ended": finalState
+            case "ended": finalState(at: now)
             default: .queued
             }
         let current: JSONValue? =
@@ -90,10 +90,10 @@ struct RoutingRequest: APIModel, Equatable {
         (agent, tandemAgent, assignment, alertUntil) = (nil, nil, nil, nil)
     }
 
-    private var finalState: RequestState {
+    private func finalState(at now: Date) -> RequestState {
         if endReason == "expired" { return .expired }
-        // One second allows for the difference between the clocks of the applications and the cluster.
-        if endReason == "abandoned", let expiresAt, let endedAt, endedAt + 1 >= expiresAt { return .expired }
+        // The cluster's time of the end cannot decide this, because its clock may be behind.
+        if endReason == "abandoned", let expiresAt, expiresAt <= now { return .expired }
         return endReason == "completed" || endReason == "transferredOut" ? .closed : .cancelled
     }
 
