@@ -21,6 +21,16 @@ struct Counter: Entity, Equatable {
     /// Who has taken this last is due at once, and stays so until a leader has taken the time for it.
     static let bell: UInt64 = 0xBE11
 
+    /// A counter that took this first has a large state, with one byte in each piece.
+    static let large: UInt64 = 0xB16_B16
+
+    var largeState: LargeState? {
+        guard taken.first == Self.large else { return nil }
+        var writer = ByteWriter()
+        encodeState(into: &writer)
+        return LargeState(pieces: AnyIterator(writer.bytes.map { [$0] }.makeIterator())) { writer.bytes }
+    }
+
     func nextDue(soft: Soft) -> Instant? { taken.last == Self.bell ? .zero : nil }
 
     func decide(_ command: CounterCommand, soft: inout Soft, in context: inout DecisionContext) -> Decision<Counter> {

@@ -72,6 +72,25 @@ import Testing
         #expect(busy.state == quiet.state)
     }
 
+    @Test func `large states are written in pieces, as they were when the snapshot began`() throws {
+        let cluster = TestCluster(nodes: 1, shardCount: 1)
+        let (log, counters) = (cluster.log(n1), [EntityID(.queue, "a"), EntityID(.queue, "b")])
+        for counter in counters { cluster.call(.add(Counter.large), counter) }
+        log.askForState(of: ShardID(0))
+        var rounds = 0
+        while log.states.isEmpty, rounds < 100 {
+            rounds += 1
+            cluster.world.advance(.milliseconds(1))
+            for counter in counters { cluster.call(.add(1), counter) }
+        }
+        let states = try LoggedEntities.states(inSnapshot: try #require(log.states[ShardID(0)]).state)
+        let taken = try states.map { entity, bytes in
+            var reader = ByteReader(bytes)
+            return try Counter(key: entity.key, decodingState: &reader).taken
+        }
+        #expect(rounds > 10 && taken == [[Counter.large], [Counter.large]])
+    }
+
     @Test func `a reader behind the snapshot of a peer is told to look at the state`() throws {
         let source = TestCluster(nodes: 1, shardCount: 1)
         let cluster = TestCluster(nodes: 1, shardCount: 1)

@@ -4,6 +4,13 @@ import Testing
 
 /// The log in memory against a plain array, and its companions.
 @Suite struct LogTests {
+    @Test func `at most a mebibyte of entries stays behind a snapshot`() {
+        let payload = [UInt8](repeating: 0, count: 300_000)
+        var log = RaftLog(snapshot: .nothing, entries: (1...9).map { LogEntry(index: $0, term: 1, payload: payload) })
+        log.compact(to: SnapshotMark(index: 8, term: 1, configuration: .nobody, configurationIndex: 0), trailing: 100)
+        #expect(log.base.index == 5 && log.lastIndex == 9)
+    }
+
     @Test func `the log equals a plain list under any operations`() throws {
         var random = SeededRandom(seed: 11)
         var log = RaftLog(snapshot: .nothing, entries: [])
