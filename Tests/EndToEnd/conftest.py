@@ -5,6 +5,7 @@ import re
 import pytest
 
 from support.browser import People, chromium
+from support.capture import Capture
 from support.centre import Centre
 from support.crm import Crm
 from support.processes import ROOT
@@ -76,6 +77,11 @@ def receiver(centre):
 def crm(centre):
     with Crm(centre) as crm:
         yield crm
+
+
+@pytest.fixture
+def capture(work, crm):
+    return Capture(work, crm)
 
 
 @pytest.fixture

@@ -6,6 +6,7 @@ from playwright.sync_api import Page, expect
 
 import screenshots_actions
 import screenshots_admin
+import screenshots_capture
 import screenshots_case_system
 import screenshots_customers
 import screenshots_flows
@@ -109,6 +110,7 @@ def main() -> None:
         screenshots_admin.capture(stack, people.signed_in(stack.sample_user("admin"), "/admin", **SCREEN), save)
         screenshots_journeys.capture(stack, people.signed_in(stack.sample_user("admin"), "/journeys", **SCREEN), save)
         screenshots_scripts.capture(browser, site, save, SCREEN)
+        screenshots_capture.capture(browser, site, save, SCREEN)
         screenshots_actions.capture(browser, site, save, SCREEN)
         screenshots_worktypes.capture(browser, site, save, SCREEN)
         screenshots_flows.play_days(stack)

@@ -38,6 +38,8 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     lists = export["applications"]
     assert [each["user"] for each in lists.pop("reportExports")] == [chat.agent.id]
     counts = {
+        "capturedTasks": 0,
+        "tasksWithoutItem": 1,
         "files": 2,
         "inboundMessages": 2,
         "readMarks": 1,

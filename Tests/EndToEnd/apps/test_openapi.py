@@ -28,6 +28,8 @@ ROLES_BY_PERMISSION = {
     "caseSystems.manage": {"admin"},
     "caseSystems.read": {"admin", "supervisor", "integration"},
     "caseSystems.route": {"admin", "integration"},
+    "capturePoints.manage": {"admin"},
+    "capturePoints.read": {"admin", "supervisor", "integration", "rulesAuthor"},
     "conversations.notes": {"admin", "supervisor", "agent"},
     "customers.export": {"admin", "compliance"},
     "customers.search": {"admin", "supervisor", "integration", "compliance"},
@@ -49,6 +51,7 @@ ROLES_BY_PERMISSION = {
     "responses.manage": {"admin", "supervisor"},
     "responses.read": {"admin", "supervisor", "agent"},
     "scripts.manage": {"admin", "rulesAuthor"},
+    "tasks.capture": {"admin", "supervisor", "integration"},
     "taskViews.use": {"admin", "supervisor", "agent"},
     "thresholds.manage": {"admin", "supervisor"},
     "users.manage": {"admin"},
@@ -106,8 +109,19 @@ class Examples:
         pages = [page("start", field("order"))]
         centre.create("agent-scripts", "Script", division=division, queues=[self.chat.queue], pages=pages)
         self.case_system = CaseSystem(centre, receiver)
+        defaults = {"queue": unstaffed, "workbin": centre.create("workbins", "Captured", division=division)}
+        captured = centre.create("worktypes", "Captured", division=division, defaults=defaults, distribution="pull")
+        point = {"name": "Portal", "division": division, "worktype": captured}
+        intake = f"/capture-points/{centre.create('capture-points', **point)}"
+        task = centre.admin.post(f"{intake}/tasks?waitSeconds=50", {"name": "Example"})
+        self.captured = {
+            "capture-imports": centre.admin.post(f"{intake}/imports", [{}])["id"],
+            "captured-tasks": task["id"],
+            "workitems": task["item"],
+        }
         self.documents = {
             "agent-scripts": {"name": "Example", "division": division, "pages": pages},
+            "capture-points": point,
             "case-systems": self.case_system.document | {"agents": []},
             "data-actions": {"name": "Example", "division": division, **action},
             "embedded-desktops": {"name": "Example", "allowedParents": [centre.origin]},
@@ -146,6 +160,10 @@ class Examples:
             id = api.call("POST", f"/{kind}", self._bodies()[f"/{kind}"], headers={"Idempotency-Key": "example"})["id"]
             if owner and operation.path.endswith(("/cancel", "/file")):
                 ended(api, {"id": id})
+        elif kind in self.captured:
+            id = self.captured[kind]
+        elif operation.path.startswith("/capture-points/{id}/"):
+            id = self.centre.id("Portal")
         elif kind == "flow-runs":
             id = self.flow_run
         elif kind == "flows":
@@ -172,6 +190,8 @@ class Examples:
         if operation.path == "/flows/{id}/draft":
             request["headers"] = {"If-Match": "*"}
         types = operation.spec.get("requestBody", {}).get("content", {})
+        if "application/octet-stream" in types and kind == "capture-points":
+            return request | {"content": b"name\nExample"}
         if "application/octet-stream" in types:
             return request | {"params": {"name": "note.txt"}, "content": b"text"}
         if operation.path == "/app-configuration/documents":
@@ -192,6 +212,9 @@ class Examples:
             "/alerts/acknowledge": {"alerts": ["0"]},
             "/analysis-events/batch": {"events": [{"id": "1", "type": "botSessionEnd", "conversation": self.chat.id}]},
             "/app-configuration/apply": {"entries": [{"kind": "roles", "id": "missing", "delete": True}]},
+            "/capture-points/{id}/held-tasks": {"action": "retry"},
+            "/capture-points/{id}/tasks": {"name": "Example"},
+            "/capture-points/{id}/test": {"task": {"name": "Example"}},
             "/conversations/{id}/contact": {},
             "/conversations/{id}/script": {"page": "start"},
             "/conversations/{id}/notes": {"text": "Hello", "clientId": uuid.uuid4().hex},

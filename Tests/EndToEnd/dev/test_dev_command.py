@@ -45,6 +45,18 @@ def test_every_topic_of_the_shop_reaches_the_agent_who_is_on_queue(stack, centre
         assert "order.shipped" in [event["type"] for event in journey]
 
 
+def test_the_back_office_has_classified_items_and_offers_the_most_valuable_first(stack, centre):
+    until(lambda: not stack.admin.get("/captured-tasks", state="pending")["items"], "the sample's tasks")
+    tasks = stack.admin.get("/captured-tasks")["items"]
+    assert [(task["state"], task["errors"], task["ignoredColumns"]) for task in tasks] == [("created", [], [])] * 36
+    assert not [step for task in tasks for step in task["steps"] if step["outcome"] == "failed"]
+    noor = stack.sample_user("noor")
+    centre.connect(noor)
+    noor.go_on_queue()
+    item = noor.api.get(f"/workitems/{centre.accept(noor)}")
+    assert (item["externalTag"], item["attributes"]["customerName"]) == ("RT-5101", "Hannah Weiss")
+
+
 def test_the_shop_tracks_an_order_and_hands_a_stranger_over(stack, centre):
     visitor = Visitor(stack.url, stack.url, "demo-tracking")
     customer = Customer(centre, visitor.say("Hello"))

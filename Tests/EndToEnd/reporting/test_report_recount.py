@@ -128,7 +128,8 @@ def check_agents(api, contacts, history):
 
 
 def test_every_figure_equals_a_count_from_the_history(stack, tmp_path):
-    api, history = stack.admin, tmp_path / "history.jsonl"
+    # The sample shop has work items of its own.
+    api, history = stack.api("supervisor", divisions=["north", "south"]), tmp_path / "history.jsonl"
     status = run_morning(stack, history)
     by_id = read_contacts(history)
     contacts = list(by_id.values())
@@ -136,7 +137,7 @@ def test_every_figure_equals_a_count_from_the_history(stack, tmp_path):
     queues = {queue["id"]: queue for queue in api.get("/queues")["items"]}
     wait_for_totals(api, "queues", leftQueue=len(contacts), handled=len(served))
     wait_for_totals(api, "outcomes", ended=len(contacts))
-    api.post("/reports/roll-ups/rebuild")
+    stack.admin.post("/reports/roll-ups/rebuild")
     wait_for_roll_ups(stack)
 
     check_queues(api, contacts, "queue", lambda create: [create["queue"]], queues)

@@ -12,7 +12,7 @@ from support.waiting import until
 
 # The places of a marker before its erasure.
 STORED = (
-    ["customer_index"]
+    ["captured_tasks", "customer_index"]
     + ["file content"] * 3
     + ["files", "inbound_messages", "journey_events", "notes", "script_states", "web_sessions"]
 )
@@ -29,6 +29,10 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     agent.go_on_queue()
     customer = centre.customer(marker, emails=[centre.email(marker)])
     until(lambda: centre.admin.get("/customers", email=centre.email(marker))["items"], "the address to be known")
+    worktype = centre.create("worktypes", name, division=centre.division, defaults={"queue": queue})
+    point = centre.create("capture-points", name, division=centre.division, worktype=worktype)
+    unnamed = {"customer": {"email": centre.email(marker)}}
+    centre.integration.post(f"/capture-points/{point}/batch?waitSeconds=50", [unnamed])
     details = {"name": marker, "email": centre.email(marker), "page": f"{centre.origin}/{marker}"}
     visitor = centre.visitor(deployment, attributes={"order": marker}, **details)
     visitor.api.post("/widget/messages", {"clientId": marker, "text": marker})

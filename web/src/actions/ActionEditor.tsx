@@ -48,7 +48,7 @@ function LoadedEditor({ initial, integrations }: { initial: Versioned<Draft>; in
   const editor = useEditor(documentKind("data-actions"), initial);
   const [tab, setTab] = useQueryParameter("tab");
   const definition = (
-    <div className={editor.readOnly ? "editing-narrow" : "actions-split"}>
+    <div className={editor.readOnly ? "editing-narrow" : "editing-split"}>
       <EditorForm editor={editor} general={<TextField at="/description" label={t("description")} optional />}>
         <Section title={t("inputs")} description={t("inputsAbout")}>
           <Contract noun="input" />

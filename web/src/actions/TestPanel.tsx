@@ -1,6 +1,6 @@
 import runIcon from "icons/play-fill.svg";
 import { useState } from "react";
-import { ApiError, api, hasStatus, useAction } from "../api";
+import { api, hasStatus, useAction } from "../api";
 import type { DataAction, DataActionInputField, DataActionTest } from "../api/generated";
 import type { Editor } from "../editing";
 import { idProblem } from "../editing";
@@ -34,15 +34,11 @@ export function TestPanel({ editor }: { editor: Editor<Partial<DataAction>> }) {
       setResult(await api.post("/data-actions/{id}/test", { path, body: { action: editor.document, inputs } }));
     } catch (error) {
       if (!hasStatus(error, 422)) throw error;
-      const errors = Object.entries(error.fieldErrors).map(([at, detail]) => ({
-        pointer: at.replace(/^\/action/, ""),
-        detail,
-      }));
-      editor.setError(new ApiError(422, { detail: error.message, errors }));
+      editor.setError(error.within("/action"));
     }
   });
   return (
-    <section className="actions-test" aria-label={t("test")}>
+    <section className="editing-aside actions-test" aria-label={t("test")}>
       <Section title={t("test")} description={t("testAbout")}>
         <Form onSubmit={test.run} error={test.error}>
           <div className="editing-row">

@@ -22,6 +22,15 @@ export class ApiError extends Error {
       (problem.errors ?? []).map(({ pointer, detail }) => [pointer.replace(/^#/, ""), fieldMessage(detail)]),
     );
   }
+
+  /** Returns this error for the document at `prefix` in the request's body. */
+  within(prefix: string): ApiError {
+    const errors = Object.entries(this.fieldErrors).map(([at, detail]) => ({
+      pointer: at.startsWith(prefix) ? at.slice(prefix.length) : at,
+      detail,
+    }));
+    return new ApiError(this.status, { detail: this.message, errors });
+  }
 }
 
 function fallbackMessage(status: number): string {

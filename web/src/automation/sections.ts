@@ -1,4 +1,5 @@
 import { actionsSection, integrationsSection } from "../actions";
+import { capturePointsSection } from "../capture";
 import { flowReportsSection, flowsSection } from "../flows";
 import { rulesSections } from "../rules";
 import { scriptsSection } from "../scripts";
@@ -10,6 +11,7 @@ export const sections: readonly AreaSection[] = [
   flowsSection,
   flowReportsSection,
   ...rulesSections,
+  capturePointsSection,
   actionsSection,
   integrationsSection,
   scriptsSection,

@@ -1,6 +1,7 @@
 import backlogIcon from "icons/bar-chart.svg";
 import binIcon from "icons/inboxes.svg";
 import listIcon from "icons/list-task.svg";
+import { captureSections } from "../capture";
 import type { AreaSection } from "../shell";
 import { Backlog } from "./backlog/Backlog";
 import { Bins } from "./backlog/Bins";
@@ -16,4 +17,4 @@ const ownSections: AreaSection[] = [
 ];
 
 /** The tabs of the area. Each is drawn below the area's header. */
-export const sections: readonly AreaSection[] = [...ownSections];
+export const sections: readonly AreaSection[] = [...ownSections, ...captureSections];

@@ -69,6 +69,12 @@ dataActions:
     rest: {path: "/orders/{{input.order}}", acceptedStatuses: [404]}
     outputs: [{name: found, type: boolean, value: status == 200}]
     timeoutSeconds: 1.5
+capturePoints:
+  - id: portal
+    name: Portal
+    worktype: review
+    columns: [{column: "No", field: externalTag}]
+    lookups: [{action: get-order, inputs: {order: "{{attributes.code}}"}, outputs: {found: urgent}}]
 agentScripts:
   - id: orders
     name: Orders

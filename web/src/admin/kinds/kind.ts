@@ -27,6 +27,7 @@ export const automationKinds = [
   "worktypes",
   "workbins",
   "flows",
+  "capture-points",
   "data-actions",
   "integrations",
   "agent-scripts",

@@ -3,7 +3,7 @@ import historyIcon from "icons/clock-history.svg";
 import noteIcon from "icons/lock.svg";
 import { useEffect, useRef, useState } from "react";
 import { Badge, Tabs, useCommands } from "../../ui";
-import { CaseForm, Description, History, type ItemProps, Links, Summary } from "../../workitem";
+import { CaptureTrail, CaseForm, Description, History, type ItemProps, Links, Summary } from "../../workitem";
 import { Composer } from "../composer/Composer";
 import { commandsFor } from "../conversation/commands";
 import type { Work } from "../model/work";
@@ -70,6 +70,7 @@ export function TaskBody({ work, ...props }: ItemProps & { work: Work }) {
                 <Summary {...props} onComplete={complete} />
                 <Description item={props.item} />
                 <CaseForm {...props} />
+                {props.item.source && <CaptureTrail item={props.item.id} />}
                 <Links {...props} />
               </>
             )}

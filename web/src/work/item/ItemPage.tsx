@@ -7,6 +7,7 @@ import { Link } from "../../router";
 import { textFields } from "../../text";
 import { Banner, EmptyState, LinkButton, Page, WhenLoaded } from "../../ui";
 import {
+  CaptureTrail,
   CaseDrafts,
   CaseForm,
   CompleteDialog,
@@ -84,6 +85,7 @@ export function ItemPage({ id }: { id: string }) {
               <Summary {...props} onComplete={complete} />
               <Description item={item} />
               <CaseForm {...props} />
+              {props.item.source && <CaptureTrail item={props.item.id} />}
               <Links {...props} />
               <Notes id={id} />
               <History item={item} worktype={props.worktype} />
