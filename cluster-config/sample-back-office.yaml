@@ -128,6 +128,7 @@ capturePoints:
       - action: crm-find-contact
         inputs: {account: "{{attributes.account}}"}
         outputs: {name: customerName, level: level}
+        timeoutSeconds: 10
     tables: [{table: shop-refunds}]
   - id: repairs
     name: Repair intake
@@ -140,4 +141,5 @@ capturePoints:
       - action: crm-find-contact
         inputs: {account: "{{attributes.account}}"}
         outputs: {name: customerName, level: segment}
+        timeoutSeconds: 10
         onFailure: hold

@@ -2,7 +2,7 @@
 
 import json
 import subprocess
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 from playwright.sync_api import expect
 
@@ -92,13 +92,14 @@ def test_BO04_check_5_a_late_answer_leaves_the_task_to_its_own_attributes(captur
 def test_BO04_check_6_an_unassigned_task_is_reprioritised(capture, work):
     capture.define_worktype(reprioritise={"intervalSeconds": 1, "rules": [{"waitingSeconds": 1, "addPriority": 10}]})
     capture.save(lookups=[capture.lookup()], tables=[capture.table("level", "priority", ["VIP", "50"])])
+    sent = datetime.now(UTC)
 
     item = capture.item(account="42")
 
     work.wait_for(item["id"], priority=60, assignee=None)
     [entry] = until(lambda: [each for each in work.history(item["id"]) if each["type"] == "reprioritised"], "the entry")
     assert (entry["from"], entry["priority"]) == (50, 60)
-    assert datetime.fromisoformat(entry["time"]) >= datetime.fromisoformat(item["createdAt"]) + timedelta(seconds=1)
+    assert datetime.fromisoformat(entry["time"]) >= sent + timedelta(seconds=1)
 
 
 def test_BO04_check_7_the_sla_runs_on_business_time(capture, centre):

@@ -51,6 +51,10 @@ def test_ambiguous_values_fail_their_row_until_the_notation_is_given(capture, wo
     tasks = capture.batch(file, dateOrder="monthFirst", decimalMark="point")[:2]
     assert [work.read(task["item"])["attributes"] for task in tasks] == [{"orderedOn": "2031-03-02"}, {"amount": 1234}]
 
+    file = "name;externalTag;score;amount\n" + "A;1;1.200;3,75-\n" * 2
+    first, second = work.source.call("POST", f"{capture.path}/preview", content=file)["rows"]
+    assert ([each["value"] for each in first["values"]], second["state"]) == (["A", "1", "1200", "-3.75"], "duplicate")
+
 
 def test_an_unreadable_file_is_refused_and_a_bad_line_fails_alone(capture, work):
     capture.save()

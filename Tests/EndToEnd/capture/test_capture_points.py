@@ -89,6 +89,11 @@ def test_held_tasks_are_retried_released_or_discarded(capture, work, centre, crm
     assert len(crm.requests) == 3
     assert work.read(capture.resolve("retry", retried)["item"])["priority"] == 50
     assert alerts() == []
+
+    crm.fault = "error"
+    outdated = capture.send(account="42")
+    capture.save(tables=[rules])
+    assert work.read(capture.resolve("release", outdated)["item"])["priority"] == 1
     centre.admin.delete(capture.path)
 
 

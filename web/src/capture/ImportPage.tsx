@@ -1,4 +1,4 @@
-import pointIcon from "icons/funnel.svg";
+import pointIcon from "icons/box-arrow-in-right.svg";
 import importIcon from "icons/upload.svg";
 import { api, useLoad, usePolled, useSession } from "../api";
 import type { CaptureImport } from "../api/generated";

@@ -1,7 +1,8 @@
 import { api, basePath, hasStatus, type ListPage, largestPage, readPages, useLoad, type Versioned } from "../api";
 import type { CapturePoint } from "../api/generated";
 import { EditorForm, EditorPage, newId, Rows, SelectField, TextField, useEditor } from "../editing";
-import { LinkButton, localTimeZone, Section, WhenLoaded } from "../ui";
+import { Link } from "../router";
+import { localTimeZone, Section, WhenLoaded } from "../ui";
 import { ChoiceField, documentChoices, FailureField, fieldChoices } from "./choices";
 import { DryRun } from "./DryRun";
 import { LookupFields } from "./LookupFields";
@@ -55,11 +56,11 @@ function LoadedEditor({ initial, worktypes, actions, tables }: Awaited<ReturnTyp
         <TextField at="/description" label={t("description")} optional />
       </div>
       {!isNew && <p className="muted capture-wrap">{t("endpoint", { url })}</p>}
+      {!isNew && !readOnly && <Link to={`${logPath}?capturePoint=${editor.id}`}>{t("capturedTasks")}</Link>}
     </>
   );
-  const log = !isNew && <LinkButton to={`${logPath}?capturePoint=${editor.id}`}>{t("capturedTasks")}</LinkButton>;
   return (
-    <EditorPage editor={editor} actions={log}>
+    <EditorPage editor={editor}>
       <div className={readOnly ? "editing-narrow" : "editing-split"}>
         <EditorForm editor={editor} general={general}>
           <Section title={t("lookups")} description={t("lookupsAbout")}>

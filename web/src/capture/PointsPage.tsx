@@ -1,4 +1,4 @@
-import pointIcon from "icons/funnel.svg";
+import pointIcon from "icons/box-arrow-in-right.svg";
 import addIcon from "icons/plus-lg.svg";
 import { useLoad, useSession } from "../api";
 import type { CapturePoint } from "../api/generated";

@@ -22,9 +22,9 @@ function problemOf({ errors, steps }: CapturedTask): string {
 }
 
 const common: Column<CapturedTask>[] = [
-  { header: t("name"), cell: nameOf, wide: true },
+  { header: t("name"), cell: nameOf },
   { header: t("result"), cell: badgeOf },
-  { header: t("problem"), cell: problemOf, wide: true, secondary: true },
+  { header: t("problem"), cell: (task) => <p className="capture-problem">{problemOf(task)}</p>, secondary: true },
   { header: t("externalTag"), cell: (task) => task.externalTag, secondary: true },
 ];
 const ofImport: Column<CapturedTask>[] = [...common, { header: t("line"), cell: ({ line }) => line, numeric: true }];
@@ -58,7 +58,13 @@ export function TaskTable({ query }: { query: Query }) {
       <WhenLoaded result={tasks}>
         {({ items }) =>
           items.length > 0 ? (
-            <Table label={t("capturedTasks")} columns={query.import ? ofImport : ofLog} rows={items} link={link} />
+            <Table
+              label={t("capturedTasks")}
+              columns={query.import ? ofImport : ofLog}
+              rows={items}
+              link={link}
+              scrolls
+            />
           ) : (
             <EmptyState icon={logIcon} title={t("noTasks")} description={t("noTasksHint")} />
           )

@@ -1,4 +1,4 @@
-import pointIcon from "icons/funnel.svg";
+import pointIcon from "icons/box-arrow-in-right.svg";
 import logIcon from "icons/inbox.svg";
 import importIcon from "icons/upload.svg";
 import { lazy } from "react";

@@ -97,11 +97,17 @@ struct Classifier: Sendable {
     /// Runs the steps that `progress` has not recorded yet, until one holds the task.
     func classify(_ progress: inout Progress, with actions: DataActionRunner, mayHold: Bool) async throws {
         let count = point.lookups.count
-        for index in (0..<count + point.tables.count).dropFirst(progress.steps.count) where progress.ending == nil {
+        var recorded = progress.steps
+        for index in 0..<count + point.tables.count where progress.ending == nil {
             let began = ContinuousClock.now
             let lookup = index < count ? point.lookups[index] : nil
             var step = CaptureStep(
                 kind: lookup == nil ? .table : .lookup, id: lookup?.action ?? point.tables[index - count].table)
+            // The capture point can have changed while the task was held.
+            if let done = recorded.firstIndex(where: { $0.kind == step.kind && $0.id == step.id }) {
+                recorded.remove(at: done)
+                continue
+            }
             do {
                 let values =
                     if let lookup {

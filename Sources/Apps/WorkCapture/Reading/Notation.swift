@@ -102,7 +102,8 @@ struct Notation: Codable, Sendable {
         }
         if mark != nil || readings.values.allSatisfy({ $0 == reading }) { return reading }
         let usual: WrittenNumber.Mark = hasSemicolons ? .comma : .point
-        let proven = marks[column] ?? (text.contains(",") == hasSemicolons ? [usual] : [])
+        let isUsual = text.contains(",") == hasSemicolons || Set(marks.values.joined()) == [usual]
+        let proven = marks[column] ?? (isUsual ? [usual] : [])
         if proven.count == 1, let chosen = readings[proven[proven.startIndex]] { return chosen }
         throw Mismatch(detail: "can be a fraction or have a thousands separator; choose a decimal mark")
     }

@@ -15,6 +15,8 @@ enum WrittenNumber {
             rest = rest.dropFirst().dropLast()
         } else if let sign = rest.first, "+-−".contains(sign) {
             isNegative = rest.removeFirst() != "+"
+        } else if rest.last == "-" {
+            (isNegative, rest) = (true, rest.dropLast())
         }
         let whole = rest.prefix { $0 != decimal && $0 != "e" && $0 != "E" }
         let groups = whole.split(omittingEmptySubsequences: false) {

@@ -30,12 +30,16 @@ struct CapturePreview: APIModel {
     init(_ file: TaskFile, _ classifier: Classifier) async throws {
         total = file.rows.count
         columns = zip(file.columns, classifier.shape.targets(of: file.columns)).map { Column(column: $0, fields: $1) }
+        var tags: Set<String> = []
         for (line, row) in zip(file.lines, file.rows).prefix(Self.checkedRows) where rows.count < 2 * Self.shownRows {
             let reading = classifier.shape.read(row, file.notation)
             guard rows.count < Self.shownRows || !reading.errors.isEmpty else { continue }
             var progress = Classifier.Progress(fields: reading.fields)
             try await classifier.admit(&progress, errors: reading.errors)
             let errors = progress.ending == nil ? [] : progress.verdict.errors
+            if progress.ending == nil, let tag = reading.fields[TaskShape.tag]?.text, !tags.insert(tag).inserted {
+                progress.ending = .duplicate
+            }
             rows.append(
                 Row(line: line, state: progress.ending ?? .pending, values: reading.fields.shown, errors: errors))
         }

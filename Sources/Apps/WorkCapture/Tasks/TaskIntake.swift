@@ -83,6 +83,11 @@ struct TaskIntake: Sendable {
                     \(values("name", of: rows))::text[], \(rows.map(\.jsonText))::json[]) given(line, tag, name, input)
                 """)
         }
+        if file.rows.count > Self.rowsPerStatement {
+            // With old statistics the planner expects no pending rows, and can scan them all for each task.
+            try await transaction.query(
+                "ANALYZE (SKIP_LOCKED) captured_tasks (id, batch, state, tag, due_at)", timeout: .seconds(50))
+        }
         try await TaskWorker.wake([batch], services, in: transaction)
     }
 
