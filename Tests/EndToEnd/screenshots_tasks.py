@@ -56,7 +56,7 @@ def fill(work: Work) -> None:
         centre.stack.advance(hours=hours)
     for name in ("Ines Duarte", "Ben Carter"):
         agent = work.agent(name)
-        agent.api.patch(f"/workitems/{centre.accept(agent)}", {"status": "In progress"})
+        agent.api.call("PATCH", f"/workitems/{centre.accept(agent)}", {"status": "In progress"})
 
 
 def tour(work: Work, people: People, save: Callable[[Page, str], None], screen: dict[str, Any]) -> None:
@@ -66,6 +66,7 @@ def tour(work: Work, people: People, save: Callable[[Page, str], None], screen: 
         centre.id("Refund"),
         "Refund express delivery",
         priority=50,
+        queue=centre.queue("VIP care"),
         externalTag="ERP-48213",
         customer=customer,
         description="The carrier lost the first parcel. Refund the delivery charge, and add a voucher for the delay.",
@@ -73,9 +74,9 @@ def tour(work: Work, people: People, save: Callable[[Page, str], None], screen: 
         links=[{"name": "Invoice 48213", "url": "https://erp.example.com/invoices/48213"}],
     )
     work.wait_for(item, routingState="queued")
-    page = people.signed_in(work.agent("Noor Haddad"), **screen)
-    desktop, form = DesktopPage(page), TaskForm(page)
-    expect(desktop.offer()).to_contain_text("VIP")
+    page = people.signed_in(centre.agent("Noor Haddad", centre.id("VIP care")), **screen)
+    desktop, form = DesktopPage(page).go_on_queue(), TaskForm(page)
+    expect(desktop.offer()).to_contain_text("A-48213")
     save(page, "task-offer.png")
     desktop.accept_offer()
     form.set_status("In progress")

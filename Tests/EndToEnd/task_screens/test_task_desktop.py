@@ -21,7 +21,7 @@ def test_edits_survive_a_reload_and_a_change_by_the_source(work, claim, people):
     form.field("Urgent").select_option("Yes")
     page.reload()
     expect(form.field("Amount")).to_have_value("120.50")
-    work.source.patch(f"/workitems/{item}", {"attributes": {"amount": 90, "tier": "Basic"}})
+    work.source.call("PATCH", f"/workitems/{item}", {"attributes": {"amount": 90, "tier": "Basic"}})
     expect(form.field("Level")).to_have_value("Basic")
     expect(form.case_data).to_contain_text("Changed to “90” while you were editing.")
     form.save_button.click()
@@ -44,7 +44,7 @@ def test_a_save_repeats_when_another_field_changes_during_it(work, claim, people
 
     def interfere(route):
         if route.request.method == "PATCH":
-            work.source.patch(f"/workitems/{item}", {"attributes": {"parts": 7}})
+            work.source.call("PATCH", f"/workitems/{item}", {"attributes": {"parts": 7}})
         route.continue_()
 
     form.field("Amount").fill("5")

@@ -145,7 +145,7 @@ def test_a_supervisor_creates_and_edits_an_item(work, claim, people, sue):
     page.get_by_label("Internal note").press_sequentially("Call first\n")
     expect(page.get_by_role("article")).to_contain_text("Call first")
     tasks.choose("Actions", "Edit details")
-    work.source.patch(f"/workitems/{item}", {"name": "Storm"})
+    work.source.call("PATCH", f"/workitems/{item}", {"name": "Storm"})
     submit("Save", Name="Hail damage")
     expect(tasks.dialog).to_contain_text("Changed to “Storm”")
     submit("Save")

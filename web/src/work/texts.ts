@@ -113,7 +113,7 @@ export const t = defineTexts({
   "action.complete": "Complete",
   "action.cancel": "Cancel work",
   "hint.assign": "The agent gets an offer.",
-  "hint.priority": "A higher priority is offered first.",
+  "hint.priority": "A higher number is more urgent.",
   "hint.move": "Work that is with an agent is taken back.",
   "hint.requeue": "Work that is with an agent is taken back.",
   "hint.dueDate": "The date must not be after the expiration date.",

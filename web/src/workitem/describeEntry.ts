@@ -39,6 +39,8 @@ function describeChange(field: string, entry: WorkItemHistoryEntry, worktype: Wo
       const name = entry[`${field}Name`] ?? entry[field];
       return name ? t(`set.${field}`, { name }) : t(`cleared.${field}`);
     }
+    case "reservedFor":
+      return t("set.reservedFor", { name: entry.reservedFor ?? "" });
     case "queue":
       return t("set.queue", { name: entry.queueName ?? entry.queue ?? "" });
     case "priority":

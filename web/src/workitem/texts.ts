@@ -99,6 +99,7 @@ export const t = defineTexts({
   "escalated.alert": "Escalated with an alert to supervisors",
   "escalated.other": "Escalated",
   "set.assignee": "Assigned to {name}",
+  "set.reservedFor": "Reserved for {name}",
   "set.workbin": "Moved to the workbin {name}",
   "set.queue": "Moved to the queue {name}",
   "set.priority": "Priority set to {priority}",
