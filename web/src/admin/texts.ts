@@ -87,8 +87,6 @@ export const t = defineTexts({
   remove: "Remove {thing}",
   moveUp: "Move {thing} up",
   moveDown: "Move {thing} down",
-  generate: "Generate",
-  copySecret: "Copy it to your receiver before you save.",
   pickColor: "Pick a colour",
   jsonHint: "Written as JSON.",
   required: "Fill in this field.",

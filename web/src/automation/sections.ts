@@ -4,6 +4,7 @@ import { flowReportsSection, flowsSection } from "../flows";
 import { rulesSections } from "../rules";
 import { scriptsSection } from "../scripts";
 import type { AreaSection } from "../shell";
+import { triggersSection } from "../triggers";
 import { worktypeSections } from "../worktypes";
 
 /** The features of the area, in the order of its navigation. */
@@ -16,4 +17,5 @@ export const sections: readonly AreaSection[] = [
   integrationsSection,
   scriptsSection,
   ...worktypeSections,
+  triggersSection,
 ];

@@ -14,6 +14,7 @@ export { type ListedProblem, ProblemList } from "./ProblemList";
 export { PublishDialog } from "./PublishDialog";
 export { PublishState } from "./PublishState";
 export { Sharing } from "./Sharing";
+export { SigningSecretInput } from "./SigningSecretInput";
 export { UndoButtons } from "./UndoButtons";
 export { type Draft, useDraft } from "./useDraft";
 export { type History, useHistory } from "./useHistory";

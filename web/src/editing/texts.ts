@@ -1,6 +1,8 @@
 import { defineTexts } from "../text";
 
 export const t = defineTexts({
+  generate: "Generate",
+  copySecret: "Copy it to your receiver before you save.",
   idInvalid: "Use 1 to 64 letters, digits, dots, hyphens or underscores.",
   idTaken: "This ID is in use. Choose another.",
   id: "ID",

@@ -37,6 +37,7 @@ export interface Choice {
   name?: string;
   division?: string | null;
   state?: string;
+  kind?: string;
   /** Only flows of its division may use it, and this flow has none. */
   needsDivision?: boolean;
 }

@@ -205,6 +205,23 @@ export const t = defineTexts({
   replay: "Replay {name}",
   showInYaml: "Show {name} in YAML",
 
+  // Flows for work items
+  "starter.workItem": "Work item",
+  "starter.workItem.hint": "Raises the priority of valuable tasks. A trigger runs it, without a customer.",
+  kind: "For",
+  "kind.conversation": "Conversations",
+  "kind.workItem": "Work items",
+  triggers: "Triggers",
+  newTrigger: "New trigger",
+  "items.publishHint": "Triggers run the flow’s latest published version when a work item changes.",
+  "items.set": "Sets variables.",
+  "items.end": "Ends the run.",
+  "items.scenarioHint": "Describe the work item and its event, or force a step’s result. No real item is changed.",
+  "items.event": "Event",
+  "items.attributes": "Attributes",
+  "items.ended": "The run ended.",
+  "items.failed": "The flow failed at {step}. {reason} The run would become a dead letter.",
+
   // Reports
   report: "Report",
   reports: "Flow reports",

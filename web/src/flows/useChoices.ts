@@ -3,8 +3,9 @@ import { useLoad } from "../api";
 import { type Choices, loadChoices } from "./server";
 
 /** A flow without a division may use these from all divisions. */
-const routingLists = ["queues", "skills", "service-lines"];
-const allLists = [...routingLists, "decision-tables", "data-actions", "flows"];
+const routingLists = ["queues", "skills", "service-lines", "workbins"];
+export const itemLists = [...routingLists, "decision-tables", "data-actions", "flows"];
+const conversationLists = itemLists.filter((list) => list !== "workbins");
 
 /** Reloads when the user returns, perhaps from creating a queue or publishing a table in another tab. */
 export function useReloadOnFocus(reload: () => void): void {
@@ -15,7 +16,7 @@ export function useReloadOnFocus(reload: () => void): void {
 }
 
 /** Loads the documents that the steps of a flow in `division` can name. */
-export function useChoices(division?: unknown, lists = allLists): Choices {
+export function useChoices(division?: unknown, lists = conversationLists): Choices {
   const { data, reload } = useLoad((signal) => loadChoices(lists, signal), [lists]);
   useReloadOnFocus(reload);
   return useMemo(() => {

@@ -1,21 +1,28 @@
 import viewIcon from "icons/bar-chart.svg";
 import savedIcon from "icons/bookmark.svg";
+import sourcesIcon from "icons/box-arrow-in-right.svg";
 import interactionsIcon from "icons/chat-left-text.svg";
+import valueIcon from "icons/coin.svg";
 import flowsIcon from "icons/diagram-3.svg";
 import exportsIcon from "icons/download.svg";
 import outcomesIcon from "icons/flag.svg";
 import dashboardIcon from "icons/grid-1x2.svg";
 import agentsIcon from "icons/headset.svg";
 import queuesIcon from "icons/inboxes.svg";
+import backlogIcon from "icons/layers.svg";
+import tasksIcon from "icons/list-check.svg";
 import skillsIcon from "icons/mortarboard.svg";
 import sharedIcon from "icons/people.svg";
 import addIcon from "icons/plus-lg.svg";
+import priorityIcon from "icons/sort-numeric-up.svg";
+import levelIcon from "icons/speedometer2.svg";
+import durationIcon from "icons/stopwatch.svg";
 import codesIcon from "icons/tag.svg";
 import { api, useLoad, useSession } from "../api";
 import { matchPath, navigate, Redirect, usePath, useSearch } from "../router";
 import { NotFoundPage } from "../shell";
 import { SideNavigation, useCommands, WhenLoaded } from "../ui";
-import { ReportsContext, useReadsAll, useReports, type View } from "./context";
+import { isOfTasks, ReportsContext, useReadsAll, useReports, type View } from "./context";
 import { DashboardPage } from "./dashboards/DashboardPage";
 import { NewDashboardPage } from "./dashboards/NewDashboardPage";
 import { ExportsPage, exportsPath } from "./exports";
@@ -35,6 +42,15 @@ const viewIcons: Record<string, string> = {
   wrapUpCodes: codesIcon,
   outcomes: outcomesIcon,
   interactions: interactionsIcon,
+  sources: sourcesIcon,
+  backlog: backlogIcon,
+  segmentServiceLevel: levelIcon,
+  captureValue: valueIcon,
+  captureDuration: durationIcon,
+  resources: agentsIcon,
+  queuePriorities: priorityIcon,
+  queueDurations: durationIcon,
+  taskDetail: tasksIcon,
 };
 
 export function ReportsPage() {
@@ -84,12 +100,14 @@ function Layout({
       ? { to: reportPath(trendOf(query)), title: t("myPerformance"), icon }
       : { to: reportPath(query), title, icon };
   };
-  const views = useReports().views.map(linkTo);
+  const catalogue = useReports().views;
+  const views = catalogue.filter((view) => !isOfTasks(view)).map(linkTo);
   const flows = useSession().permissions.includes("flowRuns.read")
     ? [{ to: "/automation/flow-reports", title: t("flows"), icon: flowsIcon }]
     : [];
   const groups = [
     { links: [...views, ...flows, { to: exportsPath, title: t("exports"), icon: exportsIcon }] },
+    { title: t("tasks"), links: catalogue.filter(isOfTasks).map(linkTo) },
     {
       title: t("dashboards"),
       links: [...dashboards, { to: savedPath("dashboards", newId), title: t("newDashboard"), icon: addIcon }],

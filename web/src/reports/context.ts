@@ -5,6 +5,8 @@ import type { ReportPage, ReportQuery } from "../api/generated";
 export type View = ResponseOf<"get", "/reports/views">["items"][number];
 export type Dimension = View["dimensions"][number];
 
+export const isOfTasks = ({ list }: View) => list === "taskDetail";
+
 export const ReportsContext = createContext({
   /** The server's catalogue of the views that this user may open. */
   views: [] as readonly View[],

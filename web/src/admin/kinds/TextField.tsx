@@ -1,10 +1,10 @@
 import { type ChangeEvent, useContext } from "react";
+import { SigningSecretInput } from "../../editing";
 import { Field, Input, Select, TextArea } from "../../ui";
 import { t } from "../texts";
 import { storesEmptyText } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
 import { optionsFor } from "./references";
-import { SigningSecretInput } from "./SigningSecretInput";
 import { shapeOf } from "./schema";
 import { TimeZoneInput } from "./TimeZoneInput";
 

@@ -28,6 +28,7 @@ export const automationKinds = [
   "workbins",
   "flows",
   "capture-points",
+  "triggers",
   "data-actions",
   "integrations",
   "agent-scripts",

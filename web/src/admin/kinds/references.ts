@@ -42,8 +42,8 @@ async function loadOptions(list: string, signal: AbortSignal): Promise<Option[] 
       const query = { limit: largestPage, cursor };
       return (await request<ListPage<StoredDocument>>("GET", `/${list}`, { query, signal })).data;
     });
-    // A document that has never been published cannot be used.
-    return toOptions(items.filter(({ state }) => state !== "draft"));
+    // A document that has never been published cannot be used, and only triggers run flows for work items.
+    return toOptions(items.filter(({ state, kind }) => state !== "draft" && kind !== "workItem"));
   } catch (error) {
     if (hasStatus(error, 403)) return undefined;
     throw error;

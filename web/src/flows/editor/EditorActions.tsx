@@ -87,7 +87,7 @@ function Publishing({ editor, onClose }: { editor: Editor; onClose: () => void }
   return (
     <PublishDialog
       version={live + 1}
-      description={t(live ? "publishHint" : "firstPublishHint")}
+      description={t(editor.forItems ? "items.publishHint" : live ? "publishHint" : "firstPublishHint")}
       onPublish={publish}
       onClose={onClose}
     >

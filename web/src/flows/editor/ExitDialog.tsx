@@ -83,15 +83,17 @@ export function ExitDialog({ editor, exit }: { editor: Editor; exit: Exit }) {
   );
 }
 
-function typeItems({ catalogue }: Editor, insert: (type: StepType) => void) {
-  return [...catalogue.values()].map((type) => ({
-    id: type.type,
-    label: type.title,
-    group: labelOf(type.group),
-    description: type.summary,
-    leading: <StepIcon type={type} />,
-    pick: () => insert(type),
-  }));
+function typeItems({ catalogue, forItems }: Editor, insert: (type: StepType) => void) {
+  return [...catalogue.values()]
+    .filter(({ kinds }) => kinds.includes(forItems ? "workItem" : "conversation"))
+    .map((type) => ({
+      id: type.type,
+      label: type.title,
+      group: labelOf(type.group),
+      description: type.summary,
+      leading: <StepIcon type={type} />,
+      pick: () => insert(type),
+    }));
 }
 
 function stepItems({ flow, catalogue, choices }: Editor, lead: (target: string) => void) {

@@ -6,6 +6,7 @@ import { type FieldSchema, startId } from "../model/document";
 import { setAt, textOf } from "../model/json";
 import { t } from "../texts";
 import { OtherProblems } from "./OtherProblems";
+import { Triggers } from "./Triggers";
 import type { Editor } from "./useEditor";
 import { Widgets } from "./Widgets";
 
@@ -16,7 +17,7 @@ const schema: FieldSchema = {
   },
 };
 
-/** The flow's own fields, and the widgets that run it. */
+/** The flow's own fields, and the widgets or triggers that run it. */
 export function SettingsPanel({ editor }: { editor: Editor }) {
   const { flow } = editor;
   const problems = editor.problems.filter(({ step }) => step === startId);
@@ -24,7 +25,9 @@ export function SettingsPanel({ editor }: { editor: Editor }) {
     editor.edit((last) => setAt(last, path, value), path.join("/"));
   return (
     <>
-      {editor.summary.publishedVersion ? (
+      {editor.forItems ? (
+        <Triggers flow={editor.id} />
+      ) : editor.summary.publishedVersion ? (
         <Widgets editor={editor} />
       ) : (
         editor.canEdit && (

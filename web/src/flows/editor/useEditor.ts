@@ -4,11 +4,12 @@ import { useDraft } from "../../editing";
 import { useQueryParameter } from "../../router";
 import { useDebounced } from "../../state";
 import { type Catalogue, type Exit, exitsOf, type FlowDocument, startId } from "../model/document";
+import { catalogueForItems, isForItems } from "../model/kinds";
 import { type Problem, toProblem } from "../model/problems";
 import { fromDocument, type Source } from "../model/source";
-import { type OpenFlow, useRights } from "../server";
+import { type Choices, type OpenFlow, useRights } from "../server";
 import { t } from "../texts";
-import { useChoices, useReloadOnFocus } from "../useChoices";
+import { itemLists, useChoices, useReloadOnFocus } from "../useChoices";
 
 const checkDelayMs = 350;
 const panels = ["step", "simulate", "problems", "tests", "versions"] as const;
@@ -16,9 +17,11 @@ const panels = ["step", "simulate", "problems", "tests", "versions"] as const;
 export type Editor = ReturnType<typeof useEditor>;
 
 /** Holds the state that the editor's panes share. */
-export function useEditor({ stored, catalogue }: OpenFlow) {
+export function useEditor({ stored, catalogue: allTypes }: OpenFlow) {
   const { summary, draft } = useFlowDraft(stored);
   const { flow } = draft.value;
+  const forItems = isForItems(flow);
+  const catalogue = useMemo(() => (forItems ? catalogueForItems(allTypes) : allTypes), [forItems, allTypes]);
   const rights = useRights();
   const [step, setStep] = useQueryParameter("step");
   const [panel, setPanel] = useQueryParameter("panel");
@@ -35,7 +38,8 @@ export function useEditor({ stored, catalogue }: OpenFlow) {
     ...rights,
     ...useCheck(stored.id, draft.value, catalogue),
     ...{ id: stored.id, summary, draft, flow, catalogue, canChange, openExit, setOpenExit, yamlTarget, setPanel },
-    choices: useChoices(flow.division),
+    choices: useStepChoices(flow.division, forItems),
+    forItems,
     exits: useMemo(() => exitsOf(flow, catalogue), [flow, catalogue]),
     panels: offeredPanels,
     panel: offeredPanels.find((each) => each === panel) ?? "step",
@@ -54,6 +58,15 @@ export function useEditor({ stored, catalogue }: OpenFlow) {
       if (canChange) draft.change((last) => ({ flow: change(last.flow) }), group);
     },
   };
+}
+
+/** A flow can call only flows of its own kind. */
+function useStepChoices(division: unknown, forItems: boolean): Choices {
+  const all = useChoices(division, forItems ? itemLists : undefined);
+  return useMemo(
+    () => ({ ...all, flows: all.flows?.filter((each) => isForItems(each) === forItems) }),
+    [all, forItems],
+  );
 }
 
 function useFlowDraft(stored: OpenFlow["stored"]) {

@@ -9,6 +9,7 @@ import { VariableInput } from "./VariableInput";
 const pages: Record<string, string> = {
   "decision-tables": "/automation/tables",
   "data-actions": "/automation/actions",
+  workbins: "/automation/workbins",
   flows: flowsPath,
 };
 const computed = "~computed";

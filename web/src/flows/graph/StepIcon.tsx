@@ -7,6 +7,7 @@ import transfer from "icons/headset.svg";
 import wait from "icons/hourglass-split.svg";
 import ask from "icons/input-cursor-text.svg";
 import menu from "icons/list-ul.svg";
+import updateItem from "icons/pencil-square.svg";
 import identify from "icons/person-check.svg";
 import dataAction from "icons/plug.svg";
 import other from "icons/puzzle.svg";
@@ -34,6 +35,7 @@ const icons: Record<string, string> = {
   outcome,
   transfer,
   callback,
+  updateItem,
   end,
 };
 

@@ -76,6 +76,7 @@ function Rows({ flows, reload }: { flows: readonly FlowSummary[]; reload: () => 
   const columns: Column<FlowSummary>[] = [
     { id: "name", header: t("name"), cell: ({ id, name }) => name || id, sortBy: ({ name }) => name },
     { header: t("description"), cell: ({ description }) => description, wide: true, secondary: true },
+    { header: t("kind"), cell: ({ kind }) => t(`kind.${kind}`), secondary: true },
     { header: t("state"), cell: (flow) => <PublishState {...flow} /> },
     { header: t("division"), cell: ({ division }) => division, secondary: true },
     {

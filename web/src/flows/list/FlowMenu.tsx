@@ -41,7 +41,7 @@ export function FlowMenu({ flow, readDocument, onDeleted, children }: FlowMenuPr
         label={label}
         trigger={(attributes) => <IconButton size="small" icon={moreIcon} label={label} {...attributes} />}
       >
-        {canReport && (
+        {canReport && flow.kind === "conversation" && (
           <MenuItem icon={reportIcon} disabled={!publishedVersion} onSelect={() => navigate(`${reportsPath}/${id}`)}>
             {t("report")}
           </MenuItem>

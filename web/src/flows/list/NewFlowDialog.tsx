@@ -21,13 +21,14 @@ export function NewFlowDialog({ onClose }: { onClose: () => void }) {
   const [starter, setStarter] = useState<(typeof starters)[number]>(starters[0]);
   const { queues } = useChoices(undefined, ["queues"]);
   const [queue = (queues?.length === 1 && queues[0]?.id) || "", setQueue] = useState<string>();
+  const kind = starter.id === "workItem" ? starter.id : undefined;
   return (
     <NameDialog
       title={t("newFlow")}
       size="large"
       initial={{ division: queues?.find(({ id }) => id === queue)?.division }}
       submitLabel={t("create")}
-      onSubmit={(naming) => createFlow(naming, { steps: withQueue(starter.steps, queue) })}
+      onSubmit={(naming) => createFlow(naming, { kind, steps: withQueue(starter.steps, queue) })}
       onClose={onClose}
     >
       {() => (
@@ -47,7 +48,7 @@ export function NewFlowDialog({ onClose }: { onClose: () => void }) {
               ))}
             </div>
           </FieldGroup>
-          {queues && (
+          {queues && !kind && (
             <Field label={t("queue")} optional hint={t("queueHint")}>
               <ReferenceInput list="queues" choices={queues} value={queue} onChange={setQueue} />
             </Field>

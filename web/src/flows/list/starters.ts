@@ -1,6 +1,7 @@
 import blankIcon from "icons/chat-left-text.svg";
 import hoursIcon from "icons/clock.svg";
 import menuIcon from "icons/list-ul.svg";
+import itemIcon from "icons/pencil-square.svg";
 import lookupIcon from "icons/plug.svg";
 import type { Step } from "../model/document";
 
@@ -73,11 +74,23 @@ const lookup: Step[] = [
   transfer,
 ];
 
+const workItem: Step[] = [
+  {
+    id: "is-valuable",
+    type: "branch",
+    cases: [{ when: "item.businessValue != null && item.businessValue > 500", next: "raise" }],
+    next: "done",
+  },
+  { id: "raise", type: "updateItem", priority: "{{item.priority + 10}}" },
+  { id: "done", type: "end" },
+];
+
 export const starters = [
   { id: "greeting", icon: blankIcon, steps: [welcome, transfer] },
   { id: "menu", icon: menuIcon, steps: menu },
   { id: "hours", icon: hoursIcon, steps: hours },
   { id: "lookup", icon: lookupIcon, steps: lookup },
+  { id: "workItem", icon: itemIcon, steps: workItem },
 ] as const;
 
 /** Fills the queue into the steps that need one. */

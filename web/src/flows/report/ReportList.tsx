@@ -16,7 +16,7 @@ export function ReportList() {
         api.get("/flow-statistics", { query: range, signal }),
       ]);
       return flows
-        .filter((flow) => flow.publishedVersion)
+        .filter((flow) => flow.publishedVersion && flow.kind === "conversation")
         .map(({ id, name }) => ({ id, name, totals: items.find(({ flow }) => flow === id)?.totals }));
     },
     [range],

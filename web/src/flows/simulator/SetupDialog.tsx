@@ -4,12 +4,13 @@ import { Field, FormDialog, Input } from "../../ui";
 import type { Editor } from "../editor/useEditor";
 import { FormContext, type ValueProps } from "../form/context";
 import { SchemaField } from "../form/SchemaField";
-import { itemsOf, setAt, textOf } from "../model/json";
+import { fieldsOf, itemsOf, setAt, textOf } from "../model/json";
 import { t } from "../texts";
 import { ResultFields } from "./ResultFields";
 import type { Setup } from "./run";
 import type { Simulation } from "./useSimulation";
 
+const itemTexts = ["worktype", "externalTag", "status", "queue", "workbin", "segment", "category"];
 const attributes = { type: "object", title: t("attributes"), additionalProperties: { type: "string" } };
 
 function localTime(time: string | null | undefined): string {
@@ -27,23 +28,26 @@ export function SetupDialog({ editor, simulation, onClose }: SetupDialogProps) {
   const [setup, setSetup] = useState(simulation.setup);
   const change = (path: readonly string[], value: unknown) => setSetup((last) => setAt(last, path, value));
   const { context } = setup;
+  const Subject = editor.forItems ? Item : Customer;
   return (
     <FormDialog
       title={t("scenario")}
-      description={t("scenarioHint")}
+      description={t(editor.forItems ? "items.scenarioHint" : "scenarioHint")}
       submitLabel={t("restart")}
       onSubmit={() => simulation.start(setup)}
       onClose={onClose}
     >
       {() => (
         <>
-          <CustomerAndTime context={context} change={change} />
-          <SchemaField
-            schema={attributes}
-            path={["context", "conversation", "attributes"]}
-            value={context?.conversation?.attributes}
-            onChange={change}
-          />
+          <Subject context={context} change={change} />
+          <Field label={t("time")} hint={t("timeHint")}>
+            <Input
+              type="datetime-local"
+              defaultValue={localTime(context?.now)}
+              onChange={({ target }) => change(["context", "now"], new Date(target.value).toJSON() ?? undefined)}
+            />
+          </Field>
+
           <FormContext.Provider
             value={{ contract: itemsOf(editor.flow.inputs).map((name) => ({ name: textOf(name) })) }}
           >
@@ -71,7 +75,35 @@ export function SetupDialog({ editor, simulation, onClose }: SetupDialogProps) {
   );
 }
 
-function CustomerAndTime({ context, change }: { context: Setup["context"]; change: ValueProps["onChange"] }) {
+interface SubjectProps {
+  context: Setup["context"];
+  change: ValueProps["onChange"];
+}
+
+function Item({ context, change }: SubjectProps) {
+  const field = (variable: "item" | "event", name: string, type: string, title = labelOf(name)) => (
+    <SchemaField
+      key={name}
+      schema={{ type, title }}
+      path={["context", variable, name]}
+      value={fieldsOf(context?.[variable])[name]}
+      isRequired
+      onChange={change}
+    />
+  );
+  return (
+    <>
+      <div className="flows-pair">
+        {field("event", "type", "string", t("items.event"))}
+        {itemTexts.map((name) => field("item", name, "string"))}
+        {["priority", "businessValue"].map((name) => field("item", name, "number"))}
+      </div>
+      {field("item", "attributes", "object", t("items.attributes"))}
+    </>
+  );
+}
+
+function Customer({ context, change }: SubjectProps) {
   return (
     <>
       <div className="flows-pair">
@@ -86,13 +118,12 @@ function CustomerAndTime({ context, change }: { context: Setup["context"]; chang
           />
         ))}
       </div>
-      <Field label={t("time")} hint={t("timeHint")}>
-        <Input
-          type="datetime-local"
-          defaultValue={localTime(context?.now)}
-          onChange={({ target }) => change(["context", "now"], new Date(target.value).toJSON() ?? undefined)}
-        />
-      </Field>
+      <SchemaField
+        schema={attributes}
+        path={["context", "conversation", "attributes"]}
+        value={context?.conversation?.attributes}
+        onChange={change}
+      />
     </>
   );
 }

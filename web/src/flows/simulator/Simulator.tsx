@@ -67,7 +67,7 @@ export function Simulator(props: SimulatorProps) {
           {simulation.error !== undefined && <Failure {...props} />}
         </div>
       </div>
-      <Composer simulation={simulation} />
+      {!editor.forItems && <Composer simulation={simulation} />}
       <details className="flows-variables flows-details" open={innerWidth > innerHeight}>
         <summary>{t("variables")}</summary>
         <Values value={last?.variables} />

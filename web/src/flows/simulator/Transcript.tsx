@@ -31,7 +31,7 @@ export function Transcript({ editor, turns }: { editor: Editor; turns: readonly 
 }
 
 function Entry({
-  editor: { choices, exits },
+  editor: { choices, exits, forItems },
   event: { kind, step, exit, text, value },
 }: {
   editor: Editor;
@@ -50,7 +50,7 @@ function Entry({
           ? t("succeeded")
           : (exits.find((each) => each.step === step && each.path === exit)?.label ?? exit);
       return (
-        <details className="flows-event flows-details">
+        <details className="flows-event flows-details" open={forItems}>
           <summary>{[step, label, text].filter(Boolean).join(" · ")}</summary>
           <Values value={value} />
         </details>
@@ -69,7 +69,7 @@ function Entry({
       return <Banner tone="success">{parts.filter(Boolean).join(" · ")}</Banner>;
     }
     case "end":
-      return <Banner tone="neutral">{t("conversationEnded")}</Banner>;
+      return <Banner tone="neutral">{t(forItems ? "items.ended" : "conversationEnded")}</Banner>;
     case "warning":
       return (
         <Banner tone="warning">
@@ -77,7 +77,11 @@ function Entry({
         </Banner>
       );
     case "fail":
-      return <Banner tone="danger">{t("flowFailed", { step, reason: asSentence(text ?? "") })}</Banner>;
+      return (
+        <Banner tone="danger">
+          {t(forItems ? "items.failed" : "flowFailed", { step, reason: asSentence(text ?? "") })}
+        </Banner>
+      );
     default:
       return null;
   }

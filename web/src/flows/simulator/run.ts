@@ -31,6 +31,10 @@ export function toTest(
   );
   const { queue, priority, skills } = fieldsOf(ofKind("transfer").at(-1)?.value);
   const outcomes = ofKind("outcome").map(({ text, value }) => [text, value]);
+  const updates = ofKind("request").filter(({ text }) => text === "updateItem");
+  const changed = Object.entries(fieldsOf(fieldsOf(turns.at(-1)?.variables).item)).filter(([field]) =>
+    updates.some(({ value }) => field in fieldsOf(value)),
+  );
   const test = {
     name,
     context,
@@ -48,6 +52,7 @@ export function toTest(
       queue,
       priority,
       skills,
+      item: changed.length > 0 ? Object.fromEntries(changed) : undefined,
       outcomes: outcomes.length > 0 ? Object.fromEntries(outcomes) : undefined,
     },
   };

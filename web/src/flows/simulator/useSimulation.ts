@@ -2,17 +2,20 @@ import { useState } from "react";
 import { api, useAction } from "../../api";
 import type { FlowDocument } from "../model/document";
 import { type Fields, itemsOf, textOf } from "../model/json";
+import { isForItems } from "../model/kinds";
 import type { Reply, Run, Setup } from "./run";
 
 /** The waits that pass by themselves in a row. More than this means a loop, which the user then steps through. */
 const maxSkippedWaits = 10;
+
+const newItem: Setup = { context: { item: { status: "Open", priority: 0 }, event: { type: "created" } } };
 
 export type Simulation = ReturnType<typeof useSimulation>;
 
 /** Runs the draft on the server, one reply at a time. */
 export function useSimulation(id: string, flow: FlowDocument) {
   const [run, setRun] = useState<Run>();
-  const setup = run?.setup ?? {};
+  const setup = run?.setup ?? (isForItems(flow) ? newItem : {});
 
   const advance = async (from: Run, reply?: Reply, waits = 0): Promise<Run> => {
     const last = from.turns.at(-1);

@@ -12,7 +12,7 @@ export const columnOptions = (columns: readonly ReportColumn[]) =>
 /** The grouping, interval and columns of the table. */
 export function Arrangement({ view, query, onChange }: QueryProps) {
   const { views } = useReports();
-  const shown = (query.drillDown && views.find(({ id }) => id === "interactions")) || view;
+  const shown = (query.drillDown && views.find(({ id }) => id === view.list)) || view;
   const change = (next: ReportQuery) => {
     const sortable = [
       next.interval && "interval",

@@ -2,6 +2,7 @@ import type { ReportPage, ReportQuery } from "../../api/generated";
 import { formatDateTime } from "../../text";
 import { Badge, Banner } from "../../ui";
 import type { Dimension, View } from "../context";
+import { isOfTasks } from "../context";
 import { intervalLabel } from "../model/intervals";
 import { zoneOf } from "../model/query";
 import { t } from "../texts";
@@ -27,7 +28,7 @@ export function DrillDownNotice({ view, query }: { view: View; query: ReportQuer
   return (
     <Banner tone="accent">
       <div className="reports-controls">
-        {t("drillDown", { metric })}
+        {t(isOfTasks(view) ? "taskDrillDown" : "drillDown", { metric })}
         {start > 0 && query.interval && <Badge>{intervalLabel(start, query.interval, zoneOf(query))}</Badge>}
         {view.dimensions
           .filter(({ id }) => id in key)

@@ -6,7 +6,7 @@ import { errorMessage, hasStatus, useLoad } from "../../api";
 import type { ReportQuery, SavedViewEntry } from "../../api/generated";
 import { navigate, usePath } from "../../router";
 import { EmptyState, ErrorState, IconButton, LinkButton, Page, Skeleton } from "../../ui";
-import { runQuery, useReadsAll, type View } from "../context";
+import { isOfTasks, runQuery, useReadsAll, type View } from "../context";
 import { ExportMenu } from "../exports";
 import { encodeQuery, reportPath } from "../model/address";
 import { withFilter } from "../model/query";
@@ -49,6 +49,7 @@ export function ReportScreen({ view, query, saved }: ReportScreenProps) {
       <ViewActions query={query} title={title} saved={saved} />
     </>
   );
+  const listCount = isOfTasks(view) ? "taskCount" : "interactionCount";
   const hasData = data?.page.hasData;
   return (
     <Page title={title} parent={parent} actions={actions}>
@@ -61,7 +62,7 @@ export function ReportScreen({ view, query, saved }: ReportScreenProps) {
           <div className="reports-controls">
             <h2 aria-live="polite">
               {hasData
-                ? t(view.isList || data.query.drillDown ? "interactionCount" : "rowCount", {
+                ? t(view.isList || data.query.drillDown ? listCount : "rowCount", {
                     count: data.page.rowCount ?? 0,
                   })
                 : view.title}

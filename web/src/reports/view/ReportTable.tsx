@@ -3,7 +3,7 @@ import { useLoad } from "../../api";
 import type { ReportColumn, ReportPage } from "../../api/generated";
 import { Link } from "../../router";
 import { Button, type Column, ErrorState, Table } from "../../ui";
-import { type Dimension, runQuery, useReports } from "../context";
+import { type Dimension, isOfTasks, runQuery, useReports } from "../context";
 import { drillDownPath, interactionPath, reportPath } from "../model/address";
 import { cellText, definitionOf, formatMetric, isMetric, type Row } from "../model/columns";
 import { intervalLabel } from "../model/intervals";
@@ -35,7 +35,7 @@ export function ReportTable(props: ReportTableProps) {
     <>
       <Table
         scrolls
-        label={isList ? t("interactions") : view.title}
+        label={isList ? t(isOfTasks(view) ? "tasks" : "interactions") : view.title}
         columns={first.columns.map((column) => tableColumn(column, isList, dimensions, props))}
         rows={rows.map((row, index) => ({ ...row, id: String(index) }))}
         link={isList ? ({ key }) => interactionPath(key.conversation ?? "", zoneOf(first)) : undefined}

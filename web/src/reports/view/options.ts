@@ -37,7 +37,10 @@ async function readOptions(
     const fitting = listed.filter(({ kind }) => (kind === "language") === (id === "language"));
     return fitting.map((item) => ({ id: item.id, label: item.name ?? item.id }));
   }
-  const grouped = views.filter(({ isList, dimensions }) => !isList && dimensions.some((each) => each.id === id));
+  const own = views.find((each) => each.id === query.view)?.list;
+  const grouped = views.filter(
+    ({ isList, list, dimensions }) => !isList && list === own && dimensions.some((each) => each.id === id),
+  );
   const view = grouped.find((each) => each.id === query.view) ?? grouped[0];
   if (!view) return [];
   const { rows } = await runQuery({ ...query, view: view.id, groupBy: [id], limit: mostRows }, signal);

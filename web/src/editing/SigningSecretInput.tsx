@@ -1,5 +1,5 @@
-import { Button, Input } from "../../ui";
-import { t } from "../texts";
+import { Button, Input } from "../ui";
+import { t } from "./texts";
 
 const secretBytes = 32;
 

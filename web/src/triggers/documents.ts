@@ -1,0 +1,88 @@
+import { api, hasStatus, type ListPage, largestPage, readPages, request } from "../api";
+import type { DataAction, FlowSummary, Trigger, TriggerInput, Worktype } from "../api/generated";
+import type { DocumentKind } from "../editing";
+import { t } from "./texts";
+
+export const triggers: DocumentKind = {
+  id: "triggers",
+  path: "/automation/triggers",
+  title: t("triggers"),
+  newTitle: t("newTrigger"),
+  deleteDescription: t("deleteHint"),
+  canManage: ({ permissions }) => permissions.includes("triggers.manage"),
+};
+
+export type Draft = Partial<Omit<TriggerInput, "id">> & { id?: string };
+
+export const events = [
+  "created",
+  "changed",
+  "statusChanged",
+  "dueSoon",
+  "due",
+  "escalated",
+  "breached",
+  "expired",
+  "completed",
+  "cancelled",
+] as const;
+export const actions = ["url", "dataAction", "flow"] as const;
+
+/** An action that has just been chosen is an empty text. */
+export const actionOf = (draft: Draft) => actions.find((action) => typeof draft[action] === "string") ?? "url";
+
+/** The documents that a trigger can name. */
+export interface References {
+  worktypes: Worktype[];
+  dataActions: DataAction[];
+  flows: FlowSummary[];
+}
+
+/** Returns nothing of a list that the user may not read. */
+async function readList<Item>(path: string, signal: AbortSignal): Promise<Item[]> {
+  const page = async (cursor?: string) =>
+    (await request<ListPage<Item>>("GET", path, { query: { cursor, limit: largestPage }, signal })).data;
+  try {
+    return (await readPages(page)).items;
+  } catch (error) {
+    if (hasStatus(error, 403)) return [];
+    throw error;
+  }
+}
+
+export async function readReferences(signal: AbortSignal): Promise<References> {
+  const [worktypes, dataActions, flows] = await Promise.all([
+    readList<Worktype>("/worktypes", signal),
+    readList<DataAction>("/data-actions", signal),
+    readList<FlowSummary>("/flows", signal),
+  ]);
+  return { worktypes, dataActions, flows: flows.filter((flow) => flow.kind === "workItem" && flow.publishedVersion) };
+}
+
+export type Listed = Trigger & { worktypeNames: string; path: string };
+
+/** Returns the triggers, followed by the completion calls of worktypes. */
+export async function readTriggers(signal: AbortSignal): Promise<Listed[]> {
+  const [stored, worktypes] = await Promise.all([
+    api.get("/triggers", { query: { limit: largestPage }, signal }),
+    readList<Worktype>("/worktypes", signal),
+  ]);
+  const nameOf = (id: string) => worktypes.find((each) => each.id === id)?.name ?? id;
+  const own = stored.items.map((trigger) => ({
+    ...trigger,
+    worktypeNames: trigger.worktypes?.map(nameOf).join(", ") || t("allWorktypes"),
+    path: `${triggers.path}/${trigger.id}`,
+  }));
+  const completions = worktypes
+    .filter(({ completion }) => completion?.webhook)
+    .map(
+      ({ id, name }): Listed => ({
+        id: `worktype:${id}`,
+        name: t("completionOf", { name }),
+        events: ["completed"],
+        worktypeNames: name,
+        path: `/automation/worktypes/${id}`,
+      }),
+    );
+  return [...own, ...completions];
+}
