@@ -143,3 +143,32 @@ capturePoints:
         outputs: {name: customerName, level: segment}
         timeoutSeconds: 10
         onFailure: hold
+
+flows:
+  - id: shop-late-task
+    name: Late task
+    description: Hands a valuable task that is past its due date to the supervisors, and moves any other forward.
+    kind: workItem
+    division: shop
+    steps:
+      - id: is-valuable
+        type: branch
+        cases: [{when: "item.businessValue != null && item.businessValue >= 200", next: escalate}]
+        next: move-forward
+      - {id: escalate, type: updateItem, workbin: escalations, next: done, failure: move-forward}
+      - {id: move-forward, type: updateItem, priority: "{{item.priority + 20}}"}
+      - {id: done, type: end}
+    tests:
+      - {name: Valuable, context: {item: {businessValue: 450}}, expect: {item: {workbin: escalations}}}
+      - {name: Ordinary, context: {item: {priority: 5}}, expect: {item: {priority: 25}}}
+
+triggers:
+  - {id: late-tasks, name: Late tasks, division: shop, events: [due], condition: "!item.paused", flow: shop-late-task}
+  - id: refund-cases
+    name: Record refunds in the CRM
+    division: shop
+    events: [completed]
+    worktypes: [refund]
+    condition: has(item.attributes.account)
+    dataAction: crm-create-case
+    inputs: {contactId: "c-{{item.attributes.account}}", subject: "Order {{item.attributes.order}}: {{item.status}}"}

@@ -16,6 +16,7 @@ import screenshots_reports
 import screenshots_scripts
 import screenshots_tables
 import screenshots_tasks
+import screenshots_triggers
 import screenshots_what_if
 import screenshots_widget_flow
 import screenshots_worktypes
@@ -121,6 +122,7 @@ def main() -> None:
         screenshots_customers.capture(browser, site, save, SCREEN)
         screenshots_tables.capture(browser, site, save, SCREEN)
         screenshots_tasks.capture(browser, site, save, SCREEN)
+        screenshots_triggers.capture(browser, site, save, SCREEN)
         screenshots_reports.play(browser, site, SCREEN, save)
         screenshots_what_if.play(browser, site, SCREEN, save)
         assert not people.errors, people.errors

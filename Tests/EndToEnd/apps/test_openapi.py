@@ -15,9 +15,11 @@ from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, publish_flow, step
 from support.receiver import Receiver
 from support.scripts import field, page
+from support.triggers import call_trigger, item_flow, runs
 from support.users import PASSWORD
 from support.visitor import message
 from support.waiting import until
+from support.work import Work
 
 ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance", "rulesAuthor"]
 
@@ -54,6 +56,8 @@ ROLES_BY_PERMISSION = {
     "tasks.capture": {"admin", "supervisor", "integration"},
     "taskViews.use": {"admin", "supervisor", "agent"},
     "thresholds.manage": {"admin", "supervisor"},
+    "triggers.manage": {"admin"},
+    "triggers.read": {"admin", "supervisor"},
     "users.manage": {"admin"},
     "webhooks.manage": {"admin"},
     "whatIf.run": {"admin", "supervisor", "reporting"},
@@ -99,6 +103,10 @@ class Examples:
         unstaffed = centre.queue("Unstaffed")
         flow = publish_flow(centre, step("agent", "transfer", queue=unstaffed))
         self.flow_run = Caller(centre, flow, unstaffed, mediaType="chat").run_id
+        trigger = call_trigger(centre, receiver, "created", condition="false")
+        work = Work(centre)
+        work.item(work.worktype("Triggered"))
+        [self.trigger_run] = until(lambda: runs(centre, trigger=trigger), "a trigger's run")
         self.embedded = f"crm-{uuid.uuid4().hex}"
         centre.admin.put(f"/embedded-desktops/{self.embedded}", {"name": "CRM", "allowedParents": [centre.origin]})
         self.chat = centre.chat()
@@ -141,6 +149,7 @@ class Examples:
             "roles": {"name": "Example"},
             "screen-pops": {"name": "Example", "division": division},
             "standard-responses": {"name": "Example", "text": "Hello", "division": division},
+            "triggers": {"name": "Example", "division": division, "events": ["due"], "flow": item_flow(centre)},
             "users": {"name": "Example", "username": centre.id("example"), "roles": ["agent"]},
             "web-deployments": {"name": "Example", "allowedOrigins": ["self"], "topics": topics, "division": division},
             "webhooks": receiver.document(),
@@ -166,6 +175,8 @@ class Examples:
             id = self.centre.id("Portal")
         elif kind == "flow-runs":
             id = self.flow_run
+        elif kind == "trigger-runs":
+            id = self.trigger_run["id"]
         elif kind == "flows":
             id = self.centre.create(kind, **self.documents[kind])
             self.flow_version = self.centre.admin.post(f"/flows/{id}/publish", {})["publishedVersion"]
@@ -238,6 +249,9 @@ class Examples:
             "/saved-views/{id}": {"name": "Example", "query": {"view": "agents"}},
             "/session/embed-token": {"desktop": self.embedded},
             "/session/password": {"currentPassword": PASSWORD, "newPassword": PASSWORD},
+            "/trigger-previews": {"item": self.trigger_run["item"], "event": "created"},
+            "/trigger-runs/discard": {"run": self.trigger_run["id"]},
+            "/trigger-runs/redeliver": {"run": self.trigger_run["id"]},
             "/webhooks/{id}/redeliver": {},
             "/what-ifs": {"date": "2020-01-01", "division": self.centre.division},
             "/widget/delivery-mark": {"message": f"{self.chat.id}:1"},

@@ -133,7 +133,8 @@ def test_a_wide_pdf_continues_sideways_and_an_empty_one_says_so(api):
 @pytest.mark.slow
 def test_every_view_and_a_drill_down_export_in_every_format(api):
     figure = {"metric": "offered", "key": all_rows(api, **QUERY)[0]["key"]}
-    queries = [{"view": view["id"], **PERIOD} for view in api.get("/reports/views")["items"]]
+    views = [view for view in api.get("/reports/views")["items"] if view["list"] == "interactions"]
+    queries = [{"view": view["id"], **PERIOD} for view in views]
     for query in [*queries, QUERY | {"columns": None, "drillDown": figure}]:
         text, book, pdf = (download(api, start(api, format, **query)) for format in ("csv", "xlsx", "pdf"))
         page = report(api, **query)

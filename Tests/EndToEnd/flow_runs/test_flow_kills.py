@@ -113,7 +113,7 @@ def every_step(centre, crm, queue):
         step("agent", "transfer", queue="{{route.queue}}", priority="{{route.priority}}"),
         step("wrong", "end"),
     ]
-    kinds = {kind["type"] for kind in centre.admin.get("/flow-steps")["items"]}
+    kinds = {kind["type"] for kind in centre.admin.get("/flow-steps")["items"] if "conversation" in kind["kinds"]}
     assert {each["type"] for each in steps + survey} == kinds
     path = [each["id"] for each in steps[:10] + survey + steps[10:-1]]
     return publish_flow(centre, *steps), path

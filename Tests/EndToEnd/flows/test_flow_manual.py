@@ -4,6 +4,7 @@ import os
 import re
 import textwrap
 
+import pytest
 import yaml
 
 from support.processes import ROOT
@@ -15,6 +16,7 @@ INTRODUCTION = """# Flow steps
 Each step of a [flow](flow-documents.md) has an `id`, a `type` and an optional `note`.
 This page is generated from `GET /flow-steps`.
 """
+KINDS = {"conversation": "conversations", "workItem": "work items"}
 ROLES = {"exit": "step", "value": "value or template"}
 
 
@@ -45,7 +47,8 @@ def rows(schema, prefix=""):
 
 
 def section(step):
-    text = textwrap.fill(f"{step['summary']} {step['description']}", 140)
+    kinds = " and ".join(KINDS[kind] for kind in step["kinds"])
+    text = textwrap.fill(f"{step['summary']} {step['description']} For {kinds}.", 140)
     example = yaml.safe_dump([step["example"]], sort_keys=False, default_flow_style=False)
     table = "| Field | Type | Meaning |\n|---|---|---|\n" + "".join(rows(step["schema"]))
     return f"\n## {step['title']}\n\n{text}\n\n```yaml\n{example}```\n\n{table}"
@@ -59,7 +62,8 @@ def test_the_step_reference_matches_the_catalogue(centre):
     assert (MANUAL / "flow-steps.md").read_text() == expected, "Run this test with UPDATE_DOCS=1."
 
 
-def test_the_manuals_example_can_be_applied(stack, tmp_path):
-    example = re.search("```yaml\n(.*?)```", (MANUAL / "flow-documents.md").read_text(), re.DOTALL)[1]
+@pytest.mark.parametrize(("page", "flow"), [("flow-documents.md", "order-help"), ("triggers.md", "triage")])
+def test_the_manuals_example_can_be_applied(stack, tmp_path, page, flow):
+    example = re.search("```yaml\n(.*?)```", (MANUAL / page).read_text(), re.DOTALL)[1]
 
-    assert "order-help" in Tandemctl(tmp_path, stack.url, stack.token("admin")).apply(example, "--dry-run")
+    assert flow in Tandemctl(tmp_path, stack.url, stack.token("admin")).apply(example, "--dry-run")

@@ -298,6 +298,8 @@ def test_the_other_starters_can_be_published(centre, people):
 def test_every_type_of_step_has_an_accessible_form(centre, people):
     editor = open_editor(centre, people, publish_flow(centre, *GREETING))
     for kind in centre.admin.get("/flow-steps")["items"]:
+        if "conversation" not in kind["kinds"]:
+            continue
         editor.insert(kind["title"], after="hello")
         form = editor.page.get_by_role("group", name=f"Step {kind['type']}")
         for add in form.get_by_role("button", name="Add to").all():

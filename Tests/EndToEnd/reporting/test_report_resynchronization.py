@@ -49,3 +49,21 @@ def test_nothing_is_lost_or_doubled(stack, shared_stack, centre, days_down):
     assert totals("outcomes", "started", "ended", "reopened") == {"started": 5, "ended": 5, "reopened": 1}
     assert 0 < totals("agents", "onQueueSeconds")["onQueueSeconds"] < 3600
     assert len(report(api, "queues", period="last30Days")["gaps"]) == (1 if days_down else 0)
+
+
+@pytest.mark.parametrize("days_down", [0, 9])
+def test_the_backlog_of_tasks_catches_up(stack, shared_stack, centre, work, days_down):
+    api, claim = stack.api("reporting", divisions=[centre.division]), work.worktype()
+    first, _ = work.item(claim), work.item(claim)
+    wait_for_totals(api, "backlog", backlog=2)
+
+    set_position(stack, "damaged", "failing")
+    work.source.post(f"/workitems/{first}/complete", {})
+    work.item(claim, businessValue=7)
+    stack.advance(hours=24 * days_down)
+    if days_down:
+        until(lambda: centre.division not in str(stack.admin.get("/feed")), "the events to expire")
+    set_position(stack, shared_stack.admin.get("/feed", after="now")["next"], "consuming")
+
+    totals = {"backlog": 2, "backlogValue": 7, "created": 3, "completed": 1}
+    assert report(api, "backlog", period="last30Days", columns=list(totals))["totals"] == totals

@@ -75,6 +75,8 @@ capturePoints:
     worktype: review
     columns: [{column: "No", field: externalTag}]
     lookups: [{action: get-order, inputs: {order: "{{attributes.code}}"}, outputs: {found: urgent}}]
+triggers:
+  - {id: check, name: Check, events: [due], dataAction: get-order, inputs: {order: "{{item.externalTag}}"}}
 agentScripts:
   - id: orders
     name: Orders
