@@ -2,7 +2,7 @@ export { api, type ResponseOf } from "./client";
 export { serverNow, useServerNow } from "./clock";
 export { ApiError, errorMessage, hasStatus } from "./error";
 export { type CloudEvent, connectionState, events, type ServerEvent } from "./events";
-export { type ListPage, largestPage, readPages } from "./pages";
+export { type ListPage, largestPage, readAllowed, readPages } from "./pages";
 export { basePath, type RequestOptions, randomId, request, type Versioned } from "./request";
 export { beginSession, ownDivisions, refreshSession, signOut, useSession } from "./session";
 export { bearerToken, sessionState } from "./sessionState";

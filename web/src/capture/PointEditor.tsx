@@ -1,4 +1,4 @@
-import { api, basePath, hasStatus, type ListPage, largestPage, readPages, useLoad, type Versioned } from "../api";
+import { api, basePath, largestPage, readAllowed, useLoad, type Versioned } from "../api";
 import type { CapturePoint } from "../api/generated";
 import { EditorForm, EditorPage, newId, Rows, SelectField, TextField, useEditor } from "../editing";
 import { Link } from "../router";
@@ -10,15 +10,6 @@ import { dateOrders, decimalMarks, logPath, pointKind } from "./points";
 import { t } from "./texts";
 
 /** A reader who may not list a kind sees ids in place of its names. */
-async function readAllowed<Item>(readPage: (cursor?: string) => Promise<ListPage<Item>>): Promise<Item[]> {
-  try {
-    return (await readPages(readPage)).items;
-  } catch (error) {
-    if (hasStatus(error, 403)) return [];
-    throw error;
-  }
-}
-
 async function read(id: string, signal: AbortSignal) {
   const page = (cursor?: string) => ({ query: { cursor, limit: largestPage }, signal });
   const blank: Versioned<Partial<CapturePoint>> = { data: { timeZone: localTimeZone }, etag: undefined };

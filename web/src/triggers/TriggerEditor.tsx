@@ -41,7 +41,7 @@ function LoadedEditor({ initial, references }: { initial: Versioned<Draft>; refe
     </>
   );
   const definition = (
-    <div className="triggers-editor">
+    <div className="editing-split">
       <EditorForm editor={editor} general={general}>
         <Section title={t("when")}>
           <CheckList editor={editor} field="events" choices={eventChoices} />
@@ -50,7 +50,9 @@ function LoadedEditor({ initial, references }: { initial: Versioned<Draft>; refe
         </Section>
         <ActionFields editor={editor} references={references} />
       </EditorForm>
-      <Preview editor={editor} />
+      <div className="editing-aside">
+        <Preview editor={editor} />
+      </div>
     </div>
   );
   if (editor.isNew) return <EditorPage editor={editor}>{definition}</EditorPage>;

@@ -1,4 +1,4 @@
-import { api, hasStatus, type ListPage, largestPage, readPages, request } from "../api";
+import { api, largestPage, readAllowed } from "../api";
 import type { DataAction, FlowSummary, Trigger, TriggerInput, Worktype } from "../api/generated";
 import type { DocumentKind } from "../editing";
 import { t } from "./texts";
@@ -38,23 +38,13 @@ export interface References {
   flows: FlowSummary[];
 }
 
-/** Returns nothing of a list that the user may not read. */
-async function readList<Item>(path: string, signal: AbortSignal): Promise<Item[]> {
-  const page = async (cursor?: string) =>
-    (await request<ListPage<Item>>("GET", path, { query: { cursor, limit: largestPage }, signal })).data;
-  try {
-    return (await readPages(page)).items;
-  } catch (error) {
-    if (hasStatus(error, 403)) return [];
-    throw error;
-  }
-}
+const page = (cursor: string | undefined, signal: AbortSignal) => ({ query: { cursor, limit: largestPage }, signal });
 
 export async function readReferences(signal: AbortSignal): Promise<References> {
   const [worktypes, dataActions, flows] = await Promise.all([
-    readList<Worktype>("/worktypes", signal),
-    readList<DataAction>("/data-actions", signal),
-    readList<FlowSummary>("/flows", signal),
+    readAllowed((cursor) => api.get("/worktypes", page(cursor, signal))),
+    readAllowed((cursor) => api.get("/data-actions", page(cursor, signal))),
+    readAllowed((cursor) => api.get("/flows", page(cursor, signal))),
   ]);
   return { worktypes, dataActions, flows: flows.filter((flow) => flow.kind === "workItem" && flow.publishedVersion) };
 }
@@ -65,7 +55,7 @@ export type Listed = Trigger & { worktypeNames: string; path: string };
 export async function readTriggers(signal: AbortSignal): Promise<Listed[]> {
   const [stored, worktypes] = await Promise.all([
     api.get("/triggers", { query: { limit: largestPage }, signal }),
-    readList<Worktype>("/worktypes", signal),
+    readAllowed((cursor) => api.get("/worktypes", page(cursor, signal))),
   ]);
   const nameOf = (id: string) => worktypes.find((each) => each.id === id)?.name ?? id;
   const own = stored.items.map((trigger) => ({
