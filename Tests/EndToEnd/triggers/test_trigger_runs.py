@@ -92,9 +92,9 @@ def test_a_flow_reads_and_updates_its_item(centre, work, crm):
     find = step(
         "find", "dataAction", action=crm.find_action(), inputs={"account": "{{tag}}"}, saveAs="crm", failure="done"
     )
-    wrong = step("wrong", "updateItem", attributes={"amount": "many"}, failure="move", next="done")
+    wrong = step("wrong", "updateItem", setAttributes={"amount": "many"}, failure="move", next="done")
     attributes = {"note": "{{crm.level}}", "amount": "{{item.attributes.amount * 2 + item.priority}}"}
-    move = step("move", "updateItem", status="In progress", workbin=work.workbin(), attributes=attributes)
+    move = step("move", "updateItem", status="In progress", workbin=work.workbin(), setAttributes=attributes)
     flow = item_flow(centre, find, RAISE, wrong, move, inputs=["tag"])
     trigger = create_trigger(centre, "created", "changed", flow=flow, inputs={"tag": "{{item.externalTag}}"})
 

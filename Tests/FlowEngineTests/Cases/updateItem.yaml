@@ -5,7 +5,7 @@ steps:
     type: updateItem
     priority: "{{item.priority + 10}}"
     status: "{{event.type == 'due' ? 'Late' : ''}}"
-    attributes: {checked: true, draft: "{{null}}"}
+    setAttributes: {checked: true, draft: "{{null}}"}
     failure: refused
   - {id: urgent, type: branch, cases: [{when: item.priority > 50, next: move}], next: done}
   - {id: move, type: updateItem, queue: experts}

@@ -8,13 +8,14 @@ enum UpdateItemStep: StepKind {
             The worktype's rules apply, and either all changes are made or none. A field that is absent or blank \
             stays as it is. Later steps see the result in item.
             """,
-        example: #"{"priority": "{{item.priority + 10}}", "attributes": {"reviewed": true}}"#,
+        example: #"{"priority": "{{item.priority + 10}}", "setAttributes": {"reviewed": true}}"#,
         fields: [
             .template("status", "Status", "One of the worktype's statuses. A closed one completes the item."),
             TransferStep.priorityField,
             .template("queue", "Queue", "Moves the item to this queue.", references: .queues),
             .template("workbin", "Workbin", "Moves the item to this workbin.", references: .workbins),
-            .values("attributes", "Attributes", "The new values by name. Null removes one."), .next,
+            // YAML gives a field the same type in all steps, and the set step's `attributes` are texts.
+            .values("setAttributes", "Attributes", "The new values by name. Null removes one."), .next,
             .exit("failure", "Failure", "The step if the change is refused. Default: the run becomes a dead letter."),
         ], awaits: .result, kinds: [.workItem])
 
@@ -23,7 +24,7 @@ enum UpdateItemStep: StepKind {
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         var changes = JSONValue.fields(["priority": try TransferStep.priority(of: step, turn).map(JSONValue.whole)])
         for name in texts { changes = changes.setting(name, to: try turn.text(name, of: step).map(JSONValue.text)) }
-        let attributes = try turn.object("attributes", of: step)
+        let attributes = try turn.object("setAttributes", of: step)
         if attributes != [:] { changes = changes.setting("attributes", to: attributes) }
         return changes == [:] ? .next : turn.request(.updateItem(changes))
     }
@@ -43,7 +44,7 @@ enum UpdateItemStep: StepKind {
 
     static func check(_ step: Step, _ checker: inout FlowChecker) {
         TransferStep.checkPriority(of: step, &checker)
-        if (texts + ["priority", "attributes"]).allSatisfy({ step.fields[$0] == nil }) {
+        if (texts + ["priority", "setAttributes"]).allSatisfy({ step.fields[$0] == nil }) {
             checker.report(.schema, step, "", "changes nothing; set a status, priority, queue, workbin or attribute")
         }
     }

@@ -12,7 +12,7 @@ export function summaryOf(step: Step, type: StepType | undefined, choices: Choic
   const parts = [
     ...named,
     ...itemsOf(step.cases).map((item) => fieldsOf(item).when),
-    ...Object.keys({ ...fieldsOf(step.variables), ...fieldsOf(step.attributes) }),
+    ...Object.keys({ ...fieldsOf(step.variables), ...fieldsOf(step.attributes ?? step.setAttributes) }),
     ...["name", "result", "status", "email", "phone", "externalId"].map((name) => step[name]),
     step.type === "updateItem" && step.priority !== undefined && t("priority", { priority: textOf(step.priority) }),
     typeof step.seconds === "number" && t("seconds", { count: step.seconds }),
