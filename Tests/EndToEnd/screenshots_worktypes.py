@@ -31,7 +31,7 @@ def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], scr
         link.click()
         for title in ["Statuses", "Deadlines"]:
             section = page.locator("section", has=page.get_by_role("heading", name=title))
-            section.evaluate("node => { node.scrollIntoView(); node.closest('.ui-page-body').scrollBy(0, -16); }")
+            section.evaluate("node => { node.scrollIntoView(); node.closest('.ui-page-body').scrollBy(0, -20); }")
             save(page, f"worktype-{title.lower()}.png")
         page.goto(f"{stack.url}/automation/workbins/late-claims")
         expect(page.get_by_label("Open to")).to_be_visible()

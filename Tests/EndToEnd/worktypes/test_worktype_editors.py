@@ -51,7 +51,7 @@ def test_an_administrator_builds_a_worktype(centre, work, people):
     expect(field(page, "Timeline").get_by_role("listitem")).to_have_text(
         [
             "0 min Arrives in Back office",
-            "1 min Priority changes by 10, if the conditions hold",
+            "1 min Priority rises by 10, if the conditions hold",
             "2 h Moves to the workbin Late claims",
             "2 h 30 min SLA is breached",
         ]

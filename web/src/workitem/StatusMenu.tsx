@@ -6,7 +6,7 @@ import { Button, Icon, Menu, MenuItem, StatusDot, toastError, useCommands } from
 import type { ItemProps } from "./requests";
 import { t } from "./texts";
 
-const tones = { open: "neutral", inProgress: "accent", waiting: "warning", closed: "success" } as const;
+export const statusTones = { open: "neutral", inProgress: "accent", waiting: "warning", closed: "success" } as const;
 
 /** Returns the statuses that the worktype allows after the item's present one. */
 export function nextStatuses({ item, worktype }: Pick<ItemProps, "item" | "worktype">): WorktypeStatus[] {
@@ -21,7 +21,7 @@ export const statusOf = ({ status, endedAt }: WorkItem) => status ?? t(endedAt ?
 export function StatusLabel({ item }: { item: WorkItem }) {
   return (
     <span className="workitem-status">
-      <StatusDot tone={tones[item.statusCategory ?? (item.endedAt ? "closed" : "open")]} />
+      <StatusDot tone={statusTones[item.statusCategory ?? (item.endedAt ? "closed" : "open")]} />
       <span className="truncate">{statusOf(item)}</span>
     </span>
   );
@@ -59,7 +59,7 @@ export function StatusMenu({ onComplete, ...props }: ItemProps & { onComplete: (
       {statuses.map((status) => (
         <MenuItem
           key={status.name}
-          leading={<StatusDot tone={tones[status.category ?? "open"]} />}
+          leading={<StatusDot tone={statusTones[status.category ?? "open"]} />}
           onSelect={() => change.run(status)}
         >
           {status.name}

@@ -12,4 +12,4 @@ export { Description, dueText, endText, itemFacts, RiskBadge, riskLabel, risks, 
 export { Links } from "./Links";
 export { Panel } from "./Panel";
 export { changeItem, type ItemProps, type ListQuery, readWorkbins, readWorktype, takeNext } from "./requests";
-export { StatusLabel, statusOf } from "./StatusMenu";
+export { StatusLabel, statusOf, statusTones } from "./StatusMenu";

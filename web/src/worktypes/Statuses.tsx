@@ -3,11 +3,12 @@ import type { WorktypeStatus as Status } from "../api/generated";
 import { Rows, SelectField, useValue } from "../editing";
 import { formatList } from "../text";
 import { Badge, Banner, Checkbox, Field, Input, Section } from "../ui";
+import { statusTones } from "../workitem";
 import { t } from "./texts";
 
-const tones = { open: "neutral", inProgress: "accent", waiting: "warning", closed: "success" } as const;
-
-export const categories = (Object.keys(tones) as Status["category"][]).map((id) => [id, t(`category.${id}`)] as const);
+export const categories = (Object.keys(statusTones) as Status["category"][]).map(
+  (id) => [id, t(`category.${id}`)] as const,
+);
 
 const allows = (from: Status, to: Status) =>
   from !== to && from.category !== "closed" && (from.next?.includes(to.name) ?? true);
@@ -81,7 +82,7 @@ function Transitions() {
     const next = targets.length === statuses.length - 1 ? undefined : targets.map(({ name }) => name);
     set(statuses.map((each) => (each === from ? { ...each, next } : each)));
   };
-  const badge = ({ name, category }: Status) => <Badge tone={tones[category]}>{name || "–"}</Badge>;
+  const badge = ({ name, category }: Status) => <Badge tone={statusTones[category]}>{name || "–"}</Badge>;
   return (
     <div className="worktypes-transitions" tabIndex={readOnly ? 0 : undefined}>
       <table>

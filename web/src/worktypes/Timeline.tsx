@@ -14,18 +14,26 @@ interface Moment {
 
 const day = 86_400;
 
-function businessMoments({ slaSeconds, escalations, overflow }: Draft, { queues, workbins }: References): Moment[] {
+function describeEscalation(
+  { action, priority, queue, workbin }: Escalation,
+  { queues, workbins }: References,
+): string {
+  if (action === "alert") return t("step.alert");
+  if (action === "addPriority" && priority && priority < 0) return t("step.lowers", { points: -priority });
+  return t(`step.${action}`, { target: priority ?? (queue ? nameOf(queues, queue) : nameOf(workbins, workbin)) });
+}
+
+function businessMoments({ slaSeconds, escalations, overflow }: Draft, references: References): Moment[] {
   const all: Escalation[] = [...(escalations ?? [])];
   if (overflow?.maxWaitSeconds)
     all.push({ afterSeconds: overflow.maxWaitSeconds, action: "moveToQueue", queue: overflow.queue });
-  const steps = all.map(({ atPercentOfSla, afterSeconds, action, priority, queue, workbin }): Moment => {
-    const target = priority ?? (queue ? nameOf(queues, queue) : nameOf(workbins, workbin));
-    return {
+  const steps = all.map(
+    ({ atPercentOfSla, afterSeconds, ...step }): Moment => ({
       seconds: afterSeconds ?? (slaSeconds && (slaSeconds * (atPercentOfSla ?? defaultPercent)) / 100),
-      text: action === "alert" ? t("step.alert") : t(`step.${action}`, { target }),
+      text: describeEscalation(step, references),
       tone: "warning",
-    };
-  });
+    }),
+  );
   return [...steps, { seconds: slaSeconds, text: t("step.breach"), tone: "danger" }];
 }
 

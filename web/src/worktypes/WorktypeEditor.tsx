@@ -1,6 +1,7 @@
 import copyIcon from "icons/files.svg";
+import { useSession } from "../api";
 import { EditorForm, EditorPage, FlagField, newId, Rows, SelectField, TextField, useEditor } from "../editing";
-import { navigate } from "../router";
+import { Link, navigate } from "../router";
 import { IconButton, Section } from "../ui";
 import { Attributes, useAttributes } from "./Attributes";
 import { Deadlines, Escalations } from "./Deadlines";
@@ -30,7 +31,7 @@ export function WorktypeEditor({ initial, references }: EditorProps<Draft>) {
           <Deadlines {...references} />
           <Escalations {...references} />
           <PriorityRules />
-          <Completion />
+          <Completion id={initial.data.id} />
         </EditorForm>
         <aside className="stack" aria-label={t("timeline")}>
           <Timeline type={editor.document} references={references} />
@@ -65,7 +66,8 @@ function Routing({ queues, workbins, skills }: References) {
   );
 }
 
-function Completion() {
+function Completion({ id }: { id?: string }) {
+  const seesCalls = useSession().permissions.includes("triggers.read");
   const attributes = useAttributes();
   const sent = { at: "/completion/attributes", label: t("sentAttributes") };
   return (
@@ -77,6 +79,7 @@ function Completion() {
         ) : (
           <LinesField {...sent} optional />
         )}
+        {id && seesCalls && <Link to={`/automation/triggers?tab=runs&trigger=worktype:${id}`}>{t("showCalls")}</Link>}
       </OptionalPart>
     </Section>
   );
