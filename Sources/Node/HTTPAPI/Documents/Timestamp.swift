@@ -60,25 +60,60 @@ enum Timestamp {
 
     /// Returns the date and time as if they were in UTC, and the text of the zone.
     private static func split(_ text: String) -> (clock: Instant, zone: Substring)? {
-        let pattern = /\s*(\d{4})-(\d\d)-(\d\d)[Tt ](\d\d):(\d\d)(?::(\d\d)(?:[.,]([0-9]+))?)?\s*(\S*)\s*/
-        guard text.utf8.count <= lengthLimit, let parts = text.wholeMatch(of: pattern) else { return nil }
-        let fields: [Substring] = [parts.1, parts.2, parts.3, parts.4, parts.5, parts.6 ?? "0"]
-        let date = fields.compactMap { Int64($0) }
-        let digits = (parts.7 ?? "").prefix(6)
-        let fraction = Int64(digits + String(repeating: "0", count: 6 - digits.count)) ?? 0
-        guard date.count == 6, date[3] < 24, date[4] < 60, date[5] <= 60 else { return nil }
-        let minute = date[3] * 3_600 + date[4] * 60
-        guard let time = CivilTime(year: date[0], month: date[1], day: date[2], second: minute) else { return nil }
-        return (Instant(microseconds: (time.seconds + date[5]) * 1_000_000 + fraction), parts.8)
+        guard text.utf8.count <= lengthLimit else { return nil }
+        var reader = Reader(rest: text.drop(while: \.isWhitespace))
+        guard let year = reader.number(4), reader.skip("-"), let month = reader.number(2), reader.skip("-"),
+            let day = reader.number(2), reader.skip("Tt "), let hour = reader.number(2), reader.skip(":"),
+            let minute = reader.number(2), hour < 24, minute < 60,
+            let time = CivilTime(year: year, month: month, day: day, second: hour * 3_600 + minute * 60),
+            let microseconds = reader.skip(":") ? reader.seconds() : 0
+        else { return nil }
+        let words = reader.rest.split(whereSeparator: \.isWhitespace)
+        guard words.count <= 1 else { return nil }
+        return (Instant(microseconds: time.seconds * 1_000_000 + microseconds), words.first ?? "")
     }
 
     /// Returns the seconds ahead of UTC.
     private static func offset(_ text: Substring) -> Int64? {
         if ["Z", "z", "UTC", "GMT"].contains(text) { return 0 }
-        guard let parts = text.wholeMatch(of: /([+\-\u{2212}])(\d\d)(?::?(\d\d))?/), let hours = Int64(parts.2),
-            let minutes = Int64(parts.3 ?? "0"), hours < 24, minutes < 60
+        var reader = Reader(rest: text)
+        guard reader.skip("+-\u{2212}"), let hours = reader.number(2), hours < 24,
+            let minutes = reader.skip(":") || !reader.rest.isEmpty ? reader.number(2) : 0, minutes < 60,
+            reader.rest.isEmpty
         else { return nil }
-        return (parts.1 == "+" ? 1 : -1) * (hours * 3_600 + minutes * 60)
+        return (text.first == "+" ? 1 : -1) * (hours * 3_600 + minutes * 60)
+    }
+
+    /// Reads the parts of a time. A regular expression would be compiled at each call, which dominates a bulk load.
+    private struct Reader {
+        var rest: Substring
+
+        /// Consumes the next character if it is one of these.
+        mutating func skip(_ characters: String) -> Bool {
+            guard let next = rest.first, characters.contains(next) else { return false }
+            rest = rest.dropFirst()
+            return true
+        }
+
+        mutating func number(_ length: Int) -> Int64? {
+            let digits = digits(atMost: length)
+            return digits.utf8.count == length ? Int64(digits) : nil
+        }
+
+        /// Reads seconds with an optional fraction, as microseconds.
+        mutating func seconds() -> Int64? {
+            guard let whole = number(2), whole <= 60 else { return nil }
+            guard skip(".,") else { return whole * 1_000_000 }
+            let digits = digits(atMost: Timestamp.lengthLimit)
+            guard !digits.isEmpty, let fraction = Int64("\(digits)00000".prefix(6)) else { return nil }
+            return whole * 1_000_000 + fraction
+        }
+
+        private mutating func digits(atMost limit: Int) -> Substring {
+            let digits = rest.prefix(limit).prefix { $0.isASCII && $0.isNumber }
+            rest = rest[digits.endIndex...]
+            return digits
+        }
     }
 
     /// `2026-01-31T08:00`, or with seconds: by a wall clock, in no zone.

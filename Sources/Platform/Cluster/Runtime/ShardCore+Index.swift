@@ -34,7 +34,7 @@ extension ShardCore {
         guard indexes.stale[id] == nil else { return }
         let listing = ShardIndexes.Listing(committed(id))
         indexes.stale[id] = listing
-        if !listing.values.isEmpty { indexes.staleRows.append(id) }
+        if !listing.values.isEmpty || cells[id]?.kind.hasPacedTimers == true { indexes.staleRows.append(id) }
     }
 
     /// Updates changed rows with each record. Timers change thousands a second, which the next list should not pay for.

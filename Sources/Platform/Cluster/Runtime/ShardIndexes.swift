@@ -33,7 +33,7 @@ struct ShardIndexes {
     var endings = TreeSet<Ending>()
     /// Entities that changed since the last refresh, as they are still listed.
     var stale: [EntityID: Listing] = [:]
-    /// The stale entities that are in ``rows``.
+    /// The stale entities that are in ``rows``, or of a kind that is created in great numbers.
     var staleRows: [EntityID] = []
 
     mutating func update(_ id: EntityID, from old: Listing, to new: Listing) {
