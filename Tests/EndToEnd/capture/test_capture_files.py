@@ -56,6 +56,21 @@ def test_ambiguous_values_fail_their_row_until_the_notation_is_given(capture, wo
     assert ([each["value"] for each in first["values"]], second["state"]) == (["A", "1", "1200", "-3.75"], "duplicate")
 
 
+def test_grouped_and_signed_numbers_equal_plain_ones(capture, work):
+    capture.save()
+
+    def amounts(*rows, delimiter="\t"):
+        file = "name|amount|businessValue\n" + "".join(f"A|{row}\n" for row in rows)
+        tasks = capture.batch(file.replace("|", delimiter))
+        return [work.read(task["item"])["attributes"]["amount"] if "item" in task else None for task in tasks]
+
+    negative = ["1,234.50-", "1.234,50-", "1 234,50 -", "1.234,50 €-", "-€ 1'234.50", "$ (1,234.50)", "1234.5\u2212"]
+    assert amounts(*negative) == [-1234.5] * len(negative)
+    assert amounts("1.234.567-", "12,34,567.5", "-5-", "1,23,4", "-") == [-1234567, 1234567.5, None, None, None]
+    assert amounts("1.200-|3,75") == amounts("1,200-|3.75", delimiter=";") == [-1200]
+    assert amounts("1.200-") == [None]
+
+
 def test_an_unreadable_file_is_refused_and_a_bad_line_fails_alone(capture, work):
     capture.save()
     for file, cause in [

@@ -15,8 +15,8 @@ struct Notation: Codable, Sendable {
     private let timeZone: String
     private var order: WrittenDate.Order?
     private var mark: WrittenNumber.Mark?
-    /// Spreadsheets use semicolons where the comma is the decimal mark.
-    private var hasSemicolons = false
+    /// Spreadsheets use semicolons where the comma is the decimal mark. Tabs and bars suggest no mark.
+    private var usualMark: WrittenNumber.Mark? = .point
     /// For each column, the notations that some of its values prove.
     private var orders: [String: Set<WrittenDate.Order>] = [:]
     private var marks: [String: Set<WrittenNumber.Mark>] = [:]
@@ -27,7 +27,7 @@ struct Notation: Codable, Sendable {
     init(_ point: CapturePoint) { (timeZone, order, mark) = (point.timeZone, point.dateOrder, point.decimalMark) }
 
     mutating func learn(from rows: [JSONValue], delimiter: String?) {
-        hasSemicolons = delimiter == ";"
+        if let delimiter, delimiter != "," { usualMark = delimiter == ";" ? .comma : nil }
         for row in rows {
             for cell in row.cells() {
                 guard let text = cell.value.text, text.utf8.contains(where: { (0x2C...0x2F).contains($0) }),
@@ -38,6 +38,13 @@ struct Notation: Codable, Sendable {
                 if numbers.count == 1 { marks[cell.name, default: []].formUnion(numbers.keys) }
             }
         }
+    }
+
+    /// Drops the evidence of columns whose values only look like numbers, such as versions and tags.
+    func trusting(numberColumns isNumber: (String) -> Bool) -> Notation {
+        var notation = self
+        notation.marks = marks.filter { isNumber($0.key) }
+        return notation
     }
 
     func convert(_ value: JSONValue, to type: TaskShape.FieldType, column: String) throws(Mismatch) -> JSONValue {
@@ -101,9 +108,8 @@ struct Notation: Codable, Sendable {
             throw Mismatch(detail: readings.isEmpty ? "must be a number" : "has the other decimal mark")
         }
         if mark != nil || readings.values.allSatisfy({ $0 == reading }) { return reading }
-        let usual: WrittenNumber.Mark = hasSemicolons ? .comma : .point
-        let isUsual = text.contains(",") == hasSemicolons || Set(marks.values.joined()) == [usual]
-        let proven = marks[column] ?? (isUsual ? [usual] : [])
+        var proven: Set<WrittenNumber.Mark> = marks[column] ?? Set(marks.values.joined())
+        if proven.isEmpty, let usualMark, text.contains(",") == (usualMark == .comma) { proven = [usualMark] }
         if proven.count == 1, let chosen = readings[proven[proven.startIndex]] { return chosen }
         throw Mismatch(detail: "can be a fraction or have a thousands separator; choose a decimal mark")
     }

@@ -67,6 +67,9 @@ struct TaskShape: Sendable {
     func read(_ row: JSONValue, _ notation: Notation) -> Reading {
         var reading = Reading()
         if let line = row.text { return Reading(errors: [.init(detail: TaskFile.defect(ofLine: line))]) }
+        let notation = notation.trusting { column in
+            targets(of: [column])[0].contains { types[$0] == .number || types[$0] == .integer }
+        }
         let cells = row.cells()
         for (cell, var fields) in zip(cells, targets(of: cells.map(\.name))) {
             if fields.isEmpty, byColumn[Self.key(cell.name)] == nil {
