@@ -2,6 +2,7 @@
 
 import pytest
 
+from support.api import pointers
 from support.feed import postgres_client
 from support.fixtures import own_stack
 from support.waiting import until, until_equal
@@ -69,6 +70,20 @@ def test_a_kill_between_the_item_and_its_record_repeats_nothing(capture, work, c
     assert capture.settled(task)["state"] == "created"
     [item] = work.listed()
     assert (len(crm.requests), capture.steps(item)[0]["outcome"]) == (1, "applied")
+
+
+def test_a_tag_of_another_division_fails_and_reveals_no_item(capture, work, other_centre, crm, stack):
+    stack.api("admin").put("/worktypes/shared", {"name": "Shared", "attributes": [{"name": "account", "type": "text"}]})
+    capture.save(worktype="shared", lookups=[capture.lookup(outputs={})])
+    point = other_centre.create("capture-points", "Other", division=other_centre.division, worktype="shared")
+    task = {"name": "A", "externalTag": "a", "account": "42"}
+    path = f"/capture-points/{point}/tasks?waitSeconds=50"
+    item = other_centre.integration.post(path, task | {"queue": other_centre.queue()})["item"]
+
+    response = capture.post(task | {"queue": work.queue})
+
+    assert (pointers(response), crm.requests) == (["/externalTag"], [])
+    assert item not in response.text + str(work.source.get("/captured-tasks"))
 
 
 def test_failed_rows_expire_and_held_tasks_do_not(capture, crm, stack):

@@ -11,6 +11,12 @@ from support.marker import traces
 from support.waiting import until, until_equal
 
 
+def alerts(capture):
+    supervisor = capture.centre.stack.api("supervisor", divisions=[capture.centre.division])
+    found = [each for each in supervisor.get("/alerts")["items"] if capture.id in each["title"]]
+    return [each for each in found if "resolvedAt" not in each]
+
+
 def test_all_mistakes_are_reported_and_used_documents_stay(capture, centre, crm):
     lookups = [
         capture.lookup(
@@ -70,17 +76,10 @@ def test_invalid_and_known_tasks_make_no_lookup(capture, work, other_centre, crm
 def test_held_tasks_are_retried_released_or_discarded(capture, work, centre, crm):
     rules = capture.table("level", "priority", ["VIP", "50"], ["-", "1"])
     capture.save(lookups=[capture.lookup(onFailure="hold", retries=0)], tables=[rules])
-    supervisor = centre.stack.api("supervisor", divisions=[centre.division])
-
-    def alerts():
-        found = [each for each in supervisor.get("/alerts")["items"] if capture.id in each["title"]]
-        return [each for each in found if "resolvedAt" not in each]
 
     crm.fault = "error"
     retried, released, discarded = (capture.send(account="42", externalTag=tag) for tag in "abc")
-    repeated = capture.post({"name": "Again", "account": "42", "externalTag": "a"})
-    assert (retried["state"], repeated.status_code, repeated.json()["state"]) == ("held", 202, "duplicate")
-    assert (work.listed(), len(alerts())) == ([], 1)
+    assert (work.listed(), len(alerts(capture))) == ([], 1)
     refused(centre.admin.request("DELETE", capture.path), 409)
 
     crm.fault = None
@@ -88,13 +87,29 @@ def test_held_tasks_are_retried_released_or_discarded(capture, work, centre, crm
     assert capture.resolve("discard", discarded).items() >= {"state": "discarded", "input": []}.items()
     assert len(crm.requests) == 3
     assert work.read(capture.resolve("retry", retried)["item"])["priority"] == 50
-    assert alerts() == []
+    assert alerts(capture) == []
 
     crm.fault = "error"
     outdated = capture.send(account="42")
     capture.save(tables=[rules])
     assert work.read(capture.resolve("release", outdated)["item"])["priority"] == 1
     centre.admin.delete(capture.path)
+
+
+def test_a_valid_resend_replaces_a_held_task(capture, crm):
+    capture.save(lookups=[capture.lookup(onFailure="hold", retries=0)])
+    crm.fault = "error"
+    first, repeated = capture.batch("name,account,externalTag\nA,41,a\nB,41,a")
+    refused(capture.post({"name": "Invalid", "externalTag": "a", "amount": "much"}), 422)
+    assert (capture.settled(first)["state"], repeated["state"]) == ("held", "duplicate")
+
+    second = capture.send(account="43", externalTag="a")
+    assert (capture.settled(first)["state"], second["state"], len(alerts(capture))) == ("discarded", "held", 1)
+
+    crm.fault = None
+    assert capture.item(account="42", externalTag="a")["attributes"] == {"account": "42", "level": "VIP"}
+    assert capture.settled(second).items() >= {"state": "discarded", "input": []}.items()
+    assert alerts(capture) == []
 
 
 def test_a_task_is_held_if_a_failure_leaves_it_incomplete_or_its_worktype_is_gone(capture, centre, crm):

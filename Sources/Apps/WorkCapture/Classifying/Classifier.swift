@@ -68,6 +68,9 @@ struct Classifier: Sendable {
         }
         let error = TandemError(response)
         guard error.isFinal else { throw error }
+        if isDryRun, error.status == 409 {
+            return Verdict(errors: [.init(field: TaskShape.tag, detail: "is taken by a work item of another division")])
+        }
         let problem = Problem(error)
         let errors = problem.fields.map {
             CapturedTask.Mistake(field: $0.pointer.split(separator: "/").joined(separator: "."), detail: $0.detail)

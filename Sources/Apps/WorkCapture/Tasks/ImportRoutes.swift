@@ -122,7 +122,7 @@ struct ImportRoutes: Sendable {
     private func stop(_ call: Call, _ user: Principal) async throws -> CaptureImport {
         let batch: String = try await found(call, user).get("batch")
         let discard: SQL = """
-            UPDATE captured_tasks SET state = 'discarded', \(sql: TaskRetention.allData)
+            UPDATE captured_tasks SET \(sql: TaskRetention.discarded)
             WHERE batch = \(batch) AND state = 'pending' AND fields IS NULL
             """
         try await database.transaction { _ = try await $0.query(discard, timeout: .seconds(50)) }

@@ -1,4 +1,3 @@
-import Alerts
 import AppCore
 import Database
 import JSONDocuments
@@ -94,20 +93,19 @@ struct TaskLog: Sendable {
             switch request.action {
             case .retry: "\(sql: resumed), is_released = false, is_degraded = false, fields = NULL, steps = '[]'"
             case .release: "\(sql: resumed), is_released = true"
-            case .discard: "state = 'discarded', is_degraded = false, \(sql: TaskRetention.allData)"
+            case .discard: TaskRetention.discarded
             }
         let held: SQL = "SELECT id FROM captured_tasks WHERE point = \(id) AND state = 'held'"
         let chosen: SQL = request.tasks.map { "id::text = ANY(\($0))" } ?? "true"
         return try await services.database.transaction { transaction in
-            try await transaction.lock(TaskWorker.alertKey(id))
+            let alert = HeldTaskAlert(point: id, services: services)
+            try await alert.lock(in: transaction)
             let rows = try await transaction.query(
                 """
                 UPDATE captured_tasks SET \(sql: change), errors = '[]'
                 WHERE id IN (\(sql: held) AND \(sql: chosen) ORDER BY due_at, id LIMIT \(Self.actionLimit)) RETURNING batch
                 """)
-            if try await transaction.query("\(sql: held) LIMIT 1").isEmpty {
-                try await AlertInbox(services).resolve(TaskWorker.alertKey(id), in: transaction)
-            }
+            try await alert.resolveIfNoneHeld(in: transaction)
             if !rows.isEmpty {
                 try await TaskWorker.wake(Set(rows.map { try $0.get("batch") }), services, in: transaction)
                 let record = try request.json().setting("count", to: .integer(Int64(rows.count)))

@@ -8,6 +8,7 @@ struct TaskRetention: PersonalData {
     /// Assignments that clear the received row, and those that also clear the rest of a task's content.
     static let input: SQL = "input = NULL, notation = NULL, fields = NULL, customer = NULL"
     static let allData: SQL = "\(sql: input), name = NULL, steps = '[]'"
+    static let discarded: SQL = "state = 'discarded', is_degraded = false, \(sql: allData)"
     /// For imports, and for failed, duplicate and discarded tasks.
     private static let lifetime: TimeInterval = 30 * 86_400
     private static let rowsPerRun = 10_000
@@ -56,6 +57,7 @@ struct TaskRetention: PersonalData {
             """
             DELETE FROM captured_tasks task USING captured_tasks erased
             WHERE erased.\(sql: column) = ANY(\(ids)) AND task.tag = erased.tag AND task.worktype = erased.worktype
+                AND (task.division <> erased.division) IS NOT TRUE
                 AND (task.id = erased.id OR task.state IN ('failed', 'duplicate', 'discarded'))
             """)
     }

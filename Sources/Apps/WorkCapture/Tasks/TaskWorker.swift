@@ -1,4 +1,3 @@
-import Alerts
 import AppCore
 import DataActions
 import Database
@@ -15,6 +14,10 @@ struct TaskWorker: Sendable {
     /// Covers the most look-ups with all their attempts.
     private static let timeLimit: TimeInterval = 900
     private static let outagePause: TimeInterval = 2
+    /// The condition that the row `task` repeats the row `held`.
+    private static let isResent: SQL = """
+        (held.tag, held.worktype, held.point) = (task.tag, task.worktype, task.point) AND held.state = 'held' AND held.id < task.id
+        """
 
     let points: ConfigurationStore<CapturePoint>
     let actions: DataActionRunner
@@ -30,8 +33,6 @@ struct TaskWorker: Sendable {
         }
         try await services.hub.publish(JobKind.dueSignal(kind), onCommitOf: transaction)
     }
-
-    static func alertKey(_ point: String) -> String { "workCapture/\(point)" }
 
     var job: JobKind {
         JobKind(
@@ -100,7 +101,7 @@ struct TaskWorker: Sendable {
         var progress = Classifier.Progress(fields: reading.fields.setting(TaskShape.tag, to: .text(tag)))
         let isResumed = try row.optional("fields", as: String.self) != nil
         if isResumed { (progress.fields, progress.steps) = (try row.document("fields"), try row.json("steps")) }
-        if reading.errors.isEmpty, let other = try await earlierTask(than: id, tag: tag, classifier.point.worktype) {
+        if reading.errors.isEmpty, let other = try await earlierTask(than: row, classifier.point) {
             guard try other.get("state") != "pending" else { return try await postpone(id, by: 0.2) }
             progress.verdict.item = try other.optional("conversation").map { ["id": .text($0)] }
             progress.ending = .duplicate
@@ -128,13 +129,17 @@ struct TaskWorker: Sendable {
         try await finish(id, progress, ignored: reading.ignored, customer: customer)
     }
 
-    /// Returns a task with this tag that has an item, is held, or must be processed first.
-    private func earlierTask(than id: Int, tag: String, _ worktype: String) async throws -> Row? {
-        let same: SQL = "SELECT state, conversation FROM captured_tasks WHERE tag = \(tag) AND worktype = \(worktype)"
+    /// Returns a task of the division with this tag that has an item, is held from the same batch, or comes first.
+    private func earlierTask(than row: Row, _ point: CapturePoint) async throws -> Row? {
+        let (id, tag, batch): (Int, String, String) = try (row.get("id"), row.get("tag"), row.get("batch"))
+        let same: SQL = """
+            SELECT state, conversation FROM captured_tasks
+            WHERE tag = \(tag) AND worktype = \(point.worktype) AND division IS NOT DISTINCT FROM \(point.division)
+            """
         return try await services.database.query(
             """
             (\(sql: same) AND state = 'created' AND id <> \(id) LIMIT 1)
-            UNION ALL (\(sql: same) AND state = 'held' AND fields IS NOT NULL AND id < \(id) LIMIT 1)
+            UNION ALL (\(sql: same) AND state = 'held' AND batch = \(batch) AND fields IS NOT NULL AND id < \(id) LIMIT 1)
             UNION ALL (\(sql: same) AND state = 'pending' AND id < \(id) LIMIT 1) ORDER BY state
             """
         ).first
@@ -165,30 +170,37 @@ struct TaskWorker: Sendable {
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """
-                UPDATE captured_tasks SET \(sql: cleared), conversation = \(item), is_degraded = \(progress.isDegraded),
+                UPDATE captured_tasks task SET \(sql: cleared), conversation = \(item), is_degraded = \(progress.isDegraded),
                     state = CASE WHEN is_acknowledged AND \(state == .failed) THEN 'held' ELSE \(state.rawValue) END,
                     errors = \(progress.verdict.errors.storedJSON()), ignored = \(ignored.storedJSON())
-                WHERE id = \(id) AND (state = 'pending' OR \(state == .created)) RETURNING state, point, division
+                WHERE id = \(id) AND (state = 'pending' OR \(state == .created))
+                RETURNING state, point, division, EXISTS (SELECT FROM captured_tasks held WHERE \(sql: Self.isResent)) AS is_resent
                 """)
+            guard let row = rows.first else { return }
+            var isErased = false
             if let item {
-                do {
-                    try await ErasedConversations.refuse(item, in: transaction)
-                } catch is Problem {
-                    try await transaction.query("DELETE FROM captured_tasks WHERE id = \(id)")
-                }
-            } else if let row = rows.first, try row.get("state") == "held" {
-                try await alert(row.get("point"), division: row.optional("division"), in: transaction)
+                do { try await ErasedConversations.refuse(item, in: transaction) } catch is Problem { isErased = true }
+            }
+            let alert = HeldTaskAlert(point: try row.get("point"), services: services)
+            let isAdmitted = item != nil || (state == .held && progress.isDegraded)
+            if isAdmitted, try row.get("is_resent", as: Bool.self) {
+                try await discardHeld(replacedBy: id, alert, in: transaction)
+            }
+            if isErased { try await transaction.query("DELETE FROM captured_tasks WHERE id = \(id)") }
+            if try row.get("state") == "held" {
+                try await alert.raise(division: row.optional("division"), in: transaction)
             }
         }
     }
 
-    private func alert(_ point: String, division: String?, in transaction: Transaction) async throws {
-        let alert = Alert(
-            key: Self.alertKey(point), severity: .warning, title: "Tasks are held at the capture point \(point)",
-            detail: "They have no work item until you retry or release them.",
-            link: "/tasks/captured?capturePoint=\(point)&state=held",
-            audience: .permission(.captureTasks, division: division))
-        try await transaction.lock(Self.alertKey(point))
-        try await AlertInbox(services).raise(alert, in: transaction)
+    private func discardHeld(replacedBy id: Int, _ alert: HeldTaskAlert, in transaction: Transaction) async throws {
+        let reason = try [CapturedTask.Mistake(detail: "A later task with this tag has replaced it.")].storedJSON()
+        try await alert.lock(in: transaction)
+        try await transaction.query(
+            """
+            UPDATE captured_tasks held SET \(sql: TaskRetention.discarded), errors = \(reason)
+            FROM captured_tasks task WHERE task.id = \(id) AND \(sql: Self.isResent)
+            """)
+        try await alert.resolveIfNoneHeld(in: transaction)
     }
 }
