@@ -5,14 +5,6 @@ import TandemSDK
 extension CapturePoint {
     static let missingWorktype = "The capture point's worktype is gone, or has moved to another division."
 
-    /// Returns a client that is limited to the capture point's division, so that a task cannot reach another.
-    func client(_ services: Services) -> TandemClient {
-        services.cluster.client(
-            for: Principal(
-                id: "apps:capture", name: "capture", clusterRoles: [.integration],
-                divisions: [division ?? "*"], permissions: []))
-    }
-
     /// Reads `kind/id` as a pending configuration batch will leave it. Returns nil if the capture point cannot use it.
     /// - Parameter isVersioned: reads the latest published version.
     func document(_ name: String, isVersioned: Bool = false, _ cluster: TandemClient) async throws -> JSONValue? {
@@ -28,5 +20,15 @@ extension CapturePoint {
         }
         let owner = found?["division"]?.text ?? ""
         return division == nil || owner.isEmpty || owner == division ? found : nil
+    }
+}
+
+extension Services {
+    /// Returns a client that is limited to a capture point's division, so that a task cannot reach another.
+    func captureClient(division: String?) -> TandemClient {
+        cluster.client(
+            for: Principal(
+                id: "apps:capture", name: "capture", clusterRoles: [.integration],
+                divisions: [division ?? "*"], permissions: []))
     }
 }

@@ -14,7 +14,8 @@ struct CapturePointCheck {
     private var problems: [FieldProblem] = []
 
     init(_ point: CapturePoint, _ services: Services) {
-        (self.point, cluster, actions) = (point, point.client(services), DataActionRunner(services))
+        (self.point, actions) = (point, DataActionRunner(services))
+        cluster = services.captureClient(division: point.division)
     }
 
     mutating func run() async throws -> [FieldProblem] {

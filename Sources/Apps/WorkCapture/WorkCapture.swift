@@ -38,6 +38,8 @@ package enum WorkCapture: Feature {
             is_released boolean NOT NULL DEFAULT false,
             conversation text,
             customer text,
+            contact jsonb,
+            match_requests integer NOT NULL DEFAULT 1,
             received_at timestamptz NOT NULL,
             due_at timestamptz NOT NULL
         );
@@ -48,10 +50,12 @@ package enum WorkCapture: Feature {
         CREATE INDEX ON captured_tasks (id) WHERE is_degraded;
         CREATE INDEX ON captured_tasks (conversation) WHERE conversation IS NOT NULL;
         CREATE INDEX ON captured_tasks (customer) WHERE customer IS NOT NULL;
+        CREATE INDEX ON captured_tasks (batch, id) WHERE contact IS NOT NULL AND customer IS NULL;
+        CREATE INDEX ON captured_tasks USING gin ((contact->'keys')) WHERE contact IS NOT NULL AND customer IS NULL;
         """
     ]
 
-    package static func personalData(_ services: Services) -> (any PersonalData)? { TaskRetention() }
+    package static func personalData(_ services: Services) -> (any PersonalData)? { TaskRetention(services: services) }
 
     package static func install(in registry: inout Registry, _ services: Services) async throws {
         let worker = TaskWorker(services)
@@ -59,7 +63,9 @@ package enum WorkCapture: Feature {
         registry.add(worker.points)
         registry.routes += intake.routes + ImportRoutes(intake: intake).routes + TaskLog(intake: intake).routes
         registry.routes.append(CaptureTest.route(worker.actions))
-        registry.jobs += [worker.job, TaskRetention.job(services)]
+        let matcher = CustomerMatcher(services: services)
+        registry.feedConsumers.append(matcher)
+        registry.jobs += [worker.job, matcher.job, TaskRetention.job(services)]
         try await services.jobs.schedule(TaskRetention.kind, key: "", at: services.now)
     }
 }

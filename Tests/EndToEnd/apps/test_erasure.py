@@ -40,6 +40,8 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     counts = {
         "capturedTasks": 0,
         "tasksWithoutItem": 1,
+        "routingRequests": 0,
+        "triggerRuns": 0,
         "files": 2,
         "inboundMessages": 2,
         "readMarks": 1,

@@ -6,6 +6,7 @@ import uuid
 import pytest
 
 from support.api import pointers, refused
+from support.feed import postgres_client
 from support.json_server import Reply
 from support.marker import traces
 from support.waiting import until, until_equal
@@ -149,3 +150,28 @@ def test_an_erasure_reaches_tasks_with_and_without_an_item(capture, centre, crm,
     centre.admin.delete(customer)
 
     until_equal(lambda: traces(stack, marker), [])
+
+
+@pytest.mark.slow
+def test_an_erasure_reaches_pending_tasks_and_those_older_than_their_customer(capture, centre, crm, stack):
+    marker = uuid.uuid4().hex
+    email, number = centre.email(marker), f"{int(marker, 16) % 10**4:04}"
+    capture.save(lookups=[capture.lookup(onFailure="hold", retries=0)])
+    crm.fault = "error"
+    capture.send(marker, account="42", customer={"email": email.upper()})
+    refused(capture.post({"name": marker, "amount": "much", "customer": {"phone": f"+44 (0)20 7946 {number}"}}), 422)
+    stranger = capture.batch(f"name,amount,customer.email\nA,much,{centre.email('other')}")[0]
+    until_equal(lambda: "capture.match" in postgres_client(stack, "psql", "-c", "SELECT kind FROM jobs"), False)
+    customer = f"/customers/{centre.customer('Ada', emails=[email], phones=[f'+44207946{number}'])}"
+
+    def states():
+        return [task["state"] for task in centre.admin.get(f"{customer}/export")["applications"]["tasksWithoutItem"]]
+
+    until_equal(states, ["held", "failed"])
+    crm.fault = "slow"
+    capture.post({"name": marker, "account": "42", "customer": {"email": email}}, waitSeconds=0)
+    until_equal(states, ["held", "failed", "pending"])
+    centre.admin.delete(customer)
+
+    until_equal(lambda: traces(stack, marker), [])
+    assert (alerts(capture), capture.settled(stranger)["state"]) == ([], "failed")

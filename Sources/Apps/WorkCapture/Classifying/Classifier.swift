@@ -47,7 +47,8 @@ struct Classifier: Sendable {
 
     /// Returns nil if the capture point cannot use its worktype.
     init?(_ id: String, _ point: CapturePoint, _ services: Services) async throws {
-        (self.id, self.point, self.services, cluster) = (id, point, services, point.client(services))
+        (self.id, self.point, self.services) = (id, point, services)
+        cluster = services.captureClient(division: point.division)
         guard let worktype = try await point.document("worktypes/\(point.worktype)", cluster) else { return nil }
         shape = TaskShape(worktype: worktype, columns: point.columns)
         defaults = ["priority": worktype["defaults"]?["priority"] ?? 0]

@@ -68,19 +68,26 @@ struct TaskIntake: Sendable {
                 TextTemplate.text(of: row.cells().first { columns.contains($0.name) }?.value ?? .null).trimmed
             }
         }
+        let customerFields = Set(targets.flatMap { $0.1 }).filter { $0.hasPrefix("customer.") }.sorted()
         let (notation, now) = (try file.notation.storedJSON(), services.now)
         for start in stride(from: 0, to: file.rows.count, by: Self.rowsPerStatement) {
             let rows = file.rows[start...].prefix(Self.rowsPerStatement)
             let lines: [String] = file.lines[rows.indices].map { String($0) }
+            let identifiers: [[String]] = customerFields.map { values($0, of: rows) }
+            let contacts = (0..<rows.count).map { index -> String in
+                let fields = zip(customerFields, identifiers).map { JSONValue.Member($0, .text($1[index])) }
+                return CustomerMatcher.contact(in: .object(fields))?.jsonText ?? ""
+            }
             try await transaction.query(
                 """
                 INSERT INTO captured_tasks (batch, line, point, worktype, division, tag, name, input, notation,
-                    received_at, due_at)
+                    received_at, due_at, contact)
                 SELECT \(batch), line, \(id), \(point.worktype), \(point.division),
                     coalesce(nullif(left(tag, \(TaskShape.tagLimit)), ''), \("task-\(batch.prefix(20))-")::text || line),
-                    nullif(left(name, 500), ''), input, \(notation), \(now), \(now)
+                    nullif(left(name, 500), ''), input, \(notation), \(now), \(now), nullif(contact, '')::jsonb
                 FROM unnest(\(lines)::int[], \(values(TaskShape.tag, of: rows))::text[],
-                    \(values("name", of: rows))::text[], \(rows.map(\.jsonText))::json[]) given(line, tag, name, input)
+                    \(values("name", of: rows))::text[], \(rows.map(\.jsonText))::json[], \(contacts)::text[])
+                    given(line, tag, name, input, contact)
                 """)
         }
         if file.rows.count > Self.rowsPerStatement {
@@ -88,6 +95,7 @@ struct TaskIntake: Sendable {
             try await transaction.query(
                 "ANALYZE (SKIP_LOCKED) captured_tasks (id, batch, state, tag, due_at)", timeout: .seconds(50))
         }
+        if !customerFields.isEmpty { try await CustomerMatcher(services: services).wake(batch, in: transaction) }
         try await TaskWorker.wake([batch], services, in: transaction)
     }
 

@@ -6,12 +6,14 @@ import Foundation
 struct TaskRetention: PersonalData {
     static let kind = "capture.sweep"
     /// Assignments that clear the received row, and those that also clear the rest of a task's content.
-    static let input: SQL = "input = NULL, notation = NULL, fields = NULL, customer = NULL"
+    static let input: SQL = "input = NULL, notation = NULL, fields = NULL, customer = NULL, contact = NULL"
     static let allData: SQL = "\(sql: input), name = NULL, steps = '[]'"
     static let discarded: SQL = "state = 'discarded', is_degraded = false, \(sql: allData)"
     /// For imports, and for failed, duplicate and discarded tasks.
     private static let lifetime: TimeInterval = 30 * 86_400
     private static let rowsPerRun = 10_000
+
+    let services: Services
 
     static func job(_ services: Services) -> JobKind {
         JobKind(kind, .atLeastOnce(attempts: .max)) { _ in
@@ -53,13 +55,17 @@ struct TaskRetention: PersonalData {
     }
 
     private func delete(_ column: SQL, _ ids: [String], in transaction: Transaction) async throws {
-        try await transaction.query(
+        let rows = try await transaction.query(
             """
             DELETE FROM captured_tasks task USING captured_tasks erased
             WHERE erased.\(sql: column) = ANY(\(ids)) AND task.tag = erased.tag AND task.worktype = erased.worktype
                 AND (task.division <> erased.division) IS NOT TRUE
                 AND (task.id = erased.id OR task.state IN ('failed', 'duplicate', 'discarded'))
+            RETURNING CASE WHEN task.state = 'held' THEN task.point END AS held_at
             """)
+        for point in Set(try rows.compactMap { try $0.optional("held_at", as: String.self) }).sorted() {
+            try await HeldTaskAlert(point: point, services: services).resolveIfNoneHeld(in: transaction)
+        }
     }
 
     private func items(_ column: SQL, _ ids: [String], _ limit: Int) -> SQL {

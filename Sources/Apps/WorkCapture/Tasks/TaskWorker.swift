@@ -13,7 +13,7 @@ struct TaskWorker: Sendable {
     private static let slice = (rows: 64, time: Duration.seconds(5))
     /// Covers the most look-ups with all their attempts.
     private static let timeLimit: TimeInterval = 900
-    private static let outagePause: TimeInterval = 2
+    static let outagePause: TimeInterval = 2
     /// The condition that the row `task` repeats the row `held`.
     private static let isResent: SQL = """
         (held.tag, held.worktype, held.point) = (task.tag, task.worktype, task.point) AND held.state = 'held' AND held.id < task.id
@@ -125,8 +125,7 @@ struct TaskWorker: Sendable {
                 if !progress.verdict.isNew, !isResumed { progress.ending = .duplicate }
             }
         }
-        let customer = try await customer(of: progress, classifier.cluster)
-        try await finish(id, progress, ignored: reading.ignored, customer: customer)
+        try await finish(id, progress, ignored: reading.ignored, division: classifier.point.division)
     }
 
     /// Returns a task of the division with this tag that has an item, is held from the same batch, or comes first.
@@ -145,28 +144,18 @@ struct TaskWorker: Sendable {
         ).first
     }
 
-    /// Finds the customer of a task that keeps its data and has no item, so that an erasure reaches it.
-    private func customer(of progress: Classifier.Progress, _ cluster: TandemClient) async throws -> String? {
-        guard progress.state == .held || progress.state == .failed else { return nil }
-        for identifier in progress.fields.nested["customer"]?.members ?? [] {
-            do {
-                let found = try await cluster.json("customers/resolve", posting: .object([identifier]))
-                if let id = found["customer"]?["id"]?.text { return id }
-            } catch let error as TandemError where error.isFinal {
-                continue
-            }
-        }
-        return nil
-    }
-
     private func finish(
-        _ id: Int, _ progress: Classifier.Progress, ignored: [String] = [], customer: String? = nil
+        _ id: Int, _ progress: Classifier.Progress, ignored: [String] = [], division: String? = nil
     ) async throws {
         let state = progress.state
         let isOver = state == .created || state == .duplicate
         let item = isOver ? progress.verdict.item?["id"]?.text : nil
-        let cleared: SQL =
-            !isOver ? "customer = \(customer)" : item == nil ? TaskRetention.allData : TaskRetention.input
+        // A look-up can have added identifiers.
+        let contact = isOver ? nil : CustomerMatcher.contact(in: progress.fields)
+        let customer = try await CustomerMatcher(services: services).customer(of: contact, division: division)
+        let linked: SQL =
+            "customer = coalesce(\(customer), customer), contact = coalesce(\(contact?.jsonText), contact)"
+        let cleared: SQL = !isOver ? linked : item == nil ? TaskRetention.allData : TaskRetention.input
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """

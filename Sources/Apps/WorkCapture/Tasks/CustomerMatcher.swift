@@ -1,0 +1,115 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// Links tasks without an item to their customers ahead of an erasure, whose events name only a customer's id.
+///
+/// A job looks up each task that stays pending, and again each one that a new or changed customer may match.
+struct CustomerMatcher: FeedConsumer {
+    private static let kind = "capture.match"
+    /// Most tasks have their item by then, and need no look-up.
+    private static let delay: TimeInterval = 1
+    private static let rowsPerRun = 100
+    private static let (identifierBytes, phoneDigits) = (320, 6)
+    private static let unmatched: SQL = "contact IS NOT NULL AND customer IS NULL"
+
+    let name = "workCapture"
+    let batchInterval = Duration.milliseconds(500)
+    let services: Services
+
+    /// Returns the value of the column `contact`, or nil if the fields name no customer.
+    static func contact(in fields: JSONValue) -> JSONValue? {
+        let identifiers = (fields.nested["customer"]?.members ?? []).filter { member in
+            let bytes = (member.value.text ?? "").utf8
+            return (1...identifierBytes).contains(bytes.count) && !bytes.contains(0)
+        }
+        guard !identifiers.isEmpty else { return nil }
+        let keys: [JSONValue] = identifiers.map { .text(key($0.value.text ?? "")) }
+        return ["identifiers": .object(identifiers), "keys": .list(keys)]
+    }
+
+    /// Returns the part that the spellings of an identifier share. It only selects the tasks to look up.
+    private static func key(_ identifier: String) -> String {
+        let text = String(identifier.lowercased().prefix { $0 != "\0" })
+        if let end = text.dropFirst().firstIndex(of: "@") { return String(text[..<end]) }
+        let digits: String = text.filter(\.isWholeNumber)
+        return digits.count < phoneDigits ? text : String(digits.suffix(phoneDigits))
+    }
+
+    /// Finds the customer among those that the task's division can see.
+    func customer(of contact: JSONValue?, division: String?) async throws -> String? {
+        for identifier in contact?["identifiers"]?.members ?? [] {
+            do {
+                let found = try await services.captureClient(division: division)
+                    .json("customers/resolve", posting: .object([identifier]))
+                if let id = found["customer"]?["id"]?.text { return id }
+            } catch let error as TandemError where error.isFinal {
+                continue
+            }
+        }
+        return nil
+    }
+
+    func wake(_ batch: String, in transaction: any SQLExecutor) async throws {
+        try await services.jobs.schedule(Self.kind, key: batch, at: services.now + Self.delay, in: transaction)
+    }
+
+    var job: JobKind {
+        JobKind(Self.kind, .atLeastOnce(attempts: .max), ownSlots: 2) { job in
+            do {
+                return try await match(job.key)
+            } catch is TandemError {
+                return .again(at: services.now + TaskWorker.outagePause)
+            }
+        }
+    }
+
+    func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
+        let customers = events.compactMap { event -> String? in
+            if event.type.hasPrefix("com.tandem.customer.") { return String(event.subject.trimmingPrefix("customer/")) }
+            // A first conversation in a division makes the customer visible there.
+            guard event.type == "com.tandem.conversation.identified.v1" else { return nil }
+            return event.document["data"]?["customerId"]?.text
+        }
+        guard !customers.isEmpty,
+            try await !transaction.query("SELECT FROM captured_tasks WHERE \(sql: Self.unmatched) LIMIT 1").isEmpty
+        else { return }
+        let records = try await services.captureClient(division: nil).customerRecords(Array(Set(customers)))
+        let keys: [String] = records.flatMap(\.identifiers).map(Self.key)
+        try await requestMatch(where: "contact->'keys' ?| \(keys)::text[]", in: transaction)
+    }
+
+    func resynchronize(in database: Database) async throws { try await requestMatch(where: "true", in: database) }
+
+    private func requestMatch(where condition: SQL, in database: any SQLExecutor) async throws {
+        let rows = try await database.query(
+            """
+            WITH due AS (
+                UPDATE captured_tasks SET match_requests = match_requests + 1
+                WHERE \(sql: Self.unmatched) AND \(sql: condition) RETURNING batch)
+            SELECT DISTINCT batch FROM due
+            """)
+        for row in rows { try await wake(row.get("batch"), in: database) }
+    }
+
+    /// Starts with the last rows, which wait longest for their items. A request during a look-up repeats it.
+    private func match(_ batch: String) async throws -> JobKind.Outcome {
+        let rows = try await services.database.query(
+            """
+            SELECT id, contact, division, match_requests FROM captured_tasks
+            WHERE batch = \(batch) AND \(sql: Self.unmatched) AND match_requests > 0 ORDER BY id DESC LIMIT \(Self.rowsPerRun)
+            """)
+        for row in rows {
+            let (id, requests): (Int, Int) = try (row.get("id"), row.get("match_requests"))
+            let found = try await customer(of: row.document("contact"), division: row.optional("division"))
+            try await services.database.query(
+                """
+                UPDATE captured_tasks SET customer = \(found), match_requests = 0
+                WHERE id = \(id) AND \(sql: Self.unmatched) AND match_requests = \(requests)
+                """)
+        }
+        return rows.isEmpty ? .done : .again(at: services.now)
+    }
+}
