@@ -3,7 +3,10 @@
 import json
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from support.api import pointers, refused
+from support.nodes import Nodes
 from support.work import Work
 
 
@@ -131,3 +134,21 @@ def test_an_item_without_a_worktype_keeps_its_own_rules(centre, work):
     assert work.history(item) == []
     # Each client has its own tags.
     assert centre.admin.post("/workitems", body)["id"] != item
+
+
+@pytest.mark.slow
+def test_a_worktype_with_only_a_workbin_borrows_a_queue_and_keeps_its_division():
+    with Nodes(1, shards=1) as nodes:
+        api = nodes.apis["n1"]
+        api.put("/workbins/pool", {"name": "Pool"})
+
+        def create(**fields):
+            api.put("/worktypes/claim", {"name": "Claim", "defaults": {"workbin": "pool"}} | fields)
+            return api.request("POST", "/workitems", {"name": "Refund", "worktype": "claim"})
+
+        api.put("/queues/a", {"name": "South", "division": "south"})
+        assert create().json().items() >= {"queue": "a", "division": ""}.items()
+        assert pointers(create(division="north")) == ["/queue"]
+        for queue, fields in ("b", {}), ("c", {"division": "north"}):
+            api.put(f"/queues/{queue}", {"name": queue} | fields)
+            assert create(division="north").json().items() >= {"queue": queue, "division": "north"}.items()

@@ -48,7 +48,8 @@ struct WorkItemInput {
         var work = NewConversation(queue: QueueID(""), media: .workitem)
         let named = body["queue"]?.text.map { QueueID($0) } ?? type.defaults.queue
         guard let queue = named ?? (isInBin ? firstQueue(in: division) : nil) else {
-            refuse("queue", "is required, because the worktype has no default queue")
+            let reason = isInBin ? "no queue of the division takes work items" : "the worktype has no default queue"
+            refuse("queue", "is required, because \(reason)")
             return work
         }
         // The other fields are checked even if the queue is refused.
@@ -60,7 +61,7 @@ struct WorkItemInput {
             problems += error.fields
         }
         work.queue = queue
-        if !division.isEmpty { work.division = division }
+        if !division.isEmpty || named == nil { work.division = division }
         if body["priority"] == nil { work.routing.priority = type.defaults.priority }
         let own = work.routing.skills
         work.routing.skills += type.skills.filter { skill in !own.contains { $0.skill == skill.skill } }
@@ -72,7 +73,12 @@ struct WorkItemInput {
 
     /// An item in a workbin needs a queue for the ticket with which an agent takes it.
     private func firstQueue(in division: String) -> QueueID? {
-        centre.queues.filter { $0.value.document.division == division && $0.value.document.takes(.workitem) }.keys.min()
+        func first(where isWanted: (String) -> Bool) -> QueueID? {
+            centre.queues.filter { isWanted($0.value.document.division) && $0.value.document.takes(.workitem) }.keys
+                .min()
+        }
+        if let own = first(where: { $0 == division }) { return own }
+        return first { CentreState.mayRefer(from: division, to: $0) && principal.sees(division: $0) }
     }
 
     // MARK: changes
