@@ -190,3 +190,12 @@ def test_tandemctl_lists_shows_and_changes_items(stack, work, claim, tmp_path):
     assert f"{second}: The work item has ended" in ctl("workitems", "pause", first, second, status=1)
     shown = [line.split() for line in ctl("workitems", "show", first).splitlines()]
     assert ["attributes.amount", "2.5"] in shown and ["paused", "true"] in shown and shown[-1][1] == "created"
+
+
+def test_an_agent_completes_an_open_item_whose_workflow_has_one_outcome(work):
+    ann = work.agent()
+    item = work.connected(work.worktype(statuses=STATUSES[:3]), ann)
+
+    ann.api.post(f"/workitems/{item}/complete")
+
+    work.wait_for(item, endReason="completed", status="Approved")

@@ -14,6 +14,16 @@ extension Worktype {
         return candidates.first { obstacle(from: current, to: $0.name) == nil } ?? candidates.first
     }
 
+    /// Returns the closed status that can be reached through one status in progress, if there is exactly one.
+    public func closedStatus(skippingProgressAfter current: String) -> Status? {
+        guard status(named: current)?.category != .inProgress else { return nil }
+        let steps = statuses.filter { $0.category == .inProgress && obstacle(from: current, to: $0.name) == nil }
+        let ends = statuses.filter { end in
+            end.category == .closed && steps.contains { obstacle(from: $0.name, to: end.name) == nil }
+        }
+        return ends.count == 1 ? ends.first : nil
+    }
+
     /// Returns the reason why an item cannot change its status, or nil if it can.
     /// An item whose status has been removed from the worktype may change to any status.
     public func obstacle(from current: String, to name: String) -> String? {

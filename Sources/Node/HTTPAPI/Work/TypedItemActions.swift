@@ -137,6 +137,9 @@ struct TypedItemActions {
         let current = view.item.progress.status.name
         let candidates = categories.compactMap { type.status(in: $0, after: current) }
         let allowed = candidates.first { type.obstacle(from: current, to: $0.name) == nil }
+        if allowed == nil, categories == [.closed], let end = type.closedStatus(skippingProgressAfter: current) {
+            return WorkItemStatus(end)
+        }
         guard let status = allowed ?? candidates.first else { return nil }
         if agent != nil, let obstacle = type.obstacle(from: current, to: status.name) {
             throw Problem.invalid("/status", obstacle)
