@@ -152,3 +152,10 @@ def test_a_worktype_with_only_a_workbin_borrows_a_queue_and_keeps_its_division()
         for queue, fields in ("b", {}), ("c", {"division": "north"}):
             api.put(f"/queues/{queue}", {"name": queue} | fields)
             assert create(division="north").json().items() >= {"queue": queue, "division": "north"}.items()
+
+
+def test_the_default_expiry_counts_from_a_later_due_date(work):
+    worktype = work.worktype(defaults={"expirationSeconds": 2 * 86_400}, reprioritise={})
+
+    for due, expiry in ("2090-01-01", "2090-01-03T00:00:00.000Z"), ("9999-12-31", "9999-12-31T23:59:59.999Z"):
+        assert work.read(work.item(worktype, dueDate=f"{due}T00:00:00Z"))["expirationDate"] == expiry

@@ -2,6 +2,9 @@ public import Primitives
 
 /// The statuses, dates and plan that a worktype gives its items.
 extension Worktype {
+    /// The end of the year 9999, which is the last time that RFC 3339 can express.
+    private static let latestDate = Instant(microseconds: 253_402_300_799_999_999)
+
     public var startsInWorkbin: Bool { distribution == .pull || (defaults.queue == nil && defaults.workbin != nil) }
 
     public var initialStatus: Status { statuses.first { $0.category == .open } ?? Self.defaultStatuses[0] }
@@ -36,9 +39,14 @@ extension Worktype {
     }
 
     /// Fills in the dates that a new item lacks. A default never puts the due date after the expiry.
+    ///
+    /// If the default expiry would not come after the item's own due date, it counts from that date.
     public func dates(due: Instant?, expiration: Instant?, at now: Instant) -> (due: Instant?, expiration: Instant?) {
-        let due = due ?? defaults.due.map { min(now + $0, expiration ?? .distantFuture) }
-        return (due, expiration ?? defaults.expiration.map { max(now + $0, due ?? now) })
+        let standard = defaults.expiration.map { lifetime -> Instant in
+            guard let due, due >= now + lifetime else { return now + lifetime }
+            return min(due + lifetime, Self.latestDate)
+        }
+        return (due ?? defaults.due.map { min(now + $0, expiration ?? .distantFuture) }, expiration ?? standard)
     }
 
     /// Returns the plan of a new item.
