@@ -75,6 +75,8 @@ extension QueueTurn {
     /// The last agent is gone: whoever waits leaves, as many as one decision may look at; the others with the next.
     mutating func desert() {
         guard let overflow = state.settings.overflow, isDeserted else { return }
+        // A backlog of work items that all stay needs no scan.
+        guard overflow.isMove || state.tickets.typedItemCount < state.tickets.count else { return }
         var leaving: [QueuedTicket] = []
         state.line.all.forEach { _, ticket in
             if let queued = state.tickets[ticket], isInVain(queued, overflow, true) { leaving.append(queued) }
@@ -143,17 +145,21 @@ extension QueueTurn {
     }
 }
 
+extension Overflow {
+    fileprivate var isMove: Bool { if case .queue = action { true } else { false } }
+}
+
 extension QueuedTicket {
-    /// Who was promised a call is not let go.
+    /// A callback or a work item with a worktype can move to another queue, but an overflow never ends it.
     func mayFlowOut(by overflow: Overflow) -> Bool {
-        let isKept = if case .queue = overflow.action { false } else { media == .callback }
+        let isKept = !overflow.isMove && (media == .callback || ticket.conversation.isTypedWorkItem)
         return isInLine && role == .owner && progress.stage != .leaving && !isKept && !awaitsOpening
     }
 
     /// When it has waited too long; nil: never. A call that was promised may be for the day after closing.
     func lastMoment(_ overflow: Overflow) -> Instant? {
         // A closing may move written messages to another queue, but never ends them.
-        let isKept = if case .queue = overflow.action { false } else { routing.line != nil && media.waitsForOpening }
+        let isKept = !overflow.isMove && routing.line != nil && media.waitsForOpening
         let closing = overflow.flowsOutAtClosing && media != .callback && !isKept ? routing.closing : nil
         let start = routing.opening.map { max(entered, min($0, asOf)) } ?? entered
         return [overflow.maxWait.map { start + $0 }, closing].compactMap(\.self).min()

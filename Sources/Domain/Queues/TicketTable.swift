@@ -23,6 +23,7 @@ public struct TicketTable: Sendable, Equatable {
     /// These counts spare a backlog of work items a scan at each change of hours or members.
     private var serviceLineCount = 0
     private var aimedCount = 0
+    private(set) var typedItemCount = 0
     /// The tickets that rank as younger than they are.
     private(set) var setBackCount = 0
 
@@ -106,6 +107,7 @@ public struct TicketTable: Sendable, Equatable {
         census.add(step, in: queued.state)
         if queued.routing.line != nil { serviceLineCount += step }
         if queued.progress.stage < .own { aimedCount += step }
+        if queued.ticket.conversation.isTypedWorkItem { typedItemCount += step }
         if queued.routing.ageOffset < .zero { setBackCount += step }
     }
 }

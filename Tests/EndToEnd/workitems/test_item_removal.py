@@ -44,3 +44,16 @@ def test_an_expired_item_is_evicted_and_deleted_and_then_its_tag_is_free() -> No
         until_equal(deleted, [f"conversation/{item}"])
         assert api.request("POST", "/workitems", body).status_code == 201
         assert [entry["type"] for entry in api.get(f"/workitems/{item}/history")["items"]] == ["created"]
+
+
+def test_an_overflow_moves_a_typed_item_but_does_not_end_it(work: Work) -> None:
+    centre = work.centre
+    last = centre.queue("Last", overflow={"whenNoAgents": "flowOut", "action": "end"})
+    first = centre.queue("First", overflow={"whenNoAgents": "flowOut", "action": "queue", "queue": last})
+    item = work.item(work.worktype(), queue=first)
+    work.wait_for(item, queue=last)
+
+    untyped = work.source.post("/workitems", {"name": "Letter", "queue": last})["id"]
+
+    work.wait_for(untyped, endReason="flowOut")
+    assert work.read(item)["routingState"] == "queued"

@@ -170,7 +170,7 @@ public struct QueueDrain: Sendable {
     private func admit(_ view: ConversationView) async throws -> Obstacle? {
         guard view.owner == nil else { return .withAgent }
         guard settings.takes(view.work.media) else { return .mediumNotTaken(view.work.media) }
-        if let outlet { return .overflow(of: outlet) }
+        if let outlet, !view.id.isTypedWorkItem { return .overflow(of: outlet) }
         guard view.isToBeCalled, let number = view.work.callback?.number else { return nil }
         guard settings.callback.allows(number) else { return .numberNotAllowed }
         return try await system.queue(target).claim(number: number, for: view.id).map { .numberTaken(by: $0) }
