@@ -159,3 +159,15 @@ def test_the_default_expiry_counts_from_a_later_due_date(work):
 
     for due, expiry in ("2090-01-01", "2090-01-03T00:00:00.000Z"), ("9999-12-31", "9999-12-31T23:59:59.999Z"):
         assert work.read(work.item(worktype, dueDate=f"{due}T00:00:00Z"))["expirationDate"] == expiry
+
+
+def test_an_agent_sets_neither_the_priority_nor_a_private_workbin(centre, work):
+    ann, private = centre.agent("Ann Lee").api, work.workbin("Escalations", owner={"kind": "supervisor"})
+    body = {"name": "Call back", "worktype": work.worktype()}
+
+    for fields in {"priority": 9}, {"slaSeconds": 1}, {"source": "erp"}:
+        refused(ann.request("POST", "/workitems", body | fields), 403)
+    assert pointers(ann.request("POST", "/workitems", body | {"workbin": private})) == ["/workbin"]
+    ann.post("/workitems", body | {"workbin": work.workbin()})
+    approval = work.worktype("Approval", defaults={"workbin": private}, distribution="pull")
+    assert ann.post("/workitems", body | {"worktype": approval})["workbin"] == private

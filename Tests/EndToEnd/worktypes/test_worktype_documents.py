@@ -143,3 +143,11 @@ def test_a_backup_restores_a_worktype_that_is_older_than_its_references(tmp_path
         new.backup("restore", tmp_path, "--yes")
 
         assert (new.apis["n1"].get("/worktypes/t"), new.apis["n1"].get("/workbins/b")) == (worktype, workbin)
+
+
+def test_agents_do_not_see_the_completion_call(centre, work):
+    path = f"/worktypes/{work.worktype(completion={'webhook': 'order-sync'})}"
+    agent = centre.agent("Ann Lee").api
+
+    assert work.source.get(path)["completion"]["webhook"] == "order-sync"
+    assert not any("completion" in each for each in [agent.get(path), *agent.get("/worktypes")["items"]])

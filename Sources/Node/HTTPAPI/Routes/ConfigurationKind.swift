@@ -31,6 +31,8 @@ struct ConfigurationKind: Sendable {
     var enrich: (@Sendable (JSONValue, String, APIServices) async throws -> JSONValue)?
     /// Roles that may list and read the documents of their divisions.
     var listers: [Role] = .configurationReaders
+    /// The fields that only the readers of all configuration see.
+    var restrictedFields: Set<String> = []
     /// Roles that may read, beside those that read everything.
     var readers: [Role] = []
     var writers: [Role] = [.admin]
@@ -78,7 +80,17 @@ struct ConfigurationKind: Sendable {
         let visible = ids(centre).filter { id in
             find(centre, id).map { request.principal.sees(division: $0.division) } ?? false
         }
-        return APIAnswer(200, paging.page(visible, at: services.now) { find(centre, $0)?.view })
+        let page = paging.page(visible, at: services.now) { id in
+            find(centre, id).map { shown($0.view, to: request.principal) }
+        }
+        return APIAnswer(200, page)
+    }
+
+    private func shown(_ view: JSONValue, to principal: Principal) -> JSONValue {
+        guard principal.roles.isDisjoint(with: [Role].configurationReaders), let members = view.members else {
+            return view
+        }
+        return .object(members.filter { !restrictedFields.contains($0.name) })
     }
 
     private func entry(_ request: APIRequest, _ centre: CentreState) throws(Problem) -> Entry {
@@ -97,7 +109,7 @@ struct ConfigurationKind: Sendable {
         if readers.contains(.agent) { try request.principal.limit(to: AgentID(id)) }
         let entry = try entry(request, try await services.centre())
         let body = try await enrich?(entry.view, id, services) ?? entry.view
-        return APIAnswer(200, body).tagged(entry.version)
+        return APIAnswer(200, shown(body, to: request.principal)).tagged(entry.version)
     }
 
     private func write(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

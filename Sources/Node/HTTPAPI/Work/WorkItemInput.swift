@@ -27,6 +27,11 @@ struct WorkItemInput {
         let usesDefaultBin = type.startsInWorkbin && body["queue"] == nil
         let workbin = body["workbin"]?.text ?? (usesDefaultBin ? type.defaults.workbin : nil)
         let binDivision = workbin.flatMap { check(workbin: $0, in: type.division) } ?? ""
+        if principal.isOnlyAgent, problems.isEmpty, let workbin, workbin != type.defaults.workbin,
+            !centre.mayUse(workbin: workbin, subject: principal.subject, isSupervisor: false)
+        {
+            refuse("workbin", "must be one of your workbins, or the worktype's")
+        }
         var work = routing(in: type.division.isEmpty ? binDivision : type.division, isInBin: workbin != nil)
         work.attributes = type.attributes(from: body["attributes"], over: nil, &problems)
         let status = body["status"]?.text.flatMap { self.status($0, after: $0) } ?? WorkItemStatus(type.initialStatus)

@@ -11,6 +11,8 @@ enum WorkItemRoutes {
         name: "dryRun", schema: .choice(["true", "false"]),
         note: "Only validates, and returns a new item with version 0. Needs a worktype.")
     private static let historyPageLimit = 100
+    /// The fields of a new item that agents cannot set.
+    private static let supervisorFields = ["source", "priority", "slaSeconds"]
 
     static let routes: [Route] = [creation, reading, history, batch, bulk] + WorkItemAction.allCases.map(\.route)
 
@@ -50,8 +52,8 @@ enum WorkItemRoutes {
             return try await ConversationRoutes.create(request, services, as: .workitem) { WorkItemBody(item: $0).body }
         }
         try services.require(.v24, for: "worktypes")
-        if principal.isOnlyAgent, request.body["source"] != nil {
-            throw Problem.forbidden("An agent cannot set source")
+        if principal.isOnlyAgent, let field = supervisorFields.first(where: { request.body[$0] != nil }) {
+            throw Problem.forbidden("An agent cannot set \(field)")
         }
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))

@@ -11,6 +11,7 @@ enum WorktypeRoutes {
         documents: { $0.worktypes }, change: { .worktype($0, $1) }, division: { $0.division },
         configure: { kind in
             kind.listers += [.agent, .channel]
+            kind.restrictedFields = ["completion"]
             kind.checkChange = checkCalendars
             kind.checkRemoval = { try await requireNoOpenItems(.worktype($0), in: "worktype", $2) }
         })

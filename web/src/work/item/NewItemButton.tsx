@@ -114,6 +114,7 @@ type FieldsProps = ReturnType<typeof useNewItem> & { errors: Readonly<Record<str
 
 function Fields({ values, set, bind, worktype, texts, errors }: FieldsProps) {
   const directory = useDirectory();
+  const session = useSession();
   const field = (name: Exclude<keyof typeof values, "caseData">) => ({ label: t(name), error: errors[`/${name}`] });
   return (
     <div className="workitem-fields">
@@ -145,9 +146,11 @@ function Fields({ values, set, bind, worktype, texts, errors }: FieldsProps) {
       <Field {...field("description")} optional>
         <TextArea rows={2} value={values.description} onChange={({ target }) => set("description", target.value)} />
       </Field>
-      <Field {...field("priority")} optional>
-        <Input placeholder={t("fromWorktype")} {...bind("priority")} />
-      </Field>
+      {supervises(session) && (
+        <Field {...field("priority")} optional>
+          <Input placeholder={t("fromWorktype")} {...bind("priority")} />
+        </Field>
+      )}
       <Field {...field("dueDate")} optional>
         <TimeInput value={values.dueDate} onChange={(time) => set("dueDate", time)} />
       </Field>
