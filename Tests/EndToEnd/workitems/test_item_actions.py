@@ -199,3 +199,10 @@ def test_an_agent_completes_an_open_item_whose_workflow_has_one_outcome(work):
     ann.api.post(f"/workitems/{item}/complete")
 
     work.wait_for(item, endReason="completed", status="Approved")
+
+
+def test_changes_cannot_grow_an_item_beyond_its_size_limit(work):
+    first, second = ({f"{prefix}{index}": "語" * 4096 for index in range(15)} for prefix in "ab")
+    path = f"/workitems/{work.item(work.worktype(), attributes=first)}"
+
+    assert pointers(work.source.request("PATCH", path, {"attributes": second})) == ["/attributes"]

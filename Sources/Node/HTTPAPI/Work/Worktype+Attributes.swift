@@ -3,6 +3,9 @@ import Routing
 
 /// The attributes of a work item in JSON.
 extension Worktype {
+    /// The bytes of an item's values. Changes add up, and the item must fit one record of a backup.
+    private static let attributeByteLimit = 256 << 10
+
     func attribute(named name: String) -> AttributeDefinition? { attributes.first { $0.name == name } }
 
     /// Validates the `attributes` of a request and merges them into an item's. A null removes an attribute.
@@ -38,6 +41,10 @@ extension Worktype {
         }
         if merged.count > NewConversation.attributeLimit {
             problems.append(FieldProblem("/attributes", "an item has at most \(NewConversation.attributeLimit)"))
+        }
+        let bytes: Int = merged.reduce(0) { $0 + $1.value.utf8.count }
+        if bytes > Self.attributeByteLimit {
+            problems.append(FieldProblem("/attributes", "an item has at most \(Self.attributeByteLimit >> 10) KiB"))
         }
         return merged
     }
