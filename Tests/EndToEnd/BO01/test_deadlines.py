@@ -1,5 +1,6 @@
 """BO01, work automation: escalation, re-prioritisation, missed alerts and expiry."""
 
+import time
 from datetime import datetime
 
 import pytest
@@ -14,21 +15,25 @@ def seconds(start, end):
     return (datetime.fromisoformat(end) - datetime.fromisoformat(start)).total_seconds()
 
 
-def test_BO01_check_4_an_unhandled_item_escalates_to_a_workbin_at_half_its_sla(stack, centre, work):
+# Real time passes too. The longer SLA shows that it cannot hide a wrong threshold.
+@pytest.mark.parametrize("sla", [100, 6000])
+def test_BO01_check_4_an_unhandled_item_escalates_to_a_workbin_at_half_its_sla(stack, centre, work, sla):
     workbin = work.workbin("Escalations", owner={"kind": "supervisor"})
     escalation = {"atPercentOfSla": 50, "action": "moveToWorkbin", "workbin": workbin}
     position = centre.admin.get("/feed", after="now")["next"]
-    item = work.item(work.worktype(slaSeconds=100, escalations=[escalation]))
+    started = time.monotonic()
+    item = work.item(work.worktype(slaSeconds=sla, escalations=[escalation]))
     centre.wait_for_state(item, "waiting")
 
-    stack.advance(seconds=45)
+    stack.advance(seconds=sla // 2 - 5)
     stack.advance(seconds=5)
 
     work.wait_for(item, routingState="none", workbin=workbin, escalations=1)
     assert centre.admin.get(f"/queues/{work.queue}/waiting")["total"] == 0
     assert [found["id"] for found in work.listed(workbin=workbin)] == [item]
     [entry] = [entry for entry in work.history(item) if entry["type"] == "escalated"]
-    assert 49 <= seconds(work.read(item)["createdAt"], entry["time"]) < 80
+    delay = sla / 2 - seconds(entry["time"], work.read(item)["slaDeadline"])
+    assert 0 <= delay <= time.monotonic() - started
     events = [event for event in read_feed(centre.admin, after=position)[0] if event["subject"].endswith(item)]
     assert [event["data"]["workbin"] for event in events if ".escalated." in event["type"]] == [workbin]
 
