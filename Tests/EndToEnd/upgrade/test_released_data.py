@@ -109,6 +109,20 @@ def assert_new_content_needs_the_floor(admin):
         ("/workbins/new", {"name": "New"}),
     ]:
         refused(admin.request("PUT", path, body), 422, "version-floor-too-low")
+    for path in "/workitems?sort=priority", "/workitems/summary":
+        refused(admin.request("GET", path), 422, "version-floor-too-low")
+
+
+def assert_work_items_are_listed(nodes):
+    admin = nodes.api(division="main")
+    items = {answer["id"]: answer for path, answer in ANSWERS.items() if path.startswith("/workitems/")}
+    query = {"includeTerminated": "true"}
+    first = admin.get("/workitems", limit=1, **query)
+    rest = admin.get("/workitems", cursor=first["nextCursor"], **query)
+    assert [item["id"] for item in first["items"] + rest["items"]] == sorted(items)
+    queued = sorted(name for name, item in items.items() if item["routingState"] == "queued")
+    assert [item["id"] for item in admin.get("/workitems", routingState="queued")["items"]] == queued
+    assert nodes.api("supervisor", division="other").get("/workitems", **query)["items"] == []
 
 
 def crc32c(data):
@@ -133,11 +147,13 @@ def test_the_directories_keep_their_answers_through_the_raise_of_the_floor_and_a
         assert nodes.formats() == {23}
         assert_customers_stay_in_their_division(nodes)
         assert_new_content_needs_the_floor(admin)
+        assert_work_items_are_listed(nodes)
 
         nodes.control("version-floor", "raise", str(FLOOR), "--yes")
         assert f"Version floor: {FLOOR} (format {FORMAT})" in nodes.control("version-floor")
         until_equal(nodes.formats, {FORMAT})
         assert changed_answers(nodes) == []
+        assert_work_items_are_listed(nodes)
 
         nodes.kill(*nodes.names)
         nodes.start(*nodes.names)

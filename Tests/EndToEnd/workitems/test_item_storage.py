@@ -5,7 +5,7 @@ import uuid
 
 import pytest
 
-from support.api import Api
+from support.api import Api, refused
 from support.nodes import Nodes
 from support.tokens import sign_token
 from support.waiting import until, until_equal
@@ -103,3 +103,26 @@ def test_an_item_is_reported_and_erased_with_its_customer():
         assert marker not in json.dumps([api.get(path), api.get(f"{path}/history")])
         assert files_with(nodes.directory, marker) == []
         assert (api.get(path)["endReason"], api.get(kept)["description"]) == ("cancelled", other)
+
+
+@pytest.mark.slow
+def test_a_legal_hold_keeps_an_evicted_item_until_it_is_released():
+    marker = uuid.uuid4().hex
+    with Nodes(1, shards=2, evictAfterSeconds=0) as nodes:
+        api = nodes.apis["n1"]
+        configure(api)
+        path = create(api, marker, workbin="late")
+        item = api.post(f"{path}/complete")
+        customer = f"/customers/{item['customerId']}"
+        nodes.wait_until_evicted(1)
+
+        api.put(f"{customer}/legal-hold", {"reason": "Case 17"})
+        refused(api.request("DELETE", customer), 409)
+        assert api.get(path) == item
+
+        api.delete(f"{customer}/legal-hold")
+        operation = f"/cluster/operations/{api.delete(customer)['id']}"
+        until_equal(lambda: api.get(operation)["state"], "done")
+        assert marker not in json.dumps(api.get(path))
+        assert api.get("/workitems", externalTag=marker, includeTerminated="true")["items"] == []
+        assert files_with(nodes.directory, marker) == []
