@@ -125,7 +125,7 @@ def test_bad_requests_name_their_cause(centre, other_centre):
     for query in ({"timeZone": "Mars/Olympus"}, {"from": "2030-01-01T00:00:00Z", "to": "2020-01-01T00:00:00Z"}):
         refused(centre.admin.request("GET", f"/flows/{flow}/statistics", params=query), 400)
     for unusable in (draft, publish_flow(other_centre, END)):
-        with pytest.raises(AssertionError, match="422.*must be a published flow"):
+        with pytest.raises(AssertionError, match="422.*must be a published conversation flow"):
             centre.deployment(queue, flow=unusable)
     deployment = centre.deployment(queue, flow=flow)
     assert deployment in refused(centre.admin.request("DELETE", f"/flows/{flow}"), 409)["detail"]

@@ -64,6 +64,8 @@ def day(stack, site):
         work.source.post(f"{paths['open']}/pause", {})
         wait_for_totals(api, "backlog", completed=3, expired=1, pausedBacklog=1, overdueBacklog=1)
         wait_for_totals(api, "queues", leftQueue=1)
+        # A job reads a new queue's name, after its facts are stored.
+        until(lambda: any(row["texts"]["queue"] == "Experts" for row in all_rows(api, "queuePriorities")), "the name")
         stack.advance(minutes=55)
         yield SimpleNamespace(
             api=api, ann=ann, ids=ids, hour=hour, claim=claim, queue=defaults["queue"], experts=experts

@@ -12,6 +12,7 @@ from support.processes import program
 from support.released import RELEASE
 
 FLAGS = json.loads((RELEASE / "flags.json").read_text())
+UNTYPED = " has any type"
 
 
 def schema_facts(document, schema, place, seen=()):
@@ -21,6 +22,8 @@ def schema_facts(document, schema, place, seen=()):
     if (name := schema.get("$ref", "").split("/")[-1]) and name not in seen:
         yield from schema_facts(document, document["components"]["schemas"][name], place, (*seen, name))
     yield place
+    if not schema:
+        yield place + UNTYPED
     types = schema.get("type", [])
     yield from (f"{place} is {kind}" for kind in ([types] if isinstance(types, str) else types))
     yield from (f"{place} may be {value}" for value in schema.get("enum", []))
@@ -64,8 +67,10 @@ def test_the_api_has_only_grown(stack):
     old_requests, old_responses = interface(json.loads(lzma.decompress((RELEASE / "openapi.json.xz").read_bytes())))
     requests, responses = interface(Api(stack.node_urls["n1"]).get("/openapi.json"))
     assert "POST /api/v1/cluster/version-floor application/json .floor is integer" in old_requests
-    assert sorted(old_responses - responses) == []
-    assert sorted(fact for fact in old_requests - requests if " requires " not in fact) == []
+    assert sorted(fact for fact in old_responses - responses if not fact.endswith(UNTYPED)) == []
+    # A request field that now takes any type still takes its old one.
+    removed = [fact for fact in old_requests - requests if fact.split(" is ")[0] + UNTYPED not in requests]
+    assert sorted(fact for fact in removed if " requires " not in fact) == []
     newly_required = [fact for fact in requests - old_requests if fact.split(" requires ")[0] in old_requests]
     assert newly_required == []
 
