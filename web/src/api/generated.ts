@@ -3675,6 +3675,7 @@ export type WorkItemHistoryEntry = {
   priority?: number | null;
   queue?: string | null;
   queueName?: string | null;
+  reservedFor?: string | null;
   segment?: string | null;
   status?: string | null;
   step?: number | null;
