@@ -30,6 +30,9 @@ def test_edits_survive_a_reload_and_a_change_by_the_source(work, claim, people):
     assert_accessible(page)
 
     desktop.act("Keep mine")
+    page.keyboard.press("Alt+w")
+    expect(page.get_by_label("Final status")).to_have_value("Rejected")
+    page.get_by_role("dialog").get_by_role("button", name="Cancel").click()
     form.set_status("Checking")
     form.complete("Paid")
     work.wait_for(item, status="Paid", attributes={"amount": 120.5, "tier": "Basic", "urgent": True})

@@ -11,17 +11,21 @@ interface CompleteDialogProps extends Pick<ItemProps, "item" | "worktype"> {
   onClose: () => void;
 }
 
-/** Confirms the completion, and asks for the closed status if the worktype allows several. */
+/** Confirms the completion. If the worktype has several outcomes, it shows those that are allowed now. */
 export function CompleteDialog({ status, onComplete, onClose, ...props }: CompleteDialogProps) {
   const [closed] = useState(() => nextStatuses(props).filter(({ category }) => category === "closed"));
   const [chosen, setChosen] = useState(status ?? closed[0]?.name);
   const dialog = { title: t("completeQuestion"), description: t("completeHint", { name: props.item.name }), onClose };
   const complete = () => onComplete(chosen);
-  if (closed.length < 2) return <ConfirmDialog {...dialog} confirmLabel={t("complete")} onConfirm={complete} />;
+  const outcomes = (props.worktype?.statuses ?? []).filter(({ category }) => category === "closed");
+  if (outcomes.length < 2 || closed.length === 0) {
+    return <ConfirmDialog {...dialog} confirmLabel={t("complete")} onConfirm={complete} />;
+  }
+  const hint = closed.length < outcomes.length ? t("otherOutcomes") : undefined;
   return (
     <FormDialog {...dialog} submitLabel={t("complete")} onSubmit={complete}>
       {(errors) => (
-        <Field label={t("finalStatus")} error={errors["/status"]}>
+        <Field label={t("finalStatus")} hint={hint} error={errors["/status"]}>
           <Select value={chosen} onChange={({ target }) => setChosen(target.value)}>
             {closed.map(({ name }) => (
               <option key={name} value={name}>

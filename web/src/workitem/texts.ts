@@ -40,6 +40,7 @@ export const t = defineTexts({
   completeQuestion: "Complete this work item?",
   completeHint: "“{name}” is closed with your changes, and cannot be reopened.",
   finalStatus: "Final status",
+  otherOutcomes: "For another outcome, change the item’s status first.",
 
   // Case data
   caseData: "Case data",
