@@ -47,6 +47,7 @@ def test_ambiguous_values_fail_their_row_until_the_notation_is_given(capture, wo
     details = [task["errors"][0]["detail"] for task in capture.batch(file)]
     for detail, advice in zip(details, ["date order", "decimal mark", "must be a date", "lost digits"], strict=True):
         assert advice in detail
+    assert "day number" in capture.batch("name,orderedOn\nA,47882")[0]["errors"][0]["detail"]
 
     tasks = capture.batch(file, dateOrder="monthFirst", decimalMark="point")[:2]
     assert [work.read(task["item"])["attributes"] for task in tasks] == [{"orderedOn": "2031-03-02"}, {"amount": 1234}]
@@ -69,6 +70,7 @@ def test_grouped_and_signed_numbers_equal_plain_ones(capture, work):
     assert amounts("1.234.567-", "12,34,567.5", "-5-", "1,23,4", "-") == [-1234567, 1234567.5, None, None, None]
     assert amounts("1.200-|3,75") == amounts("1,200-|3.75", delimiter=";") == [-1200]
     assert amounts("1.200-") == [None]
+    assert amounts("\uff11\uff12\uff0e\uff15") == [12.5]
 
 
 def test_an_unreadable_file_is_refused_and_a_bad_line_fails_alone(capture, work):

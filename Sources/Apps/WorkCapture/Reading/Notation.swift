@@ -11,6 +11,7 @@ struct Notation: Codable, Sendable {
 
     /// Longer text is neither a date nor a number.
     private static let lengthLimit = 40
+    private static let dayNumbers: Range<Double> = 10_000..<100_000
 
     private let timeZone: String
     private var order: WrittenDate.Order?
@@ -82,17 +83,21 @@ struct Notation: Codable, Sendable {
     }
 
     private static func dates(_ text: String) -> [WrittenDate.Order: WrittenDate] {
-        guard text.utf8.count <= lengthLimit else { return [:] }
-        return WrittenDate.Order.allCases.reduce(into: [:]) { $0[$1] = WrittenDate(text, order: $1) }
+        guard text.utf16.count <= lengthLimit else { return [:] }
+        return WrittenDate.Order.allCases.reduce(into: [:]) { $0[$1] = WrittenDate(text.halfWidth, order: $1) }
     }
 
     private static func numbers(_ text: String) -> [WrittenNumber.Mark: Double] {
-        guard text.utf8.count <= lengthLimit else { return [:] }
-        return WrittenNumber.Mark.allCases.reduce(into: [:]) { $0[$1] = WrittenNumber.read(text, mark: $1) }
+        guard text.utf16.count <= lengthLimit else { return [:] }
+        return WrittenNumber.Mark.allCases.reduce(into: [:]) { $0[$1] = WrittenNumber.read(text.halfWidth, mark: $1) }
     }
 
     private func date(_ text: String, _ column: String) throws(Mismatch) -> WrittenDate {
         let readings = Self.dates(text)
+        // Workbooks count days from 1900 or from 1904, and the file does not say which.
+        if readings.isEmpty, Self.numbers(text).values.contains(where: { Self.dayNumbers.contains($0) }) {
+            throw Mismatch(detail: "looks like a spreadsheet's day number; format the column as a date")
+        }
         guard let reading = order.map({ readings[$0] }) ?? readings.values.first else {
             throw Mismatch(detail: readings.isEmpty ? "must be a date, such as 2027-02-03" : "has the other date order")
         }
@@ -109,7 +114,7 @@ struct Notation: Codable, Sendable {
         }
         if mark != nil || readings.values.allSatisfy({ $0 == reading }) { return reading }
         var proven: Set<WrittenNumber.Mark> = marks[column] ?? Set(marks.values.joined())
-        if proven.isEmpty, let usualMark, text.contains(",") == (usualMark == .comma) { proven = [usualMark] }
+        if proven.isEmpty, let usualMark, text.halfWidth.contains(",") == (usualMark == .comma) { proven = [usualMark] }
         if proven.count == 1, let chosen = readings[proven[proven.startIndex]] { return chosen }
         throw Mismatch(detail: "can be a fraction or have a thousands separator; choose a decimal mark")
     }
