@@ -163,3 +163,21 @@ def test_the_embedded_desktop_pops_the_record_and_runs_the_script(centre, work, 
     expect(frame.get_by_role("dialog")).to_contain_text("Check 42")
     host.run("end", conversation=item)
     work.wait_for(item, endReason="completed", attributes=attributes | {"tier": "Basic"})
+
+
+@pytest.mark.slow
+def test_an_offer_in_the_embedded_desktop_covers_no_button(centre, work, people, crm):
+    ann, worktype = work.agent(utilization={"media": {"workitem": {"maximum": 2}}}), work.worktype()
+    attributes = {f"field{index}": "Value" for index in range(12)}
+    frame = CrmHost(centre, crm, people.anonymous()).open().sign_in(ann).desktop
+    accept = frame.get_by_role("button", name="Accept")
+    item = work.item(worktype, attributes={"tier": "Gold"})
+    accept.click()
+    frame.get_by_label("Tier").fill("Basic")
+    work.item(worktype, "Next claim", attributes=attributes)
+    expect(frame.get_by_role("article")).to_contain_text("2 more fields")
+
+    expect(accept).to_be_in_viewport(ratio=1)
+    for button in ("Save changes", "Complete", "Complete work item"):
+        frame.get_by_role("button", name=button, exact=True).click()
+    work.wait_for(item, endReason="completed", attributes={"tier": "Basic"})
