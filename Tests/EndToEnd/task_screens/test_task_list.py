@@ -212,3 +212,28 @@ def test_the_backlog_opens_the_items_behind_a_figure(stack, work, claim, people,
     page.get_by_role("figure", name="Open work by age").locator("[tabindex]").press("Home")
     page.keyboard.press("Enter")
     expect(TaskListPage(page).names).to_have_text(["Fresh"])
+
+
+@pytest.mark.slow
+def test_leaving_an_item_page_loses_neither_the_filters_nor_a_note(work, claim, people, sue):
+    work.item(claim)
+    page = people.signed_in(sue, "/tasks?unassigned=true")
+    tasks, note = TaskListPage(page), page.get_by_label("Internal note")
+    tasks.names.click()
+    note.fill("Call first")
+    page.get_by_role("main").get_by_role("link", name="Tasks").click()
+    expect(page).to_have_url("/tasks?unassigned=true")
+    tasks.names.click()
+    note.press("Enter")
+    expect(page.get_by_role("article")).to_contain_text("Call first")
+    page.reload()
+    expect(note).to_have_value("")
+
+
+@pytest.mark.slow
+def test_take_next_follows_the_filter_on_the_routing_state(work, claim, people):
+    work.wait_for(work.item(claim, priority=9), routingState="queued")
+    item = work.item(claim, workbin=work.workbin())
+    page = people.signed_in(work.agent(on_queue=False), "/tasks?routingState=none")
+    TaskListPage(page).press("Take next")
+    expect(page).to_have_url(f"/desktop/{item}")

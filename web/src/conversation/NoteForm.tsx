@@ -1,17 +1,26 @@
 import { type KeyboardEvent, useState } from "react";
-import { api, randomId, useAction } from "../api";
+import { api, randomId, useAction, useSession } from "../api";
+import { SavedValues } from "../state";
 import { Button, Field, Form, TextArea } from "../ui";
 import { t } from "./texts";
 import "./NoteForm.css";
 
-/** Adds an internal note to a conversation or work item. */
+const blank = { text: "", clientId: "" };
+
+/** Adds an internal note to a conversation or work item. An unsent note survives leaving the page. */
 export function NoteForm({ id, placeholder, onSent }: { id: string; placeholder: string; onSent: () => void }) {
+  const saved = new SavedValues<typeof blank>(useSession().user.id, "noteDraft");
   // An unchanged draft keeps its id, so that sending it again after a failure cannot double the note.
-  const [draft, setDraft] = useState({ text: "", clientId: "" });
+  const [draft, showDraft] = useState(() => saved.readAll().get(id) ?? blank);
+  const setDraft = (next: typeof blank) => {
+    showDraft(next);
+    if (next.text) saved.write(id, next);
+    else saved.delete(id);
+  };
   const send = useAction(async () => {
     if (!draft.text.trim()) return;
     await api.post("/conversations/{id}/notes", { path: { id }, body: draft });
-    setDraft({ text: "", clientId: "" });
+    setDraft(blank);
     onSent();
   });
   const sendOnEnter = (event: KeyboardEvent) => {

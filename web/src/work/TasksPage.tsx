@@ -1,19 +1,24 @@
-import { Suspense } from "react";
+import { Suspense, useState } from "react";
 import { useSession } from "../api";
-import { matchPath, navigate, Redirect, usePath } from "../router";
+import { matchPath, navigate, Redirect, usePath, useSearch } from "../router";
 import { NoAccessPage, NotFoundPage } from "../shell";
 import { Page, Skeleton, Tabs, useCommands } from "../ui";
 import { DirectoryProvider } from "./directory";
 import { ItemPage } from "./item/ItemPage";
 import { NewItemButton } from "./item/NewItemButton";
+import { listPath } from "./paths";
 import { seesTasks } from "./rights";
 import { sections } from "./sections";
 import { t } from "./texts";
 import "./Tasks.css";
 
 export function TasksPage() {
-  const id = matchPath("/tasks/items/{id}", usePath())?.id;
-  return <DirectoryProvider>{id ? <ItemPage key={id} id={id} /> : <Sections />}</DirectoryProvider>;
+  const path = usePath();
+  const id = matchPath("/tasks/items/{id}", path)?.id;
+  const address = path + useSearch();
+  const [origin, setOrigin] = useState(listPath());
+  if (!id && origin !== address) setOrigin(address);
+  return <DirectoryProvider>{id ? <ItemPage key={id} id={id} origin={origin} /> : <Sections />}</DirectoryProvider>;
 }
 
 function Sections() {

@@ -11,5 +11,13 @@ export { History } from "./History";
 export { Description, dueText, endText, itemFacts, RiskBadge, riskLabel, risks, Summary } from "./ItemFacts";
 export { Links } from "./Links";
 export { Panel } from "./Panel";
-export { changeItem, type ItemProps, type ListQuery, readWorkbins, readWorktype, takeNext } from "./requests";
+export {
+  changeItem,
+  freeStates,
+  type ItemProps,
+  type ListQuery,
+  readWorkbins,
+  readWorktype,
+  takeNext,
+} from "./requests";
 export { StatusLabel, statusOf, statusTones } from "./StatusMenu";

@@ -14,6 +14,9 @@ export interface ItemProps {
   onChange: (item: WorkItem) => unknown;
 }
 
+/** The routing states in which an agent can take an item. */
+export const freeStates = ["none", "queued"];
+
 const changeAttempts = 3;
 const takeAttempts = 5;
 
@@ -49,13 +52,15 @@ export async function changeItem(
 
 /** Takes the first free item of a list and returns its id. Items that a colleague takes first are skipped. */
 export async function takeNext(filter: ListQuery, take: (id: string) => Promise<unknown>): Promise<string> {
+  const routingState = freeStates.filter((state) => filter.routingState?.split(",").includes(state) ?? true).join();
   const query: ListQuery = {
     ...filter,
     sort: filter.sort ?? "-priority",
-    routingState: "none,queued",
+    routingState,
     limit: takeAttempts,
   };
   let refusal = new ApiError(409, { detail: t("nothingToTake") });
+  if (!routingState) throw refusal;
   for (const { id } of (await api.get("/workitems", { query })).items) {
     try {
       await take(id);

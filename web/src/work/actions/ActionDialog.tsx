@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import type { WorkItem } from "../../api/generated";
 import { useFields } from "../../state";
 import { Checkbox, Field, FormDialog, Input, ProgressBar, rejectFields } from "../../ui";
@@ -17,13 +17,18 @@ interface ActionDialogProps {
 
 export const priorityProblem = (text: string) => !/^\s*-?\d{1,9}\s*$/.test(text) && t("wholeNumber");
 
-/** Asks for an action's value and applies it. The refusal of a single item appears in the form. */
+/** Asks for an action's value and applies it until the dialog is closed. A single item's refusal appears in the form. */
 export function ActionDialog({ name, items, onDone, onClose }: ActionDialogProps) {
   const { field } = actions[name];
   const only = items.length === 1 ? items[0] : undefined;
   const initial = field === "priority" || field === "dueDate" ? String(only?.[field] ?? "") : "";
   const { values, set, bind } = useFields({ value: initial, force: false, reason: "" });
   const [progress, setProgress] = useState(0);
+  const isClosed = useRef(false);
+  const close = () => {
+    if (!isClosed.current) onClose();
+    isClosed.current = true;
+  };
   const submit = async () => {
     const { value, force, reason } = values;
     const input: Record<string, unknown> = { force: force || undefined, reason: reason.trim() || undefined };
@@ -32,8 +37,8 @@ export function ActionDialog({ name, items, onDone, onClose }: ActionDialogProps
       rejectFields({ [`/${field}`]: field === "priority" ? priorityProblem(value) : isMissing && t("required") });
       input[field] = field === "priority" ? Number(value) : value;
     }
-    const outcomes = await perform(name, items, input, setProgress);
-    if (only && outcomes[0]?.error) throw outcomes[0].error;
+    const outcomes = await perform(name, items, input, setProgress, () => isClosed.current);
+    if (only && outcomes[0]?.error && !isClosed.current) throw outcomes[0].error;
     onDone(outcomes);
   };
   return (
@@ -43,7 +48,7 @@ export function ActionDialog({ name, items, onDone, onClose }: ActionDialogProps
       submitLabel={t(`action.${name}`)}
       danger={name === "cancel"}
       onSubmit={submit}
-      onClose={onClose}
+      onClose={close}
     >
       {(errors) => (
         <>

@@ -3,7 +3,7 @@ import { api, useAction, useSession } from "../../api";
 import type { WorkItem } from "../../api/generated";
 import { navigate } from "../../router";
 import { Button, toastError } from "../../ui";
-import { type ListQuery, takeNext } from "../../workitem";
+import { freeStates, type ListQuery, takeNext } from "../../workitem";
 import { desktopPath } from "../paths";
 import { takesWork } from "../rights";
 import { t } from "../texts";
@@ -27,7 +27,7 @@ export function TakeButton({ target, onRefused, ...button }: TakeButtonProps) {
       onRefused();
     }
   });
-  if (!takesWork(session) || ("id" in target && !["none", "queued"].includes(target.routingState))) return null;
+  if (!takesWork(session) || ("id" in target && !freeStates.includes(target.routingState))) return null;
   return (
     <Button busy={take.busy} onClick={() => take.run()} {...button}>
       {t("id" in target ? "take" : "takeNext")}

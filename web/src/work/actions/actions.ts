@@ -1,5 +1,6 @@
 import { ApiError, api, errorMessage, hasStatus } from "../../api";
 import type { WorkItem } from "../../api/generated";
+import { t } from "../texts";
 
 /** A supervisor's actions, each with its name in the bulk route and the field that it asks for. */
 export const actions = {
@@ -25,18 +26,26 @@ export interface Outcome {
 /** The most items in one request of the bulk route. */
 const batchSize = 100;
 
-/** Applies an action and returns each item's outcome. After a failed request, the remaining items are not sent. */
+/** Applies an action and returns each item's outcome. A failed request or `isStopped` leaves the rest unsent. */
 export async function perform(
   name: ActionName,
   items: readonly WorkItem[],
   input: Record<string, unknown>,
   onProgress: (share: number) => void,
+  isStopped: () => boolean,
 ): Promise<Outcome[]> {
   const outcomes: Outcome[] = [];
+  const advance = () => {
+    if (isStopped()) throw new ApiError(409, { detail: t("stopped") });
+    onProgress(outcomes.length / items.length);
+  };
   const singles = items.filter(({ worktype }) => name === "requeue" && !worktype);
   const ordered = [...singles, ...items.filter((item) => !singles.includes(item))];
   try {
-    for (const item of singles) onProgress(outcomes.push(await moveUntyped(item, input)) / items.length);
+    for (const item of singles) {
+      outcomes.push(await moveUntyped(item, input));
+      advance();
+    }
     while (outcomes.length < items.length) {
       const batch = ordered.slice(outcomes.length, outcomes.length + batchSize);
       const body = { ids: batch.map(({ id }) => id), action: actions[name].action, input };
@@ -48,7 +57,7 @@ export async function perform(
           error: status < 300 ? undefined : new ApiError(status, { detail: detail ?? "", errors }),
         });
       }
-      onProgress(outcomes.length / items.length);
+      advance();
     }
   } catch (error) {
     if (outcomes.length === 0) throw error;

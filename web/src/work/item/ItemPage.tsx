@@ -28,13 +28,11 @@ import { useActions } from "../actions/useActions";
 import { nameIn, useDirectory } from "../directory";
 import { valueIn } from "../list/columns";
 import { Polled, pollMs } from "../Polled";
-import { desktopPath, listPath } from "../paths";
+import { desktopPath } from "../paths";
 import { supervises } from "../rights";
 import { t } from "../texts";
 import { EditDialog } from "./EditDialog";
 import { Notes } from "./Notes";
-
-const parent = { label: t("area"), to: listPath() };
 
 /** Returns null if the item does not exist or is not the user's to see. */
 async function readItem(id: string, signal: AbortSignal) {
@@ -47,7 +45,9 @@ async function readItem(id: string, signal: AbortSignal) {
   }
 }
 
-export function ItemPage({ id }: { id: string }) {
+/** One item. Its header leads back to `origin`, the page that the user came from with its filters. */
+export function ItemPage({ id, origin }: { id: string; origin: string }) {
+  const parent = { label: t("area"), to: origin };
   const session = useSession();
   const result = usePolled((signal) => readItem(id, signal), [id], pollMs);
   const [saved, setSaved] = useState<WorkItem>();

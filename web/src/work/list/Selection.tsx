@@ -1,4 +1,5 @@
 import clearIcon from "icons/x-lg.svg";
+import { type MouseEvent, useRef } from "react";
 import { useAction } from "../../api";
 import type { WorkItem } from "../../api/generated";
 import { Button, Checkbox, type Column, IconButton, toast, toastError } from "../../ui";
@@ -12,36 +13,61 @@ type Items = readonly WorkItem[];
 
 const selectionLimit = 1000;
 
-export function selectionColumn(page: Items, selected: Items, onSelect: (items: Items) => void): Column<WorkItem> {
+interface SelectionProps {
+  /** The rows on the screen. */
+  page: Items;
+  selected: Items;
+  onSelect: (items: Items) => void;
+}
+
+/** Returns the column of checkboxes. With Shift, a checkbox also changes the rows since the one used before. */
+export function useSelectionColumn({ page, selected, onSelect }: SelectionProps, disabled: boolean): Column<WorkItem> {
+  const anchor = useRef<string>();
+  const isExtending = useRef(false);
   const ids = new Set(selected.map(({ id }) => id));
-  const checkbox = (label: string, items: Items) => (
-    <Checkbox
-      hideLabel
-      label={label}
-      checked={items.every(({ id }) => ids.has(id))}
-      onChange={(isOn) => {
-        const others = selected.filter(({ id }) => !items.some((item) => item.id === id));
-        onSelect(isOn ? [...others, ...items].slice(0, selectionLimit) : others);
-      }}
-    />
+  const set = (items: Items, isOn: boolean) => {
+    const others = without(selected, items);
+    onSelect(isOn ? [...others, ...items].slice(0, selectionLimit) : others);
+  };
+  const setRow = (item: WorkItem, isOn: boolean) => {
+    const ends = [page.indexOf(item), page.findIndex(({ id }) => id === anchor.current)];
+    const isRange = isExtending.current && selected.length > 0 && !ends.includes(-1);
+    set(isRange ? page.slice(Math.min(...ends), Math.max(...ends) + 1) : [item], isOn);
+    anchor.current = item.id;
+  };
+  const noteShift = ({ shiftKey }: MouseEvent) => {
+    isExtending.current = shiftKey;
+  };
+  const checkbox = (label: string, items: Items, onChange: (isOn: boolean) => void) => (
+    <div onClickCapture={noteShift}>
+      <Checkbox
+        hideLabel
+        label={label}
+        checked={items.every(({ id }) => ids.has(id))}
+        disabled={disabled}
+        onChange={onChange}
+      />
+    </div>
   );
   return {
     header: t("selectPage"),
-    headerCell: checkbox(t("selectPage"), page),
-    cell: (item) => checkbox(t("select", { name: item.name }), [item]),
+    headerCell: checkbox(t("selectPage"), page, (isOn) => set(page, isOn)),
+    cell: (item) => checkbox(t("select", { name: item.name }), [item], (isOn) => setRow(item, isOn)),
   };
 }
 
-interface SelectionBarProps {
-  selected: Items;
+function without(items: Items, others: Items): Items {
+  return items.filter(({ id }) => !others.some((other) => other.id === id));
+}
+
+interface SelectionBarProps extends SelectionProps {
   /** Whether the list has other pages. */
   hasMore: boolean;
-  onSelect: (items: Items) => void;
   onChange: () => void;
 }
 
 /** The actions for the selected items. Items that an action could not change stay selected. */
-export function SelectionBar({ selected, hasMore, onSelect, onChange }: SelectionBarProps) {
+export function SelectionBar({ page, selected, hasMore, onSelect, onChange }: SelectionBarProps) {
   const { query } = useParameters();
   const { commands, dialogs } = useActions(Object.keys(actions) as ActionName[], selected, (refused) => {
     onSelect(refused);
@@ -53,11 +79,13 @@ export function SelectionBar({ selected, hasMore, onSelect, onChange }: Selectio
       if (!isComplete) toast(t("selectionCut", { count: items.length }), "warning");
     }, toastError),
   );
+  const unseen = without(selected, page).length;
   return (
     <>
       {selected.length > 0 && (
         <div className="tasks-selection row">
           <strong role="status">{t("selected", { count: selected.length })}</strong>
+          {unseen > 0 && <span>{t("notOnPage", { count: unseen })}</span>}
           <ActionMenu commands={commands} />
           {hasMore && (
             <Button variant="ghost" busy={selectAll.busy} onClick={() => selectAll.run()}>
