@@ -86,6 +86,7 @@ def tour(work: Work, people: People, save: Callable[[Page, str], None], screen: 
     form.field("Amount").fill("24.90")
     save(page, "task-desktop.png")
     form.save()
+    page.set_viewport_size({"width": 1280, "height": 520})
     page.goto("/tasks/bins")
     expect(page.get_by_role("row", name="Workshop")).to_be_visible()
     save(page, "task-bins.png")

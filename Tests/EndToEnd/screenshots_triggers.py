@@ -54,7 +54,7 @@ def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], scr
         expect(page.get_by_role("slider")).to_have_count(2)
         save(page, "reports-backlog.png")
 
-        page.set_viewport_size({"width": 1280, "height": 1240})
+        page.set_viewport_size({"width": 1280, "height": 1400})
         page.goto("/automation/triggers/pay-refunds")
         page.get_by_label("Condition").fill("item.attributes.amount > 20")
         page.get_by_label("URL", exact=True).fill("https://payments.fernway.example/refunds")

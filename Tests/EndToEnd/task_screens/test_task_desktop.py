@@ -16,6 +16,9 @@ def test_edits_survive_a_reload_and_a_change_by_the_source(work, claim, people):
     item = work.item(claim, "Burst pipe", attributes={"amount": 100, "tier": "Gold"})
     expect(desktop.offer("Burst pipe").get_by_role("term")).to_have_text(["Due", "Amount", "Level"])
     desktop.accept_offer("Gold")
+    assert page.get_by_role("heading", name="Burst pipe").first.evaluate(
+        "title => title.scrollWidth <= title.clientWidth"
+    )
 
     form.field("Amount").fill("120.50")
     form.field("Urgent").select_option("Yes")

@@ -1,4 +1,4 @@
-"""The Tasks area: the list, an item's page, the workbins and the backlog."""
+"""The Tasks area: the list, an item's page and the workbins."""
 
 import csv
 import re
@@ -194,24 +194,6 @@ def test_an_agent_takes_the_next_item_of_a_workbin(work, claim, people):
     page.get_by_role("button", name="Take next from Team bin").click()
     expect(page).to_have_url(f"/desktop/{item}")
     work.wait_for(item, assignee=ann.id)
-
-
-@pytest.mark.slow
-@pytest.mark.moves_clock
-def test_the_backlog_opens_the_items_behind_a_figure(stack, work, claim, people, sue):
-    old = work.item(claim, "Old")
-    stack.advance(hours=2)
-    work.item(claim, "Fresh")
-    work.wait_for(old, slaRisk="breached")
-    page = people.signed_in(sue, "/tasks/backlog")
-    expect(page.get_by_role("cell")).to_have_text(["Claim", "2", "2", "0", "1", "0", re.compile("hours? ago")])
-    assert_accessible(page)
-    page.get_by_role("figure", name="SLA breached").get_by_role("link").click()
-    expect(TaskListPage(page).names).to_have_text(["Old"])
-    page.go_back()
-    page.get_by_role("figure", name="Open work by age").locator("[tabindex]").press("Home")
-    page.keyboard.press("Enter")
-    expect(TaskListPage(page).names).to_have_text(["Fresh"])
 
 
 @pytest.mark.slow

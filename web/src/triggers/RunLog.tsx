@@ -68,11 +68,11 @@ function columnsOf(open: (id: string) => void): Column<TriggerRun>[] {
     </button>
   );
   return [
-    { header: t("item"), cell: item, wide: true },
+    { header: t("item"), cell: item },
     { header: t("trigger"), cell: ({ triggerName }) => triggerName, secondary: true },
     { header: t("event"), cell: ({ event }) => t(`event.${event}`), secondary: true },
     { header: t("state"), cell: (run) => <RunState run={run} /> },
-    { header: t("result"), cell: ({ result }) => result, wide: true, secondary: true },
+    { header: t("result"), cell: ({ result }) => result, secondary: true },
     { header: t("queued"), cell: ({ queuedAt }) => formatDateTime(queuedAt), secondary: true },
   ];
 }
@@ -98,7 +98,7 @@ function Runs({ state, ...selection }: Filter) {
       <WhenLoaded result={page}>
         {({ items }) =>
           items.length > 0 ? (
-            <Table label={t("runs")} columns={columnsOf(setOpened)} rows={items} />
+            <Table label={t("runs")} columns={columnsOf(setOpened)} rows={items} scrolls />
           ) : (
             <EmptyState icon={emptyIcon} title={t("noRuns")} description={t("noRunsHint")} />
           )

@@ -47,11 +47,10 @@ function TriggerList({ all }: { all: Listed[] }) {
     [id, name, description, worktypeNames].join(" ").toLowerCase().includes(search.trim().toLowerCase()),
   );
   const columns: Column<Listed>[] = [
-    { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name },
+    { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name, wide: true },
     {
       header: t("events"),
       cell: ({ events }) => events.map((each) => t(`event.${each}`)).join(", "),
-      wide: true,
       secondary: true,
     },
     { header: t("worktypes"), cell: ({ worktypeNames }) => worktypeNames, secondary: true },

@@ -68,8 +68,7 @@ export function TaskList() {
       </Polled>
       <div className="tasks-footer row">
         <SelectionBar {...selection} hasMore={hasMore} onChange={page.reload} />
-        {typeof total === "number" && <span className="muted">{t("itemCount", { count: total })}</span>}
-        <Paging cursors={cursors} next={hasNext ? nextCursor : undefined} onChange={setCursors} />
+        <Paging total={total} cursors={cursors} next={hasNext ? nextCursor : undefined} onChange={setCursors} />
       </div>
     </div>
   );
@@ -81,15 +80,19 @@ function NoItems({ query }: { query: ListQuery }) {
 }
 
 interface PagingProps {
+  total?: number | null;
   cursors: readonly string[];
   next?: string | null;
   onChange: (cursors: readonly string[]) => void;
 }
 
-function Paging({ cursors, next, onChange }: PagingProps) {
+function Paging({ total, cursors, next, onChange }: PagingProps) {
   return (
     <div className="tasks-end row">
-      <span className="muted">{t("page", { number: cursors.length + 1 })}</span>
+      <span className="muted">
+        {typeof total === "number" && `${t("itemCount", { count: total })} · `}
+        {t("page", { number: cursors.length + 1 })}
+      </span>
       <IconButton
         icon={previousIcon}
         label={t("previousPage")}

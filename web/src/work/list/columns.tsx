@@ -132,7 +132,7 @@ function Time({ value }: { value?: string | null }) {
 function Due({ item: { dueDate, slaRisk, endedAt } }: { item: WorkItem }) {
   if (!slaRisk || slaRisk === "onTrack" || endedAt) return <Time value={dueDate} />;
   return (
-    <span className="tasks-toned" data-tone={slaRisk === "atRisk" ? "warning" : "danger"}>
+    <span className="tasks-toned" data-risk={slaRisk} data-tone={slaRisk === "atRisk" ? "warning" : "danger"}>
       <Time value={dueDate} />
       <span className="row" role="img" aria-label={riskLabel(slaRisk)} title={riskLabel(slaRisk)}>
         <Icon icon={slaRisk === "atRisk" ? riskIcon : lateIcon} size={11} />
