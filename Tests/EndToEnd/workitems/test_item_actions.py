@@ -144,6 +144,7 @@ def test_a_supervisor_assigns_reassigns_and_moves_an_item(centre, work, claim):
 
     sue.api.post(f"{path}/assign", {"agent": ann.id})
     assert centre.accept(ann) == item
+    assert ann.name in [entry.get("reservedForName") for entry in sue.api.get(f"{path}/history")["items"]]
 
     def force():
         sue.api.call("POST", f"{path}/assign", {"agent": bob.id, "force": True}, headers={"Idempotency-Key": "once"})

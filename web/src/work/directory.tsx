@@ -1,6 +1,7 @@
-import { createContext, type ReactNode, useContext } from "react";
+import { createContext, type ReactNode, useContext, useEffect } from "react";
 import { api, hasStatus, type Loaded, largestPage, readPages, useLoad, useSession } from "../api";
 import type { Session, Workbin, Worktype } from "../api/generated";
+import { toastError } from "../ui";
 import { readWorkbins } from "../workitem";
 import { supervises } from "./rights";
 
@@ -24,6 +25,9 @@ const empty: Directory = { worktype: [], workbin: [], queue: [], assignee: [] };
 export function DirectoryProvider({ children }: { children: ReactNode }) {
   const session = useSession();
   const result = useLoad((signal) => readDirectory(session, signal), []);
+  useEffect(() => {
+    if (result.error) toastError(result.error);
+  }, [result.error]);
   return <DirectoryContext.Provider value={result}>{children}</DirectoryContext.Provider>;
 }
 

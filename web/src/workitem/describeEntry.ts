@@ -40,7 +40,7 @@ function describeChange(field: string, entry: WorkItemHistoryEntry, worktype: Wo
       return name ? t(`set.${field}`, { name }) : t(`cleared.${field}`);
     }
     case "reservedFor":
-      return t("set.reservedFor", { name: entry.reservedFor ?? "" });
+      return t("set.reservedFor", { name: entry.reservedForName ?? entry.reservedFor ?? "" });
     case "queue":
       return t("set.queue", { name: entry.queueName ?? entry.queue ?? "" });
     case "priority":

@@ -96,7 +96,7 @@ extension Schema {
             .optional("from", .either([anyText, anyNumber]), "The previous status or priority."),
             .optional("dueDate", .time),
         ]
-        fields += optional(anyText, "byName", "assigneeName", "queueName", "workbinName")
+        fields += optional(anyText, "byName", "assigneeName", "reservedForName", "queueName", "workbinName")
         fields += optional(anyText, "action", "status", "queue", "workbin", "assignee", "reservedFor", "handling")
         fields += optional(anyText, "category", "segment", "endReason") + optional(.flag, "paused", "terminal")
         return .object("WorkItemHistoryEntry", fields + optional(anyNumber, "priority", "step", "businessValue"))

@@ -112,7 +112,7 @@ enum WorkItemRoutes {
             guard let id = member.value.text else { continue }
             let name: String? =
                 switch member.name {
-                case "by", "assignee": centre.agents[AgentID(id)]?.document.name
+                case "by", "assignee", "reservedFor": centre.agents[AgentID(id)]?.document.name
                 case "queue": centre.queues[QueueID(id)]?.document.name
                 case "workbin": centre.workbins[id]?.document.name
                 default: nil
