@@ -186,7 +186,8 @@ def test_requests_accepts_and_rejects_by_source(stack, centre, work):
     [offer] = until(lambda: centre.offers(ann), "an offer")
     ann.api.post(f"/offers/{offer['offerId']}/decline", {})
     ann.go_off_queue()
-    centre.accept(work.agent("Ben"))
+    ben = work.agent("Ben")
+    item = centre.accept(ben)
     chat = {"queue": centre.queue("Unstaffed"), "mediaType": "chat", "attributes": {"channel": "portal"}}
     work.source.post("/conversations", chat)
 
@@ -194,3 +195,10 @@ def test_requests_accepts_and_rejects_by_source(stack, centre, work):
     assert figures(api, "sources", "requests") == {"desk": 1, "portal": 1}
     assert figures(api, "sources", "rejected") == figures(api, "sources", "accepted") == {"desk": 1, "portal": 0}
     assert figures(api, "sources", "averageSpeedOfAnswerSeconds")["desk"] == minutes(3)
+
+    ben.api.post(f"/workitems/{item}/park", {})
+    until(lambda: ben.api.get(f"/agents/{ben.id}")["inHand"][0]["state"] == "parked", "the parking")
+    stack.advance(minutes=10)
+    work.source.post(f"/workitems/{item}/complete", {})
+    wait_for_totals(api, "sources", handled=1)
+    assert figures(api, "sources", "parkedSeconds") == {"desk": minutes(10), "portal": 0}

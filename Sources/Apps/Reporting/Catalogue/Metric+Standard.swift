@@ -10,6 +10,7 @@ extension Metric {
         offered, answered.named("accepted", "Accepted", "Offers that an agent accepted."),
         declined.named("rejected", "Rejected", "Offers that an agent rejected. One request can have several."),
         unanswered, abandoned, averageSpeedOfAnswerSeconds, longestWaitSeconds, handled, averageHandleSeconds,
+        holdSeconds.named("parkedSeconds", "Parked time", "Time for which handled work was parked or on hold."),
     ]
     private static let ofWaits: [Metric] = [
         offered, answered, abandoned, abandonRate, serviceLevel, averageSpeedOfAnswerSeconds, longestWaitSeconds,

@@ -58,6 +58,7 @@ extension ReportView {
         dimensions: [ReportDimension("source", "Source", column: "channel"), .queue, .mediaType, .division],
         defaultColumns: [
             "requests", "accepted", "rejected", "unanswered", "averageSpeedOfAnswerSeconds", "longestWaitSeconds",
+            "parkedSeconds",
         ])
 
     private static let queueColumns = [
