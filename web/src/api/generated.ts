@@ -3676,6 +3676,7 @@ export type WorkItemHistoryEntry = {
   queue?: string | null;
   queueName?: string | null;
   reservedFor?: string | null;
+  reservedForName?: string | null;
   segment?: string | null;
   status?: string | null;
   step?: number | null;
