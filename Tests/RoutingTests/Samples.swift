@@ -375,6 +375,6 @@ enum Samples {
     static let centreReplies: [CentreReply] = [
         .done, .stored(version: 7, created: true), .removed, .unknown, .versionMismatch(current: 7),
         .refused([.init("/skills/0", "there is no skill")]),
-        .changes(centreEvents.dropLast(2), upTo: 7, origin: 2),
+        .changes(Array(centreEvents.prefix(changes.count)), upTo: 7, origin: 2),
     ]
 }
