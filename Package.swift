@@ -77,6 +77,11 @@ func system(_ group: String, _ name: String, pkgConfig: String, apt: String) -> 
     .systemLibrary(name: name, path: "Sources/\(group)/\(name)", pkgConfig: pkgConfig, providers: [.apt([apt])])
 }
 
+/// The tests in `Tests/<name>`.
+func test(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+    .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: tests)
+}
+
 let package = Package(
     name: "tandem",
     products: [.library(name: "TandemSDK", targets: ["TandemSDK"])],
@@ -302,88 +307,55 @@ let package = Package(
                 "Cryptography", "SecureTransport", "OperatorCommands", "ContactCentre", "HTTPAPI",
                 "DecisionDocuments", "DecisionTables",
             ], path: "Tests/Fuzz/Targets", swiftSettings: strict),
-        .testTarget(name: "FuzzTests", dependencies: ["FuzzTargets", "Primitives"], swiftSettings: tests),
-        .testTarget(name: "SimulationTests", dependencies: ["Simulation", "Primitives"], swiftSettings: tests),
-        .testTarget(
-            name: "PrimitivesTests", dependencies: ["Primitives", "Cluster", "Routing"], swiftSettings: tests),
-        .testTarget(
-            name: "ConsensusTests", dependencies: ["Consensus", "Primitives"], exclude: ["Transcripts"],
-            swiftSettings: tests),
-        .testTarget(
-            name: "MembershipTests", dependencies: ["Membership", "Primitives"], exclude: ["Transcripts"],
-            swiftSettings: tests),
-        .testTarget(
-            name: "NodeLogTests", dependencies: ["NodeLog", "NodeIO", "CLZ4", "Primitives"], swiftSettings: tests),
-        .testTarget(
-            name: "RoutingTests", dependencies: ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"],
-            swiftSettings: tests),
-        .testTarget(
-            name: "ClusterTests",
-            dependencies: ["Cluster", "Primitives", "Consensus", "NodeLog", "NodeIO", "Routing", "ContactCentre"],
-            swiftSettings: tests),
-        .testTarget(
-            name: "DecisionTests",
-            dependencies: ["DecisionDocuments", "DecisionTables", "JSONDocuments", "Primitives"],
-            exclude: ["Cases"], swiftSettings: tests),
-        .testTarget(name: "TidyTests", swiftSettings: tests),
-        .testTarget(
-            name: "ValueParsingTests", dependencies: ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"],
-            swiftSettings: tests),
-        .testTarget(
-            name: "ExpressionTests", dependencies: ["Expressions", "JSONDocuments", "Primitives"],
-            exclude: ["Cases", "README.md"], swiftSettings: tests),
-        .testTarget(
-            name: "FlowEngineTests", dependencies: ["FlowEngine", "JSONDocuments", "Primitives", "YAMLDocuments"],
-            exclude: ["Cases"], swiftSettings: tests),
-        .testTarget(name: "TextFilesTests", dependencies: ["TextFiles", "Primitives"], swiftSettings: tests),
-        .testTarget(
-            name: "SecureTransportTests",
-            dependencies: [
-                "Cryptography", "SecureTransport", "Primitives", "Cluster", "COpenSSL", nio, nioPosix, nioHTTP1,
-                logging,
-            ],
-            swiftSettings: tests),
-        .testTarget(
-            name: "HTTPAPITests",
-            dependencies: [
+        test("FuzzTests", ["FuzzTargets", "Primitives"]),
+        test("SimulationTests", ["Simulation", "Primitives"]),
+        test("PrimitivesTests", ["Primitives", "Cluster", "Routing"]),
+        test("ConsensusTests", ["Consensus", "Primitives"], exclude: ["Transcripts"]),
+        test("MembershipTests", ["Membership", "Primitives"], exclude: ["Transcripts"]),
+        test("NodeLogTests", ["NodeLog", "NodeIO", "CLZ4", "Primitives"]),
+        test("RoutingTests", ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"]),
+        test("ClusterTests", ["Cluster", "Primitives", "Consensus", "NodeLog", "NodeIO", "Routing", "ContactCentre"]),
+        test(
+            "DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments", "Primitives"], exclude: ["Cases"]),
+        test("TidyTests", []),
+        test("ValueParsingTests", ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"]),
+        test("ExpressionTests", ["Expressions", "JSONDocuments", "Primitives"], exclude: ["Cases", "README.md"]),
+        test("FlowEngineTests", ["FlowEngine", "JSONDocuments", "Primitives", "YAMLDocuments"], exclude: ["Cases"]),
+        test("TextFilesTests", ["TextFiles", "Primitives"]),
+        test(
+            "SecureTransportTests",
+            ["Cryptography", "SecureTransport", "Primitives", "Cluster", "COpenSSL", nio, nioPosix, nioHTTP1, logging]),
+        test(
+            "HTTPAPITests",
+            [
                 "HTTPAPI", "JSONDocuments", "Primitives", "Membership", "Routing", "Cluster", "ContactCentre",
-                "RuleDocuments", "HTTPServing",
-                "Cryptography", "SecureTransport",
-                "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes,
-            ], swiftSettings: tests),
-        .testTarget(
-            name: "TandemctlTests",
-            dependencies: [
+                "RuleDocuments", "HTTPServing", "Cryptography", "SecureTransport", "NodeIO", nio, nioPosix, nioHTTP1,
+                logging, lifecycle, hummingbirdCore, httpTypes,
+            ]),
+        test(
+            "TandemctlTests",
+            [
                 "OperatorCommands", "APIClient", "Cryptography", "NodeLog", "NodeIO", "Primitives", nio, nioPosix, yams,
                 "JSONDocuments", "TextFiles", "YAMLDocuments", "ConfigurationBatches",
-            ], swiftSettings: tests),
-        .testTarget(name: "NodeConfigurationTests", dependencies: ["NodeIO", "Primitives"], swiftSettings: tests),
-        .testTarget(
-            name: "APIClientTests",
-            dependencies: ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix],
-            swiftSettings: tests),
-        .testTarget(
-            name: "AppsTests",
-            dependencies: [
-                "Reporting", "ReportExports", "WhatIf", "TandemSDK",
-                "AppCore", "Database", "CustomerSearch", "Messaging", "SCIM", "JourneyAnalysis", "Supervision",
-                "WebChat", "Webhooks", "DataActions",
-                "JSONDocuments",
-                "Primitives",
-                logging,
-            ],
-            swiftSettings: tests),
-        .testTarget(name: "AcceptanceTests", dependencies: ["APIClient", "TandemSDK", nioPosix], swiftSettings: tests),
+            ]),
+        test("NodeConfigurationTests", ["NodeIO", "Primitives"]),
+        test("APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
+        test(
+            "AppsTests",
+            [
+                "Reporting", "ReportExports", "WhatIf", "TandemSDK", "AppCore", "Database", "CustomerSearch",
+                "Messaging", "SCIM", "JourneyAnalysis", "Supervision", "WebChat", "Webhooks", "DataActions",
+                "JSONDocuments", "Primitives", logging,
+            ]),
+        test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.
         .target(
             name: "ScenarioReference", dependencies: ["PhoneNumbers", "Scenarios", "Routing", "Primitives"],
             path: "Tests/ScenarioReference", swiftSettings: strict),
-        .testTarget(
-            name: "ScenarioTests",
-            dependencies: ["ScenarioReference", "Scenarios", "Routing", "JSONDocuments", "Primitives"],
-            exclude: ["Scenarios"], swiftSettings: tests),
-        .testTarget(
-            name: "LabTests", dependencies: ["History", "Linearizability", "TextFiles", yams], swiftSettings: tests),
+        test(
+            "ScenarioTests", ["ScenarioReference", "Scenarios", "Routing", "JSONDocuments", "Primitives"],
+            exclude: ["Scenarios"]),
+        test("LabTests", ["History", "Linearizability", "TextFiles", yams]),
     ]
 )
 
@@ -393,4 +365,21 @@ if Context.environment["TANDEM_FUZZ"] != nil {
         .executableTarget(
             name: "tandem-fuzz", dependencies: ["FuzzTargets"], path: "Tests/Fuzz/Entry",
             swiftSettings: strict + [.unsafeFlags(["-parse-as-library"])]))
+}
+
+// SwiftPM recompiles a target only when a direct dependency changes, although its code also contains the layouts of
+// types from indirect ones. Make those direct, or an incremental build can produce programs that crash.
+let libraries = package.targets.filter { $0.type == .regular }
+func names(usedBy target: Target) -> [String] {
+    target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+}
+for target in package.targets {
+    var pending = names(usedBy: target)
+    var known = Set(pending)
+    while let next = pending.popLast() {
+        for name in libraries.filter({ $0.name == next }).flatMap(names) where known.insert(name).inserted {
+            target.dependencies.append(.byName(name: name))
+            pending.append(name)
+        }
+    }
 }
