@@ -119,6 +119,11 @@ def test_a_paused_agent_who_chooses_away_stays_off_queue(centre, cases, receiver
     until_equal(lambda: [each["paused"] for each in cases.api.get(f"{cases.path}/presence")["items"]], [True, True])
     assert cases.set_presence("Available", "bob")["paused"]
 
+    def skipped_agents():
+        log = cases.api.get(f"{cases.path}/callbacks", subject="request/1")["items"]
+        return [json.loads(each["body"])["data"]["request"]["agent"] for each in log if each["state"] == "skipped"]
+
+    until_equal(skipped_agents, ["bob", "ann"])
     assert not cases.set_presence("Away")["paused"]
     cases.configure(assignmentRetrySeconds=300)
     receiver.respond = lambda _: Reply()
@@ -127,8 +132,3 @@ def test_a_paused_agent_who_chooses_away_stays_off_queue(centre, cases, receiver
         lambda: [state for _, state in centre.offers_made(conversation)], ["withdrawn", "withdrawn", "alerting"]
     )
     assert cases.routing_status() == "offQueue"
-    log = cases.api.get(f"{cases.path}/callbacks", subject="request/1")["items"]
-    assert [json.loads(each["body"])["data"]["request"]["agent"] for each in log if each["state"] == "skipped"] == [
-        "bob",
-        "ann",
-    ]
