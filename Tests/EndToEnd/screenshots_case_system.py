@@ -33,6 +33,7 @@ def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], scr
         workspace.open("Broken tent pole")
         expect(workspace.offers).to_have_count(1)
         expect(workspace.desktop.get_by_role("button", name="Accept")).to_be_visible()
+        expect(workspace.desktop.locator(".ui-toast")).to_have_count(0)
         save(workspace.page, "casebook.png")
 
         page = people.signed_in(stack.sample_user("admin"), "/admin/case-systems/casebook?tab=queues", **screen)

@@ -50,7 +50,7 @@ export const t = defineTexts({
   offerOver: "That offer has already ended.",
   offerWithdrawn: "The offer was withdrawn. It does not count as missed.",
   newWork: "New work",
-  assigned: "A new conversation was added to My work.",
+  assigned: "New work was assigned to you.",
   degraded: "The customer lookup or a decision table failed, so this was routed by the defaults.",
   whyMe: "Why me?",
   whyMeHint: "From the record that the queue made when it offered you this conversation.",
