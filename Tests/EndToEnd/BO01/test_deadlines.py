@@ -27,13 +27,15 @@ def test_BO01_check_4_an_unhandled_item_escalates_to_a_workbin_at_half_its_sla(s
 
     stack.advance(seconds=sla // 2 - 5)
     stack.advance(seconds=5)
+    # Real time has also passed, so the clock is up to this far beyond the threshold.
+    overshoot = time.monotonic() - started
 
     work.wait_for(item, routingState="none", workbin=workbin, escalations=1)
     assert centre.admin.get(f"/queues/{work.queue}/waiting")["total"] == 0
     assert [found["id"] for found in work.listed(workbin=workbin)] == [item]
     [entry] = [entry for entry in work.history(item) if entry["type"] == "escalated"]
     delay = sla / 2 - seconds(entry["time"], work.read(item)["slaDeadline"])
-    assert 0 <= delay <= time.monotonic() - started
+    assert 0 <= delay <= overshoot + 10
     events = [event for event in read_feed(centre.admin, after=position)[0] if event["subject"].endswith(item)]
     assert [event["data"]["workbin"] for event in events if ".escalated." in event["type"]] == [workbin]
 
