@@ -1,7 +1,7 @@
 """How memory, the task list and offers change from SMALL (100,000) to LARGE (1,000,000) open work items.
 
 Two separate nodes with SHARDS (64) shards hold one size each. Each of ROUNDS (101) rounds probes them in turn, so that
-both see the same machine. docs/benchmarks.md has the method.
+both see the same machine. docs/performance.md has the method.
 """
 
 import statistics
