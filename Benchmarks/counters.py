@@ -1,0 +1,64 @@
+"""Counts what running nodes do: log entries, disk syncs, frames, system calls and wake-ups."""
+
+import signal
+import subprocess
+import urllib.request
+from collections import Counter
+from pathlib import Path
+
+# Only the leader of a shard times a commit, so each entry counts once.
+METRICS = {
+    "tandem_commit_seconds_count": "log_entries",
+    "tandem_fsync_seconds_count": "syncs",
+    "tandem_frames_received_total": "frames",
+}
+SYSTEM_CALL_EVENT = "raw_syscalls:sys_enter"
+
+
+class Counters:
+    """Counts from its creation until `stop`, summed over the nodes."""
+
+    def __init__(self, servers: list[str], pids: list[int]) -> None:
+        self.servers, self.pids = servers, pids
+        self.start = self.read()
+        command = ["perf", "stat", "-x", ",", "-e", SYSTEM_CALL_EVENT, "-p", ",".join(map(str, pids))]
+        self.perf: subprocess.Popen[str] | None
+        try:
+            self.perf = subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+        except FileNotFoundError:
+            self.perf = None
+
+    def stop(self) -> dict[str, int]:
+        """Returns the counts. `system_calls` is missing if perf is, or if it may not read the kernel's tracepoints."""
+        counts = self.system_calls()
+        return {name: count - self.start[name] for name, count in self.read().items()} | counts
+
+    def read(self) -> Counter[str]:
+        counts: Counter[str] = Counter()
+        for server in self.servers:
+            with urllib.request.urlopen(f"{server}/metrics", timeout=30) as response:
+                for line in response.read().decode().splitlines():
+                    name, _, value = line.partition(" ")
+                    if name in METRICS:
+                        counts[METRICS[name]] += round(float(value))
+        counts["wake_ups"] = sum(wake_ups(pid) for pid in self.pids)
+        return counts
+
+    def system_calls(self) -> dict[str, int]:
+        if self.perf is None:
+            return {}
+        self.perf.send_signal(signal.SIGINT)
+        rows = [line.split(",") for line in self.perf.communicate()[1].splitlines()]
+        return {"system_calls": int(row[0]) for row in rows if SYSTEM_CALL_EVENT in row and row[0].isdigit()}
+
+
+def wake_ups(pid: int) -> int:
+    """Returns how often the live threads of a process have gone to sleep, each time to be woken again."""
+    count = 0
+    for status in Path(f"/proc/{pid}/task").glob("*/status"):
+        try:
+            lines = status.read_text().splitlines()
+        except (FileNotFoundError, ProcessLookupError):
+            continue
+        count += sum(int(line.split()[1]) for line in lines if line.startswith("voluntary_ctxt_switches"))
+    return count
