@@ -49,7 +49,8 @@ class Counters:
             return {}
         self.perf.send_signal(signal.SIGINT)
         rows = [line.split(",") for line in self.perf.communicate()[1].splitlines()]
-        return {"system_calls": int(row[0]) for row in rows if SYSTEM_CALL_EVENT in row and row[0].isdigit()}
+        counts = [int(row[0]) for row in rows if SYSTEM_CALL_EVENT in row and row[0].isdigit()]
+        return {"system_calls": counts[0]} if counts else {}
 
 
 def wake_ups(pid: int) -> int:
