@@ -23,6 +23,9 @@ let standalone: [LinkerSetting] = [
         ], .when(configuration: .release)),
 ]
 
+// jemalloc saves a busy node a seventh of its processor time (docs/decisions/0054-cost-of-an-interaction.md).
+let withJemalloc = standalone + [.linkedLibrary("jemalloc")]
+
 // The applications use Foundation and Hummingbird in nearly every file, and export nothing outside this package.
 let applications: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
@@ -69,14 +72,15 @@ func feature(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
 func program(_ group: String, _ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
         name: name, dependencies: dependencies, path: "Sources/\(group)/\(name)", exclude: ["README.md"],
-        swiftSettings: group == "Apps" ? applications : strict, linkerSettings: standalone)
+        swiftSettings: group == "Apps" ? applications : strict,
+        linkerSettings: ["Node", "Lab"].contains(group) ? withJemalloc : standalone)
 }
 
 /// A program in `Benchmarks/<folder>`.
 func benchmark(_ name: String, in folder: String, _ dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
         name: name, dependencies: dependencies, path: "Benchmarks/\(folder)", swiftSettings: strict,
-        linkerSettings: standalone)
+        linkerSettings: withJemalloc)
 }
 
 /// A C library of the system, installed by a Debian package.
