@@ -16,7 +16,7 @@ struct EntityWatch: Sendable {
     /// Begins to listen: nothing that is noticed from here on is missed.
     init(_ entity: EntityID, _ services: APIServices) {
         let shard = services.node.settings.map.shard(of: entity)
-        signal = EventSignal(services.node.events, shards: [shard]) { $0.entity == entity.subject }
+        signal = EventSignal(services.node, shards: [shard]) { $0.entity == entity.subject }
     }
 
     /// Waits for the next word, or a while that doubles each time.

@@ -1,40 +1,48 @@
 import Cluster
 import Primitives
+import Synchronization
 
 /// Wakes one task when a matching event reaches this node. It buffers one wake-up and no events.
 struct EventSignal: Sendable {
-    private let hub: EventHub
+    private final class Timer: Sendable {
+        private let source: Mutex<AsyncStream<Void>.Continuation?>
+
+        init(_ source: AsyncStream<Void>.Continuation) { self.source = Mutex(source) }
+        func fire() { source.withLock { $0 }?.yield() }
+        func cancel() { source.withLock { $0 = nil } }
+    }
+
+    private let node: ClusterNode
     private let reader: UInt64
     private let wakeUps: AsyncStream<Void>
     private let source: AsyncStream<Void>.Continuation
 
     /// Subscribes until ``end()``.
     /// - Parameter shards: nil for all shards.
-    init(_ hub: EventHub, shards: Set<ShardID>?, matching matches: @escaping @Sendable (Notice) -> Bool) {
+    init(_ node: ClusterNode, shards: Set<ShardID>?, matching matches: @escaping @Sendable (Notice) -> Bool) {
         let (wakeUps, source) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        reader = hub.read(shards, after: nil) { item in
+        reader = node.events.read(shards, after: nil) { item in
             switch item {
             case .batch(let batch, _): if batch.notices.contains(where: matches) { source.yield() }
             case .reset: source.yield()
             }
             return true
         }
-        (self.hub, self.wakeUps, self.source) = (hub, wakeUps, source)
+        (self.node, self.wakeUps, self.source) = (node, wakeUps, source)
     }
 
     /// Returns after an event, after `limit`, or when the task is cancelled.
     func wait(atMost limit: Duration) async {
-        let timer = Task { [source] in
-            do { try await Task.sleep(for: limit) } catch { return }
-            source.yield()
-        }
+        // A task that sleeps would run on Swift's thread pool, and wake another thread three times.
+        let timer = Timer(source)
+        node.world.loops[0].schedule(after: .microseconds(Int64(limit / .microseconds(1)) + 1), timer.fire)
         defer { timer.cancel() }
         var iterator = wakeUps.makeAsyncIterator()
         await iterator.next()
     }
 
     func end() {
-        hub.stopReading(reader)
+        node.events.stopReading(reader)
         source.finish()
     }
 }

@@ -47,6 +47,7 @@ enum RequestHeaders {
     /// - Throws: a 415 problem unless the type is as expected. Another charset than UTF-8 passes only for an ASCII body.
     static func require(_ type: String, contentType header: String?, of body: [UInt8]) throws(Problem) {
         guard let header else { throw .unsupportedMediaType("The Content-Type is missing", send: type) }
+        if header == type { return }
         let parts = header.split(separator: ";").map { $0.filter { !$0.isWhitespace }.lowercased() }
         guard parts.first == type else { throw .unsupportedMediaType("The Content-Type is not \(type)", send: type) }
         for parameter in parts.dropFirst() where parameter.hasPrefix("charset=") {
@@ -60,10 +61,10 @@ enum RequestHeaders {
     /// The token of `Authorization: Bearer`.
     static func bearer(_ header: String?) throws(Problem) -> String {
         guard let header else { throw .unauthorized("The Authorization header is missing", hasToken: false) }
-        let parts = header.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: true)
-        guard parts.count == 2, parts[0].lowercased() == "bearer" else {
+        let parts = header.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
+        guard parts.count == 2, same(parts[0], "bearer".utf8) else {
             throw .unauthorized("The Authorization header has no bearer token", hasToken: false)
         }
-        return String(parts[1])
+        return String(Substring(parts[1]))
     }
 }

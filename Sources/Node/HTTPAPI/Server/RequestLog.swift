@@ -22,7 +22,7 @@ struct RequestLog {
     func finish(status: Int, error: (any Error)? = nil, _ services: APIServices) {
         let now = services.realNow
         let taken = max(.zero, now - began)
-        let name = match.map { "\($0.route.method) \($0.route.template.trimmingPrefix(Route.base))" } ?? "other"
+        let name = match?.route.metricName ?? "other"
         services.requests.record(route: name, status: status, seconds: taken.seconds)
         if status == 500, let error {
             services.logger.error("request failed", metadata: fields(status, ["error": "\(error)"]))
@@ -51,6 +51,11 @@ struct RequestLog {
 }
 
 extension Route {
+    fileprivate var metricName: String {
+        let hasBase = template.utf8.starts(with: Self.base.utf8)
+        return "\(method) \(Substring(template.utf8.dropFirst(hasBase ? Self.base.utf8.count : 0)))"
+    }
+
     /// Returns the template, with those parameters filled in that cannot be personal data.
     func loggedPath(_ parameters: [String: String]) -> String {
         parameters.reduce(template) { path, parameter in

@@ -8,14 +8,14 @@ struct RequestTarget {
         guard text.utf8.count <= Self.limit else {
             throw .malformed("The path and query are longer than \(Self.limit) bytes")
         }
-        let halves = text.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
+        let halves = text.utf8.split(separator: UInt8(ascii: "?"), maxSplits: 1, omittingEmptySubsequences: false)
         var path: [String] = []
-        for part in (halves.first ?? "").split(separator: "/", omittingEmptySubsequences: true) {
-            path.append(try Self.decode(part, plusIsSpace: false))
+        for part in halves[0].split(separator: UInt8(ascii: "/")) {
+            path.append(try Self.decode(Substring(part), plusIsSpace: false))
         }
         self.path = path
         var query: [(String, String)] = []
-        for pair in (halves.count > 1 ? halves[1] : "").split(separator: "&", omittingEmptySubsequences: true) {
+        for pair in (halves.count > 1 ? Substring(halves[1]) : "").split(separator: "&") {
             let sides = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let value = sides.count > 1 ? try Self.decode(sides[1], plusIsSpace: true) : ""
             query.append((try Self.decode(sides[0], plusIsSpace: true), value))

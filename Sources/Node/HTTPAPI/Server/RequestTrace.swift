@@ -1,4 +1,6 @@
 package import Cluster
+import Primitives
+import Synchronization
 
 /// The place of one request in a trace (W3C Trace Context, version 00).
 package struct RequestTrace: Sendable, Equatable {
@@ -19,7 +21,7 @@ package struct RequestTrace: Sendable, Equatable {
     ///   - state: the `tracestate` header, in which `tandem=log` requests log lines.
     ///   - logsSampled: also log each sampled request. Tracing libraries sample everything by default.
     package init(continuing header: String?, state: String? = nil, logsSampled: Bool = false) {
-        let span = UInt64.random(in: 1...UInt64.max)
+        let span = Self.newID()
         if let caller = header.flatMap(Self.parse) {
             context = TraceContext(high: caller.high, low: caller.low, span: span)
             parent = caller.span
@@ -27,12 +29,17 @@ package struct RequestTrace: Sendable, Equatable {
             let members = state?.split { $0 == "," || $0.isWhitespace } ?? []
             isLogged = members.contains("tandem=log") || logsSampled && caller.flags & 1 == 1
         } else {
-            context = TraceContext(high: .random(in: 0...UInt64.max), low: .random(in: 1...UInt64.max), span: span)
+            context = TraceContext(high: Self.newID(), low: Self.newID(), span: span)
             parent = 0
             flags = 0
             isLogged = false
         }
     }
+
+    /// Trace ids are no secrets, and the system's generator costs a system call for each.
+    private static let random = Mutex(SeededRandom(seed: .random(in: .min ... .max)))
+
+    private static func newID() -> UInt64 { random.withLock { .random(in: 1 ... .max, using: &$0) } }
 
     package var id: String { context.traceText }
 
