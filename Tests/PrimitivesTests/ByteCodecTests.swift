@@ -14,6 +14,27 @@ import Testing
         return writer.bytes
     }
 
+    @Test func `any sequence of writes gives its bytes in order, whatever their sizes`() {
+        for seed in UInt64(1)...200 {
+            var random = SeededRandom(seed: seed)
+            var (writer, expected) = (ByteWriter(), [UInt8]())
+            for _ in 0..<Int.random(in: 0...120, using: &random) {
+                let number = random.next()
+                if number % 4 == 0 {
+                    let count = Int.random(in: 0...(number % 32 == 0 ? 600 : 20), using: &random)
+                    let bytes = (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
+                    writer.write(raw: bytes)
+                    expected += bytes
+                } else {
+                    writer.write(number)
+                    expected += (0..<8).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
+                }
+            }
+            #expect(writer.count == expected.count && writer.bytes == expected, "seed \(seed)")
+            #expect(writer.take() == expected && writer.bytes.isEmpty, "seed \(seed)")
+        }
+    }
+
     @Test func `numbers are little-endian of their own width`() {
         var writer = ByteWriter()
         writer.write(UInt8(0xAB))

@@ -3,28 +3,74 @@
 /// Little-endian integers; variable-length counts (LEB128); strings as count and UTF-8. A struct passed `inout`:
 /// a class would pay an exclusivity check at each field.
 public struct ByteWriter: Sendable {
+    @inlinable static var stageSize: Int { 256 }
+
+    /// The bytes before those in ``stage``.
     @usableFromInline var buffer: [UInt8] = []
+    /// The newest bytes. An array checks its ownership and capacity at each write, and most values fit here whole.
+    @usableFromInline var stage = InlineArray<256, UInt8>(repeating: 0)
+    @usableFromInline var staged = 0
+    private let expectedCount: Int
 
     /// The oldest format whose programs can decode everything written so far.
     public private(set) var requiredFormat = FormatVersion.v23
 
-    @inlinable public var bytes: [UInt8] { buffer }
+    /// - Parameter capacity: the expected size, which is reserved once the bytes no longer fit in the writer itself.
+    public init(reserving capacity: Int = 0) { expectedCount = capacity }
 
-    public init(reserving capacity: Int = 128) { buffer.reserveCapacity(capacity) }
+    /// A copy of everything written, without spare capacity.
+    public var bytes: [UInt8] {
+        [UInt8](unsafeUninitializedCapacity: count) { target, filled in
+            filled = target.initialize(fromContentsOf: buffer)
+            stage.span.withUnsafeBufferPointer {
+                filled = target[filled...].initialize(fromContentsOf: UnsafeBufferPointer(rebasing: $0[..<staged]))
+            }
+        }
+    }
 
-    @inlinable public var count: Int { buffer.count }
+    /// Returns everything written, and leaves the writer empty. Unlike ``bytes`` it does not copy a large value.
+    public mutating func take() -> [UInt8] {
+        defer { (buffer, staged) = ([], 0) }
+        if buffer.isEmpty { return bytes }
+        flush()
+        return buffer
+    }
+
+    @inlinable public var count: Int { buffer.count + staged }
+
+    @usableFromInline mutating func flush() {
+        if buffer.isEmpty { buffer.reserveCapacity(max(expectedCount, 2 * Self.stageSize)) }
+        withUnsafeMutableBytes(of: &stage) { [staged] in
+            buffer.append(contentsOf: UnsafeRawBufferPointer(rebasing: $0[..<staged]))
+        }
+        staged = 0
+    }
+
+    private mutating func append(_ other: UnsafeBufferPointer<UInt8>) {
+        guard other.count <= Self.stageSize - staged else {
+            flush()
+            return buffer.append(contentsOf: other)
+        }
+        withUnsafeMutableBytes(of: &stage) { [staged] in
+            UnsafeMutableRawBufferPointer(rebasing: $0[staged...]).copyMemory(from: UnsafeRawBufferPointer(other))
+        }
+        staged += other.count
+    }
 
     /// Records that the value being written does not exist in formats before this one. Writes no bytes.
     public mutating func require(_ format: FormatVersion) { requiredFormat = max(requiredFormat, format) }
 
-    @inlinable public mutating func write<Number: FixedWidthInteger>(_ number: Number) {
-        if MemoryLayout<Number>.size == 1 { return buffer.append(UInt8(truncatingIfNeeded: number)) }
-        buffer.append(addingCapacity: MemoryLayout<Number>.size) { room in
-            for place in 0..<MemoryLayout<Number>.size { room.append(UInt8(truncatingIfNeeded: number >> (8 * place))) }
+    @inlinable @inline(__always) public mutating func write<Number: FixedWidthInteger & BitwiseCopyable>(
+        _ number: Number
+    ) {
+        if staged > Self.stageSize - MemoryLayout<Number>.size { flush() }
+        withUnsafeMutableBytes(of: &stage) { [staged] in
+            $0.storeBytes(of: number.littleEndian, toByteOffset: staged, as: Number.self)
         }
+        staged &+= MemoryLayout<Number>.size
     }
 
-    @inlinable public mutating func write(_ flag: Bool) { buffer.append(flag ? 1 : 0) }
+    @inlinable public mutating func write(_ flag: Bool) { write(UInt8(flag ? 1 : 0)) }
 
     public mutating func write(_ number: Double) { write(number.bitPattern) }
 
@@ -34,10 +80,10 @@ public struct ByteWriter: Sendable {
     @inlinable public mutating func writeVariable(_ number: UInt64) {
         var rest = number
         while rest >= 0x80 {
-            buffer.append(UInt8(truncatingIfNeeded: rest) | 0x80)
+            write(UInt8(truncatingIfNeeded: rest) | 0x80)
             rest >>= 7
         }
-        buffer.append(UInt8(truncatingIfNeeded: rest))
+        write(UInt8(truncatingIfNeeded: rest))
     }
 
     /// Writes a number of either sign; the nearer to 0, the fewer bytes (zigzag, then LEB128).
@@ -49,19 +95,19 @@ public struct ByteWriter: Sendable {
         var text = text
         text.withUTF8 {
             writeCount($0.count)
-            buffer.append(contentsOf: $0)
+            append($0)
         }
     }
 
     /// Writes a count and the bytes.
     public mutating func write(bytes other: [UInt8]) {
         writeCount(other.count)
-        buffer.append(contentsOf: other)
+        write(raw: other)
     }
 
     /// Writes bytes without a count; the reader knows their number.
-    public mutating func write(raw other: [UInt8]) { buffer.append(contentsOf: other) }
-    public mutating func write(raw other: ArraySlice<UInt8>) { buffer.append(contentsOf: other) }
+    public mutating func write(raw other: [UInt8]) { other.withUnsafeBufferPointer { append($0) } }
+    public mutating func write(raw other: ArraySlice<UInt8>) { other.withUnsafeBufferPointer { append($0) } }
 
     @inlinable public mutating func write(_ instant: Instant) { write(instant.microseconds) }
 
@@ -84,6 +130,7 @@ public struct ByteWriter: Sendable {
 
     /// Overwrites four bytes, for a length known only at the end.
     public mutating func patch(_ number: UInt32, at offset: Int) {
+        flush()
         for index in 0..<4 { buffer[offset + index] = UInt8(truncatingIfNeeded: number >> (8 * UInt32(index))) }
     }
 }
@@ -107,7 +154,7 @@ extension WireValue {
     @inlinable public var encoded: [UInt8] {
         var writer = ByteWriter()
         encode(into: &writer)
-        return writer.bytes
+        return writer.take()
     }
 
     /// The oldest format that can represent this value. Costs one encoding.

@@ -54,6 +54,9 @@ public struct DecisionContext: Sendable {
     /// The shard's format. A decision must not log or send an encoding that a later format introduced.
     public let format: FormatVersion
 
+    /// False in the replay of a scenario, where events have no subscriber and need not be built.
+    public var publishesEvents: Bool { !wordsAreInstant }
+
     public init(
         now: Instant, random: SeededRandom, shardCount: UInt32, planted: PlantedBug? = nil,
         wordsAreInstant: Bool = false, sealer: any Sealer = NoSealer(), format: FormatVersion = .newest
@@ -194,6 +197,11 @@ public protocol Entity: Sendable {
     static func freshSoft() -> Soft
 
     func decide(_ command: Command, soft: inout Soft, in context: inout DecisionContext) -> Decision<Self>
+    /// Decides and applies the events to this state. A large entity implements it to avoid copying what it changes.
+    mutating func decideInPlace(
+        _ command: Command, soft: inout Soft, in context: inout DecisionContext
+    )
+        -> Decision<Self>
     mutating func apply(_ event: Event, at time: Instant)
 
     /// Writes the state: a version byte, then what ``apply(_:at:)`` has made of the events. The key is not in it.
@@ -214,6 +222,18 @@ public protocol Entity: Sendable {
 }
 
 extension Entity {
+    @inlinable public mutating func decideInPlace(
+        _ command: Command, soft: inout Soft, in context: inout DecisionContext
+    ) -> Decision<Self> {
+        var decision = decide(command, soft: &soft, in: &context)
+        if let after = decision.after.take() {
+            self = after
+        } else {
+            for event in decision.events { apply(event, at: context.now) }
+        }
+        return decision
+    }
+
     public static var isLogged: Bool { true }
     public static var rests: Bool { false }
     public var isGone: Bool { false }

@@ -36,7 +36,7 @@ public struct ShardID: Sendable, Hashable, Comparable, CustomStringConvertible {
 
     /// What `Set` and `Dictionary` ask of a key, by default SipHash over ``hash(into:)``.
     ///
-    /// That guards against floods of chosen keys. Tables of shards and of nodes are small; those of entities keep it.
+    /// That guards against floods of chosen keys. Tables of shards and of nodes are small and need no guard.
     @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: UInt64(number), seed: seed) }
 }
 
@@ -118,6 +118,8 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
         return left.isASCII && right.isASCII
             ? left.key < right.key : left.key.utf8.lexicographicallyPrecedes(right.key.utf8)
     }
+
+    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, tag: kind.rawValue, seed: seed) }
 
     private var isASCII: Bool { key.utf8Span.isKnownASCII }
 

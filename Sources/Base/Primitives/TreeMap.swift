@@ -54,8 +54,8 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
 
     /// Removes a key with its value, which is returned.
     @inlinable @discardableResult public mutating func remove(_ key: Key) -> Value? {
-        // Nothing is copied for a key that is not there.
-        guard contains(key), var own = takeRoot() else { return nil }
+        // A map that has a copy stays shared if the key is not there.
+        guard isKnownUniquelyReferenced(&root) || contains(key), var own = takeRoot() else { return nil }
         let old = own.remove(key)
         while own.children.count == 1 { own = own.children[0] }
         root = own.count == 0 ? nil : own
@@ -246,17 +246,17 @@ extension TreeMap: Equatable where Value: Equatable {
         return old
     }
 
-    /// - Precondition: the key is there.
-    @inlinable func remove(_ key: Key) -> Value {
+    @inlinable func remove(_ key: Key) -> Value? {
         guard !isLeaf else {
             let index = keys.insertionIndex(of: key)
+            guard index < keys.count, keys[index] == key else { return nil }
             keys.remove(at: index)
             count -= 1
             return values.remove(at: index)
         }
         let index = child(for: key)
         own(index)
-        let old = children[index].remove(key)
+        guard let old = children[index].remove(key) else { return nil }
         count -= 1
         mergeIfSmall(index)
         return old

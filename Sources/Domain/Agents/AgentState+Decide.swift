@@ -218,7 +218,7 @@ struct AgentTurn {
         // Other bids may be for what is left, and their window open.
         if state.room.isZero { soft.forgetBids() }
         tell(work.queue, .ringing(work.ticket, attempt: work.attempt, state.id))
-        if work.isOwn { return }
+        if work.isOwn || !context.publishesEvents { return }
         var fields: [Notice.Pair] = [
             .init("offerId", .text(work.offer.text)), .init("conversation", .text(work.ticket.conversation.key)),
             .init("queue", .text(work.queue.key)), .init("mediaType", .text(work.media.description)),
@@ -257,7 +257,7 @@ struct AgentTurn {
     }
 
     private mutating func noticeOfferEnded(_ work: OfferedWork, _ outcome: String) {
-        if work.isOwn { return }
+        if work.isOwn || !context.publishesEvents { return }
         notices.append(
             Notice(
                 "offer.ended", of: state.id.entity, division: state.settings.division, audience: .agentSession,

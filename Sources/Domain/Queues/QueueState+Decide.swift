@@ -5,20 +5,29 @@ extension QueueState {
     public func decide(
         _ command: QueueCommand, soft: inout QueueView, in context: inout DecisionContext
     ) -> Decision<QueueState> {
-        // The turn's view is then the only one: what it changes is not copied.
-        var turn = QueueTurn(self, view: consume soft, context: context)
+        var state = self
+        var decision = state.decideInPlace(command, soft: &soft, in: &context)
+        if !decision.events.isEmpty { decision.after = consume state }
+        return decision
+    }
+
+    public mutating func decideInPlace(
+        _ command: QueueCommand, soft: inout QueueView, in context: inout DecisionContext
+    ) -> Decision<QueueState> {
+        // The turn then holds the only references, so that nothing it changes is copied.
+        var turn = QueueTurn(consume self, view: consume soft, context: context)
         turn.askMembersOnce()
         let reply = turn.take(command)
         if !turn.awaited.isEmpty { turn.bidToAwaited() }
         if context.wordsAreInstant { turn.tellProspects() }
+        self = turn.state
         soft = turn.view
         context = turn.context
-        return Decision(
-            reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices)
+        return Decision(reply, events: turn.events, outgoing: turn.outgoing, notices: turn.notices)
     }
 }
 
-/// One decision of a queue while it is being made: a working copy of the state, and what follows.
+/// One decision of a queue while it is being made: the state with its events so far, and what follows.
 struct QueueTurn {
     private(set) var state: QueueState
     var view: QueueView

@@ -6,7 +6,7 @@ extension QueueState {
         switch event {
         case .enqueued(let entry, let waitingSince, _):
             guard entry.isOffered, !entry.isAhead(of: time, waitingSince) else { return }
-            figures.count(entry.media, entry.routing.skills.lazy.map(\.skill), at: time) { $0.offered += 1 }
+            figures.count(entry.media, entry.routing.skills.map(\.skill), at: time) { $0.offered += 1 }
         case .timePassed(let ticket):
             // A callback comes into the line; one that was called in vain has been there before.
             guard let queued = tickets[ticket], queued.state == .scheduled, queued.lastAttempt == 0 else { return }
@@ -55,7 +55,7 @@ extension QueueState {
     }
 
     private mutating func count(_ queued: QueuedTicket, at time: Instant, _ change: (inout ContactCounts) -> Void) {
-        figures.count(queued.rankedMedia, queued.routing.skills.lazy.map(\.skill), at: time, change)
+        figures.count(queued.rankedMedia, queued.routing.skills.map(\.skill), at: time, change)
     }
 
     /// How long it has waited in this queue, and whether that is within the service level.

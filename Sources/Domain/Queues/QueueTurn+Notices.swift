@@ -4,8 +4,9 @@ internal import Primitives
 extension QueueTurn {
     mutating func notice(
         _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered,
-        _ more: [Notice.Pair] = []
+        _ more: @autoclosure () -> [Notice.Pair] = []
     ) {
+        guard context.publishesEvents else { return }
         var fields: [Notice.Pair] = [
             .init("conversation", .text(ticket.conversation.key)), .init("ticket", .number(Double(ticket.number))),
         ]
@@ -13,7 +14,7 @@ extension QueueTurn {
         if let attempt { fields.append(.init("attempt", .number(Double(attempt)))) }
         // Promise 3: what may take an agent over its capacity says so.
         if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
-        fields += more
+        fields += more()
         notice(name, fields)
     }
 
@@ -24,7 +25,7 @@ extension QueueTurn {
     mutating func noticeWaiting(_ ticket: Ticket) { noticeRouting("queue.waiting", ticket) }
 
     mutating func noticeRouting(_ name: String, _ ticket: Ticket) {
-        guard let queued = state.tickets[ticket] else { return }
+        guard context.publishesEvents, let queued = state.tickets[ticket] else { return }
         var fields = Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill))
         if !queued.isCounted {
             let direct = ticket.conversation.isTypedWorkItem ? "pulled" : "outbound"

@@ -4,7 +4,7 @@ internal import Primitives
 public struct QueueView: Sendable, Equatable {
     /// Those with free capacity, by their last word.
     private(set) var pool = CandidatePool()
-    private var heard: [AgentID: Instant] = [:]
+    private var heard: [AgentID: Announcement] = [:]
     /// An agent who has just got free is bid to by all its queues, and pushed to by none: a push that comes before another
     /// queue's higher bid would pass it (promise 4).
     private var fresh: [AgentID: BidWindow] = [:]
@@ -45,6 +45,20 @@ public struct QueueView: Sendable, Equatable {
     /// When this leader asked all members how they are.
     var askedAt: Instant?
 
+    /// What is remembered of an agent's last announcement.
+    private struct Announcement: Sendable, Equatable {
+        var sequence: Instant
+        /// Nil unless the agent is listed among those who are there.
+        var listing: Listing?
+    }
+
+    /// Most announcements change none of this, and then cost no lookup in the tables of those who are there.
+    private struct Listing: Sendable, Equatable {
+        let skills: [HeldSkill]
+        let share: Int
+        let isMember: Bool
+    }
+
     /// The time in which an agent is only bid to.
     struct BidWindow: Sendable, Equatable {
         var ends: Instant
@@ -64,20 +78,21 @@ public struct QueueView: Sendable, Equatable {
     /// - Parameter window: for how long other queues may bid to an agent who can take more than it could.
     /// - Returns: whether the agent now stands in the view.
     mutating func hear(_ snapshot: AgentSnapshot, isMember: Bool, window: Span, at now: Instant) -> Bool {
-        if let last = heard[snapshot.agent], last >= snapshot.sequence { return false }
-        heard[snapshot.agent] = snapshot.sequence
+        let known = heard[snapshot.agent]
+        if let known, known.sequence >= snapshot.sequence { return false }
+        let listing =
+            snapshot.isAvailable ? Listing(skills: snapshot.skills, share: snapshot.timeShare, isMember: isMember) : nil
+        heard[snapshot.agent] = Announcement(sequence: snapshot.sequence, listing: listing)
         hearReservation(snapshot)
         shared.hear(snapshot)
-        if snapshot.isAvailable {
-            if !away.isEmpty { away.remove(snapshot.agent) }
-            crew[snapshot.agent] = snapshot.skills
-            if snapshot.timeShare != share(of: snapshot.agent) {
-                shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
-            }
-            if isMember { members.enter(snapshot.agent, snapshot.skills, share: snapshot.timeShare) }
-        } else {
+        if !snapshot.isAvailable {
             away.insert(snapshot.agent)
             goes(snapshot.agent)
+        } else if listing != known?.listing {
+            if !away.isEmpty { away.remove(snapshot.agent) }
+            crew[snapshot.agent] = snapshot.skills
+            shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
+            if isMember { members.enter(snapshot.agent, snapshot.skills, share: snapshot.timeShare) }
         }
         // The idle clock tells of a busy time whose words were lost.
         let last = pool[snapshot.agent]
@@ -105,7 +120,7 @@ public struct QueueView: Sendable, Equatable {
 
     /// Another queue pushes to this agent; too late to matter where the agent has said something newer since.
     mutating func speakFor(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
-        if let last = heard[agent], last <= sequence { shared.speakFor(agent, media, on: sequence) }
+        if let last = heard[agent], last.sequence <= sequence { shared.speakFor(agent, media, on: sequence) }
     }
 
     /// Candidates for this medium stand in the order that the queue's rules prefer.
@@ -142,6 +157,7 @@ public struct QueueView: Sendable, Equatable {
     }
 
     private mutating func goes(_ agent: AgentID) {
+        heard[agent]?.listing = nil
         crew[agent] = nil
         shares[agent] = nil
         members.leave(agent)

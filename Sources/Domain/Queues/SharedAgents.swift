@@ -21,7 +21,9 @@ struct SharedAgents: Sendable, Equatable {
 
     func queues(of agent: AgentID) -> [QueueID] { queues[agent] ?? [] }
 
-    mutating func note(_ known: [QueueID], of agent: AgentID) { queues[agent] = known.isEmpty ? nil : known }
+    mutating func note(_ known: [QueueID], of agent: AgentID) {
+        if known != queues(of: agent) { queues[agent] = known.isEmpty ? nil : known }
+    }
 
     func isSpokenFor(_ agent: AgentID, _ media: MediaType) -> Bool {
         !pushes.isEmpty && pushes[agent]?.keepsAway(media) ?? false

@@ -62,6 +62,8 @@ struct CandidatePool: Sendable, Equatable {
     private struct Listed: Sendable, Hashable {
         let media: MediaType?
         let skill: String?
+
+        func _rawHashValue(seed: Int) -> Int { TableHash.of(skill ?? "", tag: media?.rawValue ?? .max, seed: seed) }
     }
 
     private(set) var order = Order()

@@ -41,10 +41,10 @@ package struct Crew: Sendable, Equatable {
 
     /// - Returns: its seat, which it has until it leaves.
     @discardableResult package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill]) -> Int {
+        if agents[agent] == skills, let seat = seats[agent] { return seat }
         // Without anybody vacant all seats up to the last are taken.
         let seat = seats[agent] ?? vacant.popLast() ?? seats.count
         let before = agents.updateValue(skills, forKey: agent)
-        if before == skills { return seat }
         seats[agent] = seat
         for held in before ?? [] { mark(seat, held, false) }
         for held in skills { mark(seat, held, true) }

@@ -6,6 +6,8 @@ public struct NamedCounts: Sendable, Equatable, WireValue {
         public let name: String
         public let media: MediaType
 
+        public func _rawHashValue(seed: Int) -> Int { TableHash.of(name, tag: media.rawValue, seed: seed) }
+
         public static func < (left: Self, right: Self) -> Bool {
             (left.name, left.media.rawValue) < (right.name, right.media.rawValue)
         }

@@ -27,7 +27,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
     public init() {}
 
     package mutating func count(
-        _ media: MediaType, _ skills: some Sequence<String>, at time: Instant,
+        _ media: MediaType, _ skills: [String], at time: Instant,
         _ change: (inout ContactCounts) -> Void
     ) {
         halfHours.change(at: time) { part in

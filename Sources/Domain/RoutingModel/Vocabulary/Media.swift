@@ -33,6 +33,8 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
         }
     }
 
+    public func _rawHashValue(seed: Int) -> Int { Int(rawValue) }
+
     public init?(name: String) {
         guard let media = Self.allCases.first(where: { $0.description == name }) else { return nil }
         self = media

@@ -8,6 +8,7 @@ public struct QueueID: Sendable, Hashable, Comparable, WireValue, CustomStringCo
     /// The entity behind this id.
     public var entity: EntityID { EntityID(.queue, key) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
+    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
@@ -20,6 +21,7 @@ public struct AgentID: Sendable, Hashable, Comparable, WireValue, CustomStringCo
     /// The entity behind this id.
     public var entity: EntityID { EntityID(.agent, key) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
+    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
@@ -34,6 +36,7 @@ public struct ConversationID: Sendable, Hashable, Comparable, WireValue, CustomS
     /// Whether it names a work item with a worktype: `w-` and 26 more characters.
     public var isTypedWorkItem: Bool { key.utf8.count == 28 && key.utf8.starts(with: "w-".utf8) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
+    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }

@@ -77,14 +77,14 @@ actor Shard {
             core.giveBack(effects)
         }
         isPerforming = false
-        scheduleWake(core)
+        scheduleWake(core, at: now)
     }
 
     /// Only a leader decides what is due: a follower's timers may be long past, and it would be woken for nothing all the
     /// time. One that becomes leader comes by here too.
-    private func scheduleWake(_ core: ShardCore) {
+    private func scheduleWake(_ core: ShardCore, at now: Instant) {
         guard core.isLeading, let next = core.nextDue else { return }
-        let due = min(next, clock.now + Self.longestSleep)
+        let due = min(next, now + Self.longestSleep)
         guard due < wakes.last ?? .distantFuture else { return }
         wakes.append(due)
         let delay = max(due - clock.now, .milliseconds(1))

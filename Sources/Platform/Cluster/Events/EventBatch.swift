@@ -28,7 +28,7 @@ public struct EventBatch: Sendable, Equatable, WireValue {
         var writer = ByteWriter(reserving: 128 * count)
         writer.writeCount(count)
         for notice in notices where notice.audience == .topic { writer.write(notice) }
-        return count == 1 ? writer.bytes : writer.bytes.trimmed
+        return writer.bytes
     }
 
     /// What stands before the list of notices.

@@ -26,7 +26,7 @@ extension RaftDriver {
             var payload = ByteWriter(reserving: bytes)
             // A slice of everything becomes an array without a copy.
             RaftPayload(Array(items[first...last])).encode(into: &payload)
-            _ = send(Frame(.raft, payload: payload.bytes), peer)
+            _ = send(Frame(.raft, payload: payload.take()), peer)
             first = last + 1
             bytes = 0
         }

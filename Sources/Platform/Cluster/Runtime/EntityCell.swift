@@ -5,15 +5,18 @@ struct EntityCell {
     let kind: EntityFunctions
     let storage: AnyObject
 
-    /// Decides against the newest state, committed or not. Nothing changes but the soft state.
-    /// - Parameter term: of the leader that decides; soft state of an earlier leadership is forgotten.
+    /// Decides against the newest state, committed or not.
+    /// - Parameters:
+    ///   - term: of the leader that decides; soft state of an earlier leadership is forgotten.
+    ///   - isFinal: the caller will log the events whatever they are, so they may be applied at once. Otherwise only the
+    ///     soft state changes.
     func decide(
-        _ input: CommandInput, leadingIn term: UInt64, in context: inout DecisionContext
+        _ input: CommandInput, leadingIn term: UInt64, isFinal: Bool, in context: inout DecisionContext
     ) throws(WireError) -> CellDecision {
-        try kind.decide(storage, input, term, &context)
+        try kind.decide(storage, input, term, isFinal, &context)
     }
 
-    /// Decides about a timer that has come due.
+    /// Decides about a timer that has come due. The caller must log the events.
     func decideDue(leadingIn term: UInt64, in context: inout DecisionContext) -> CellDecision {
         kind.decideDue(storage, term, &context)
     }

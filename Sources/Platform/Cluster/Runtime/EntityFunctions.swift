@@ -39,7 +39,7 @@ public import Primitives
 /// writes them out for it; ``EntityStorage`` reaches them only through the table entry that made it.
 @usableFromInline final class EntityFunctions: Sendable {
     @usableFromInline typealias Decide =
-        @Sendable (AnyObject, CommandInput, UInt64, inout DecisionContext) throws(WireError) -> CellDecision
+        @Sendable (AnyObject, CommandInput, UInt64, Bool, inout DecisionContext) throws(WireError) -> CellDecision
 
     let method: UInt16
     /// False for a kind without a log: nothing about it can be stale.
@@ -126,12 +126,12 @@ extension EntityFunctions {
                 var reader = ByteReader(bytes)
                 return bytes.isEmpty || (try? reader.readList(E.Event.self)) != nil && reader.remaining == 0
             },
-            decide: { (storage, input, term, context) throws(WireError) in
-                try unsafeDowncast(storage, to: EntityStorage<E>.self).decide(input, term, &context)
+            decide: { (storage, input, term, isFinal, context) throws(WireError) in
+                try unsafeDowncast(storage, to: EntityStorage<E>.self).decide(input, term, isFinal, &context)
             },
-            decideDue: { unsafeDowncast($0, to: EntityStorage<E>.self).decide(E.dueCommand, $1, &$2) },
+            decideDue: { unsafeDowncast($0, to: EntityStorage<E>.self).decide(E.dueCommand, $1, true, &$2) },
             decideRecovered: {
-                unsafeDowncast($0, to: EntityStorage<E>.self).decide(E.recoveredCommand($1), $2, &$3)
+                unsafeDowncast($0, to: EntityStorage<E>.self).decide(E.recoveredCommand($1), $2, false, &$3)
             },
             logged: { unsafeDowncast($0, to: EntityStorage<E>.self).logged(as: $1, time: $2) },
             commit: { unsafeDowncast($0, to: EntityStorage<E>.self).commit(upTo: $1) },

@@ -17,6 +17,10 @@ public import Primitives
         @inlinable mutating func decide(_ command: E.Command, in context: inout DecisionContext) -> Decision<E> {
             state.decide(command, soft: &soft, in: &context)
         }
+
+        @inlinable mutating func decideInPlace(_ command: E.Command, in context: inout DecisionContext) -> Decision<E> {
+            state.decideInPlace(command, soft: &soft, in: &context)
+        }
     }
 
     @usableFromInline var newest: Newest
@@ -25,6 +29,8 @@ public import Primitives
     @usableFromInline var staged: [E.Event] = []
     /// The state with the staged events, where the decision made it.
     @usableFromInline var stagedState: E?
+    /// Whether ``newest`` has the staged events already.
+    @usableFromInline var isStagedApplied = false
     @usableFromInline var uncommitted: [(number: UInt64, time: Instant, events: [E.Event])] = []
     /// The term of the leadership that the soft state belongs to.
     @usableFromInline var softTerm: UInt64 = 0
@@ -43,21 +49,23 @@ public import Primitives
     @inlinable var nextDue: Instant? { newest.nextDue() }
 
     @inlinable func decide(
-        _ input: CommandInput, _ term: UInt64, _ context: inout DecisionContext
+        _ input: CommandInput, _ term: UInt64, _ isFinal: Bool, _ context: inout DecisionContext
     ) throws(WireError) -> CellDecision {
         switch input {
         case .typed(let command):
-            guard let command = command as? E.Command else { return try decide(embedded: input, term, &context) }
-            return decide(command, term, &context)
+            guard let command = command as? E.Command else {
+                return try decide(embedded: input, term, isFinal, &context)
+            }
+            return decide(command, term, isFinal, &context)
         case .bytes(let method, let bytes):
-            guard method == E.Command.method else { return try decide(embedded: input, term, &context) }
-            return decide(try E.Command(decoding: bytes), term, &context)
+            guard method == E.Command.method else { return try decide(embedded: input, term, isFinal, &context) }
+            return decide(try E.Command(decoding: bytes), term, isFinal, &context)
         }
     }
 
     /// Decides a command of the state machine that the entity contains, and replies as that one would.
     @usableFromInline func decide(
-        embedded input: CommandInput, _ term: UInt64, _ context: inout DecisionContext
+        embedded input: CommandInput, _ term: UInt64, _ isFinal: Bool, _ context: inout DecisionContext
     ) throws(WireError) -> CellDecision {
         let embedded: E.Command.Embedded?
         switch input {
@@ -67,24 +75,29 @@ public import Primitives
             embedded = try E.Command.Embedded(decoding: bytes)
         }
         guard let command = embedded.flatMap(E.Command.embedding) else { throw .unknownTag("command for \(E.kind)", 0) }
-        var decision = decide(command, term, &context)
+        var decision = decide(command, term, isFinal, &context)
         if let reply = decision.reply.embeddedReply { decision.reply = reply }
         return decision
     }
 
-    @inlinable func decide(_ command: E.Command, _ term: UInt64, _ context: inout DecisionContext) -> CellDecision {
+    @inlinable func decide(
+        _ command: E.Command, _ term: UInt64, _ isFinal: Bool, _ context: inout DecisionContext
+    ) -> CellDecision {
         if term != softTerm {
             newest.soft = E.freshSoft()
             softTerm = term
         }
-        var decision = newest.decide(command, in: &context)
+        // While there are uncommitted events, `behind` can undo this decision too, and no further copy is needed.
+        let inPlace = isFinal && !uncommitted.isEmpty
+        var decision = inPlace ? newest.decideInPlace(command, in: &context) : newest.decide(command, in: &context)
+        isStagedApplied = inPlace && !decision.events.isEmpty
         staged = decision.events
         swap(&stagedState, &decision.after)
         var bytes: [UInt8] = []
         if !staged.isEmpty {
             var writer = ByteWriter()
             writer.write(staged)
-            bytes = writer.bytes
+            bytes = writer.take()
         }
         return CellDecision(
             events: bytes, reply: decision.reply, outgoing: decision.outgoing, notices: decision.notices,
@@ -93,11 +106,13 @@ public import Primitives
 
     @inlinable func logged(as number: UInt64, time: Instant) {
         guard !staged.isEmpty else { return stagedState = nil }
-        if uncommitted.isEmpty { behind = newest.state }
-        if let next = stagedState.take() {
-            newest.state = next
-        } else {
-            for event in staged { newest.state.apply(event, at: time) }
+        if !exchange(&isStagedApplied, with: false) {
+            if uncommitted.isEmpty { behind = newest.state }
+            if let next = stagedState.take() {
+                newest.state = next
+            } else {
+                for event in staged { newest.state.apply(event, at: time) }
+            }
         }
         uncommitted.append((number, time, staged))
         staged = []
@@ -106,7 +121,7 @@ public import Primitives
     @inlinable func commit(upTo number: UInt64) {
         guard let first = uncommitted.first, first.number <= number else { return }
         defer { isBorn = !(behind?.isGone ?? newest.state.isGone) }
-        if let last = uncommitted.last, last.number <= number {
+        if let last = uncommitted.last, last.number <= number, !isStagedApplied {
             uncommitted = []
             return behind = nil
         }
@@ -122,14 +137,14 @@ public import Primitives
     @inlinable func discard() {
         if let committed = behind.take() { newest.state = committed }
         uncommitted = []
-        (staged, stagedState) = ([], nil)
+        (staged, stagedState, isStagedApplied) = ([], nil, false)
         newest.soft = E.freshSoft()
     }
 
     @inlinable var encoded: [UInt8] {
         var writer = ByteWriter()
         state.encodeState(into: &writer)
-        return writer.bytes
+        return writer.take()
     }
 
     @inlinable func restore(_ bytes: [UInt8], key: String) throws(WireError) {

@@ -53,7 +53,7 @@ extension ShardCore {
 
     /// Hands the decisions of the open record over to the log.
     func seal() {
-        guard draft != nil, let term else { return }
+        guard let size = draft?.size, let term else { return }
         draft = nil
         let place = pending.endIndex - 1
         if !overlay.trims.isEmpty {
@@ -65,8 +65,9 @@ extension ShardCore {
         untold = nil
         let record = pending[place].record
         // The log keeps these bytes in memory until the next snapshot.
-        let bytes = record.encoded.trimmed
-        guard let index = log.append(bytes, term, record.notices.contains(where: \.isAwaited)) else { return }
+        var writer = ByteWriter(reserving: size + 256)
+        writer.write(record)
+        guard let index = log.append(writer.bytes, term, record.notices.contains(where: \.isAwaited)) else { return }
         precondition(pending.count == 1, "a record is committed before an earlier one")
         commitFirst(index: index, at: record.time)
     }

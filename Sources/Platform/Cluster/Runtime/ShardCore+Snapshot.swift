@@ -45,7 +45,8 @@ extension ShardCore {
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
         if slices.left.isEmpty {
-            let state = CommittedState(bytes: slices.writer.bytes, parts: slices.parts, laterSeries: slices.laterSeries)
+            let state = CommittedState(
+                bytes: slices.writer.take(), parts: slices.parts, laterSeries: slices.laterSeries)
             return log.snapshot(state, slices.index)
         }
         self.slices = slices

@@ -197,7 +197,7 @@ final class ShardCore {
         guard let cell = copy ?? cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }
         var context = context(at: clock)
         let decision: CellDecision
-        do { decision = try cell.decide(input, leadingIn: term ?? 0, in: &context) } catch {
+        do { decision = try cell.decide(input, leadingIn: term ?? 0, isFinal: false, in: &context) } catch {
             return refuse(slot, .malformed(error.description))
         }
         if let copy, !decision.events.isEmpty, settings.planted != .changeWithoutRestore {
@@ -279,7 +279,7 @@ final class ShardCore {
     func process(_ entity: EntityID, _ cell: EntityCell, _ input: CommandInput, _ record: ShardRecord) {
         var context = context(at: record.time)
         do {
-            let decision = try cell.decide(input, leadingIn: term ?? 0, in: &context)
+            let decision = try cell.decide(input, leadingIn: term ?? 0, isFinal: true, in: &context)
             random = context.random
             finish(entity, cell, decision, record, reply: nil)
         } catch {

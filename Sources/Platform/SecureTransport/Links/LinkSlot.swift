@@ -11,7 +11,7 @@ import Synchronization
 /// order. A batch is one wake-up of the loop: the first frame schedules a flush, all before that runs join it. A burst
 /// from the loop itself leaves in portions, so that the peer works on the first while the rest is still being made.
 final class LinkSlot: Sendable {
-    /// Frames of one portion.
+    /// Calls and replies in one portion. Other frames do not count, since no caller waits for them.
     private static let portion = 12
 
     let node: NodeID
@@ -87,7 +87,7 @@ final class LinkSlot: Sendable {
                 return (false, false, false)
             }
             state.outbound.append(frame)
-            let isPortion = state.outbound.frames >= Self.portion
+            let isPortion = state.outbound.calls >= Self.portion
             if state.isFlushScheduled { return (true, false, isPortion) }
             state.isFlushScheduled = true
             return (true, true, isPortion)

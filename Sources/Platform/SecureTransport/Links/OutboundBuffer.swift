@@ -12,11 +12,11 @@ struct OutboundBuffer {
     private var lastSize = 256
     /// Bytes that wait.
     private(set) var count = 0
-    /// Frames appended since the last ``take()``.
-    private(set) var frames = 0
+    /// Calls and replies appended since the last ``take()``.
+    private(set) var calls = 0
 
     mutating func append(_ frame: Frame) {
-        frames += 1
+        if frame.type == .call || frame.type == .reply { calls += 1 }
         let size = Frame.headerSize + frame.payload.count
         // The next batch will be about as large as the last: reserve once instead of growing.
         if open.count == 0 { open = ByteWriter(reserving: max(lastSize, size)) }
@@ -28,7 +28,7 @@ struct OutboundBuffer {
     /// The next chunk, or nil when nothing waits.
     mutating func take() -> [UInt8]? {
         guard count > 0 else { return nil }
-        frames = 0
+        calls = 0
         let chunk: [UInt8]
         if taken < full.count {
             chunk = full[taken]
@@ -46,9 +46,8 @@ struct OutboundBuffer {
     }
 
     private mutating func closeChunk() -> [UInt8] {
-        let chunk = open.bytes
+        let chunk = open.take()
         lastSize = min(max(chunk.count, 256), Self.chunkSize)
-        open = ByteWriter(reserving: 0)
         return chunk
     }
 }
