@@ -1,7 +1,7 @@
 internal import Primitives
 internal import Routing
 
-/// What customers and desktops do, and what is written down of it.
+/// The set-up of the centre, and the actions of customers and desktops.
 extension Replay {
     /// The one code of a replay's queues.
     private static let code = "done"
@@ -29,10 +29,9 @@ extension Replay {
             bringIn(agent)
         }
         now = time(.zero)
-        for (place, plan) in scenario.interactions.enumerated() {
-            courses[plan.id] = Course(place: place, handle: plan.handle)
-            agenda.add(.arrival(place), at: time(plan.at))
-        }
+        let plans = scenario.interactions
+        arrivals = plans.indices.sorted { (plans[$0].at, $0) > (plans[$1].at, $1) }
+        scheduleNextArrival()
         for (place, control) in scenario.controls.enumerated() { agenda.add(.control(place), at: time(control.at)) }
         told = Dictionary(uniqueKeysWithValues: scenario.agents.map { ($0.id, status($0.id)) })
         isTelling = true
@@ -101,7 +100,7 @@ extension Replay {
 
     mutating func carryOut(_ deed: Agenda.Deed) {
         switch deed {
-        case .arrival(let place): arrive(scenario.interactions[place])
+        case .arrival(let place): arrive(place)
         case .abandon(let id): _ = give(id, .abandon)
         case .answer(let work, let agent): answer(work, agent)
         case .end(let id, let agent): _ = give(id, .end(by: agent))
@@ -117,7 +116,14 @@ extension Replay {
         }
     }
 
-    private mutating func arrive(_ plan: Scenario.Interaction) {
+    private mutating func scheduleNextArrival() {
+        if let place = arrivals.popLast() { agenda.add(.arrival(place), at: time(scenario.interactions[place].at)) }
+    }
+
+    private mutating func arrive(_ place: Int) {
+        let plan = scenario.interactions[place]
+        courses[plan.id] = Course(place: place, handle: plan.handle)
+        scheduleNextArrival()
         let targets = TargetedAgents(lastAgent: plan.lastAgent, direct: plan.direct, preferred: plan.preferred)
         if let agent = plan.outboundBy { give(agent, .here(session: Self.session)) }
         let work = NewConversation(
@@ -128,7 +134,6 @@ extension Replay {
             callback: plan.media == .callback
                 ? Callback(number: plan.number ?? plan.id, due: plan.scheduledAt.map(time)) : nil)
         if let patience = plan.patience {
-            let place = courses[plan.id]?.place ?? 0
             courses[plan.id]?.abandon = agenda.add(.abandon(plan.id), at: now + patience, place: place)
         }
         create(work, as: plan)
@@ -218,178 +223,5 @@ extension Replay {
         guard give(id, .transfer(asked)) == .done else { return refuse(id) }
         stopClock(id)
         if let handle = transfer.handle { courses[id]?.handle = handle }
-    }
-
-    // MARK: what is written down
-
-    /// Whether anything is written down of this event.
-    static func observes(_ event: QueueEvent) -> Bool {
-        switch event {
-        case .connected, .returned: true
-        default: false
-        }
-    }
-
-    /// - Parameter state: as it was before.
-    mutating func observe(_ event: QueueEvent, of state: QueueState) {
-        if case .connected(let ticket) = event, let queued = state.tickets[ticket], let agent = queued.attempt?.agent,
-            queued.role == .owner, queued.assignment == nil
-        {
-            answered(ticket.conversation.key, by: agent)
-        }
-        guard case .returned(let ticket, let outcome, _) = event,
-            let course = courses[ticket.conversation.key], !course.isBefore,
-            let attempt = state.tickets[ticket]?.attempt
-        else { return }
-        let conversation = ticket.conversation
-        stopRinging(conversation.key, course)
-        switch outcome {
-        case .unanswered:
-            let pair = Scenario.Answers.Pair(attempt.agent, conversation.key)
-            if let count = answers.unanswered[pair], count > 0, count < .max { answers.unanswered[pair] = count - 1 }
-            result.unanswered.append(.init(clock, conversation.key, attempt.agent))
-        case .declined: result.declined.append(.init(clock, conversation.key, attempt.agent))
-        case .withdrawn, .completed: break
-        }
-    }
-
-    private mutating func answered(_ id: String, by agent: AgentID) {
-        guard let course = courses[id], !course.isBefore else { return }
-        let pair = Scenario.Answers.Pair(agent, id)
-        guard let count = answers.connectFailed[pair], count > 0, conversation(id)?.isToBeCalled == false else {
-            return
-        }
-        if count < .max { answers.connectFailed[pair] = count - 1 }
-        courses[id]?.fails = true
-        agenda.add(.connectFailed(id, agent), at: now, place: .min)
-    }
-
-    mutating func observe(_ event: AgentEvent, of state: AgentState) {
-        if case .reserved(let work, _) = event { rings(work, at: state.id) }
-        if case .freed(let ticket, let attempt, _, .some) = event, let course = courses[ticket.conversation.key] {
-            let segment = SegmentID(ticket, attempt: attempt)
-            agenda.add(
-                .wrapUp(segment, state.id), at: now + (plan(of: course)?.afterContact ?? .zero), place: course.place)
-        }
-        for slot in state.slots where slot.isConnected {
-            if let talk = conversation(slot.ticket.conversation.key) { followClock(talk, state) }
-        }
-        tell(state)
-    }
-
-    /// The clock of a contact's handling runs while its owner works at it (routing-semantics 6). A consult is no handling.
-    private mutating func followClock(_ talk: ConversationState, _ agent: AgentState) {
-        guard talk.owner?.agent == agent.id else { return }
-        let isWorkedAt = agent.slots.contains { $0.ticket == talk.ticket && $0.isWorkedAt }
-        if isWorkedAt, !talk.isLeaving, !talk.isDialing {
-            startClock(talk.id.key, agent.id)
-        } else {
-            stopClock(talk.id.key)
-        }
-    }
-
-    private mutating func startClock(_ id: String, _ agent: AgentID) {
-        guard let course = courses[id], course.end == nil, let left = course.handle else { return }
-        courses[id]?.end = agenda.add(.end(id, agent), at: now + left, place: course.place)
-    }
-
-    private mutating func stopClock(_ id: String) {
-        guard let end = courses[id]?.end else { return }
-        agenda.cancel(end)
-        courses[id]?.handle = end.at - now
-        courses[id]?.end = nil
-    }
-
-    private mutating func rings(_ work: OfferedWork, at agent: AgentID) {
-        let id = work.ticket.conversation.key
-        guard let course = courses[id] else { return }
-        let pair = Scenario.Answers.Pair(agent, id)
-        if work.approach != .offered { return }
-        if !course.isBefore { result.offers.append(.init(clock, id, agent)) }
-        let ring = startRinging(id, course)
-        guard answers.unanswered[pair, default: 0] == 0 else { return }
-        agenda.add(.answer(work, agent), at: now + (answers.delay[pair] ?? ring), place: course.place)
-    }
-
-    mutating func observe(_ event: ConversationEvent, of state: ConversationState) {
-        let id = state.id.key
-        guard let course = courses[id] else { return }
-        if let owner = state.owner, let agent = agents[owner.agent] { followClock(state, agent.state) }
-        if !state.isDialing { agenda.cancel(course.dial) }
-        switch event {
-        case .connected(let ticket, let connection, _):
-            if !course.fails { agenda.cancel(course.abandon) }
-            let isOutbound = state.work?.outboundBy != nil && ticket.number == 1
-            if state.isDialing { return dial(state, connection.agent) }
-            if !course.isBefore, !course.fails, !isOutbound, ticket == state.ticket {
-                result.starts.append(.init(clock, id, connection.agent))
-            }
-        case .dialled(.connected, _):
-            if let owner = state.owner { result.starts.append(.init(clock, id, owner.agent)) }
-        case .withdrawalAsked(.transfer, _), .connectionFailed: stopClock(id)
-        case .ended(let reason):
-            agenda.cancel(course.end)
-            agenda.cancel(course.abandon)
-            guard !course.isBefore else { return }
-            switch reason {
-            case .completed: result.completed[id] = clock
-            case .abandoned: result.abandoned.append(.init(clock, id))
-            case .cancelled, .failed, .flowOut, .exhausted, .transferredOut, .expired: break
-            }
-            result.ended[id] = .init(clock, ScenarioResult.EndReason(reason))
-        default: break
-        }
-    }
-
-    /// The attempts that the file does not tell of connect at once.
-    private mutating func dial(_ state: ConversationState, _ agent: AgentID) {
-        guard let course = courses[state.id.key] else { return }
-        let attempt = plan(of: course)?.dial.dropFirst(state.work?.callback?.attempts.count ?? 0).first
-        courses[state.id.key]?.dial = agenda.add(
-            .dialled(state.id.key, agent, attempt?.outcome ?? .connected), at: now + (attempt?.after ?? .zero),
-            place: course.place)
-    }
-
-    private mutating func tell(_ state: AgentState) {
-        let status = ScenarioResult.Status(state)
-        guard isTelling else { return }
-        figures.changed(state.id, to: status, isBusy: state.isBusy, at: now)
-        guard told[state.id] != status else { return }
-        told[state.id] = status
-        result.agentStatus.append(.init(clock, state.id, status))
-    }
-
-    private func status(_ id: AgentID) -> ScenarioResult.Status { agent(id).map { .init($0) } ?? .offQueue }
-}
-
-extension ScenarioResult.Status {
-    fileprivate init(_ state: AgentState) {
-        if !state.onQueue {
-            self = .offQueue
-        } else if state.notResponding {
-            self = .notResponding
-        } else {
-            self = state.isBusy ? .interacting : .idle
-        }
-    }
-}
-
-extension AgentState {
-    /// Something is in hand; an award that is not granted yet does not count.
-    fileprivate var isBusy: Bool { slots.contains { $0.reservation == nil && $0.isInHand } }
-}
-
-extension ScenarioResult.EndReason {
-    fileprivate init(_ reason: EndReason) {
-        switch reason {
-        case .completed: self = .completed
-        case .abandoned: self = .abandoned
-        case .cancelled: self = .cancelled
-        case .failed: self = .failed
-        case .flowOut: self = .flowOut
-        case .exhausted: self = .exhausted
-        case .transferredOut: self = .transferredOut
-        case .expired: self = .expired
-        }
     }
 }

@@ -22,6 +22,13 @@ public struct Replay {
     /// What was last told of each agent's status.
     var told: [AgentID: ScenarioResult.Status] = [:]
     var isTelling = false
+    /// The agent of each open ticket's latest offer.
+    var offeredTo: [Ticket: AgentID] = [:]
+    /// The interactions that have yet to arrive, the next one last. Only that one is in the agenda.
+    var arrivals: [Int] = []
+    /// Conversations that have ended and are still in memory, and their number at which the next sweep is due.
+    var endedConversations: [String] = []
+    private var sweepAt = 1
     private var queues: [QueueID: Cell<QueueState>] = [:]
     private(set) var agents: [AgentID: Cell<AgentState>] = [:]
     private var conversations: [String: Cell<ConversationState>] = [:]
@@ -85,7 +92,22 @@ public struct Replay {
             give(item: item.key, .due)
         }
         settle()
+        if endedConversations.count >= sweepAt { dropEndedConversations() }
         return true
+    }
+
+    /// Frees the ended conversations that no agent holds any more. Commands to them are refused, as they would have been.
+    private mutating func dropEndedConversations() {
+        endedConversations = exchange(&endedConversations, with: []).filter { id in
+            guard let state = conversations[id]?.state else { return false }
+            let isHeld = state.segments.contains { segment in
+                agents[segment.agent]?.state.slots.contains { $0.ticket.conversation == state.id } ?? false
+            }
+            if isHeld || !state.participants.isEmpty { return true }
+            (conversations[id], courses[id]) = (nil, nil)
+            return false
+        }
+        sweepAt = 2 * endedConversations.count + 1
     }
 
     private func dueTimer(of kind: EntityKind) -> EntityID? {
@@ -198,23 +220,17 @@ public struct Replay {
 
     mutating func give(_ id: QueueID, _ command: QueueCommand) -> QueueReply {
         let cell = Self.cell(id, named: id.key, in: &queues)
-        var decision = decide(command, cell, on: node(of: cell.entity))
-        // The states between the events are made a second time only where one is looked at.
-        if !decision.events.contains(where: Self.observes), let after = decision.after.take() {
-            cell.state = after
-        } else {
-            for (index, event) in decision.events.enumerated() {
-                if Self.observes(event) { observe(event, of: cell.state) }
-                apply(event, index, of: decision, to: &cell.state)
-            }
-        }
+        var context = context
+        let decision = cell.state.decideInPlace(command, soft: &cell.soft, in: &context)
+        send(decision.outgoing, from: cell.entity, after: context)
+        for event in decision.events { observe(event, in: id) }
         Self.arm(cell, in: &timers)
         return decision.reply
     }
 
     @discardableResult mutating func give(_ id: AgentID, _ command: AgentCommand) -> AgentReply {
         let cell = Self.cell(id, named: id.key, in: &agents)
-        let decision = decide(command, cell, on: node(of: cell.entity))
+        let decision = decide(command, cell)
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
@@ -229,7 +245,7 @@ public struct Replay {
             return reply
         }
         let cell = Self.cell(id, named: id, in: &conversations)
-        let decision = decide(command, cell, on: node(of: cell.entity))
+        let decision = decide(command, cell)
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             observe(event, of: cell.state)
@@ -251,7 +267,7 @@ public struct Replay {
     @discardableResult private mutating func give(item id: String, _ command: WorkItemCommand) -> WorkItemReply {
         let cell = Self.cell(id, named: id, in: &items)
         let breach = cell.state.item?.progress.breachedAt
-        let decision = decide(command, cell, on: node(of: cell.entity))
+        let decision = decide(command, cell)
         for (index, event) in decision.events.enumerated() {
             apply(event, index, of: decision, to: &cell.state)
             if case .conversation(let inner) = event { observe(inner, of: cell.state.conversation) }
@@ -261,18 +277,24 @@ public struct Replay {
         return decision.reply
     }
 
-    private mutating func decide<E: Entity>(
-        _ command: E.Command, _ cell: Cell<E>, on node: Int
-    ) -> Decision<E> {
-        var context = DecisionContext(
-            now: now, random: random, shardCount: Self.shardCount, wordsAreInstant: true)
-        let decision = cell.state.decideInPlace(command, soft: &cell.soft, in: &context)
-        random = context.random
-        for outgoing in decision.outgoing {
-            guard let word = Word(outgoing) else { continue }
-            words.say(word, by: cell.entity, isWithin: self.node(of: outgoing.target) == node)
-        }
+    private var context: DecisionContext {
+        DecisionContext(now: now, random: random, shardCount: Self.shardCount, wordsAreInstant: true)
+    }
+
+    /// Decides without applying the events, so that the caller can observe the state after each.
+    private mutating func decide<E: Entity>(_ command: E.Command, _ cell: Cell<E>) -> Decision<E> {
+        var context = context
+        let decision = cell.state.borrowAndDecide(command, soft: &cell.soft, in: &context)
+        send(decision.outgoing, from: cell.entity, after: context)
         return decision
+    }
+
+    private mutating func send(_ messages: [Outgoing], from sender: EntityID, after context: DecisionContext) {
+        random = context.random
+        for outgoing in messages {
+            guard let word = Word(outgoing) else { continue }
+            words.say(word, by: sender, isWithin: node(of: outgoing.target) == node(of: sender))
+        }
     }
 
     private func apply<E: Entity>(_ event: E.Event, _ index: Int, of decision: Decision<E>, to state: inout E) {
@@ -298,7 +320,7 @@ public struct Replay {
 /// What is read from a class is copied first, with each of its references; what might be changed is lent. Neither of
 /// these changes the state.
 extension Entity {
-    @inline(never) fileprivate mutating func decideInPlace(
+    @inline(never) fileprivate mutating func borrowAndDecide(
         _ command: Command, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<Self> {
         decide(command, soft: &soft, in: &context)
