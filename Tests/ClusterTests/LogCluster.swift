@@ -30,12 +30,16 @@ final class LogCluster: @unchecked Sendable {
     ///   - recovered: what nodes find at their start, where it is not nothing.
     ///   - full: nodes whose disks are full from the start.
     ///   - away: a node that is cut off from the start.
-    init(recovered: [String: RecoveredLog] = [:], full: Set<String> = [], away: String? = nil) throws {
+    init(
+        recovered: [String: RecoveredLog] = [:], full: Set<String> = [], away: String? = nil,
+        commitInterval: Span = .zero
+    ) throws {
         for id in map.nodes {
             let member = Member(clock: SetClock(world: world))
             member.writer.isFull = full.contains(id.name)
             members[id] = member
             var settings = ReplicatedLog.Settings(node: id, map: map, seed: UInt64(members.count))
+            settings.commitInterval = commitInterval
             settings.dutyChanged = { member.duties.append($0) }
             let log = try ReplicatedLog(
                 settings, recovered: recovered[id.name] ?? .of([]), writer: member.writer, shelf: nil,

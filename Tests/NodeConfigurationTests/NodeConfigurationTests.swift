@@ -13,7 +13,7 @@ import Testing
         ("peers", "peers: [{node: n2, host: b, port: 7102}, {node: n1, host: a, port: 7101}]"),
         ("tls", "tls: {authority: a.pem, certificate: n1.pem, key: n1.key}"),
         ("tokens", "tokens: {jwks: jwks.json, developmentKey: tokens.key}"),
-        ("data", "data: {directory: /var/lib/tandem, snapshotKiB: 64}"),
+        ("data", "data: {directory: /var/lib/tandem, snapshotKiB: 64, commitIntervalMilliseconds: 0}"),
         ("shards", "shards: {count: 128}"),
         ("loops", "loops: 3"),
         ("log", "log: {level: debug}"),
@@ -46,6 +46,7 @@ import Testing
         #expect(read.tokens.developmentKey == "tokens.key")
         #expect(read.data.directory == "/var/lib/tandem")
         #expect(read.data.snapshotBytes == 65_536)
+        #expect(read.data.commitInterval == .zero)
         #expect(read.shardCount == 128)
         #expect(read.loops == 3)
         #expect(read.logLevel == .debug)
@@ -64,6 +65,7 @@ import Testing
         #expect(read.shardCount == 64)
         #expect(read.loops == 0)
         #expect(read.data.snapshotBytes == 1 << 20)
+        #expect(read.data.commitInterval == .milliseconds(8))
         #expect(read.logLevel == .info)
         #expect(read.detection == .usual)
         #expect(read.tokens.developmentKey == nil)
@@ -107,6 +109,7 @@ import Testing
         ("data", nil, "data: is missing"),
         ("data", "data: {directory: ''}", "data.directory: is empty"),
         ("data", "data: {directory: d, snapshotKiB: 3}", "data.snapshotKiB: is 3"),
+        ("data", "data: {directory: d, commitIntervalMilliseconds: 11}", "data.commitIntervalMilliseconds: is 11"),
         ("data", "data: {directory: d, feedDays: 0}", "data.feedDays: is 0"),
         ("data", "data: {directory: d, conversationDays: 0}", "data.conversationDays: is 0"),
         ("data", "data: {directory: d, evictAfterSeconds: 86401}", "data.evictAfterSeconds: is 86401"),

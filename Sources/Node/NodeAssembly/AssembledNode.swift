@@ -176,6 +176,7 @@ public struct AssembledNode: Sendable {
                 _exit(70)
             })
         configuration.detection.apply(to: &settings)
+        settings.commitInterval = configuration.data.commitInterval
         settings.dutyChanged = { [logger] duty in logger.warning("\(duty)") }
         settings.leaderChanged = { [logger] shard, leader in
             logger.debug("shard \(shard) is led by \(leader?.name ?? "nobody")")

@@ -181,6 +181,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 planted: settings.planted,
                 die: { [weak self] failure in self?.logFailed(id, failure) })
             replicated.dutyChanged = { [world] duty in world.show("\(id): \(duty)") }
+            replicated.commitInterval = .milliseconds(8)
             replicated.submissionBytes = Self.segmentBytes / 16
             let log = try ReplicatedLog(
                 replicated, recovered: opened.recovered,

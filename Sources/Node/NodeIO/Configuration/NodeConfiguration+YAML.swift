@@ -62,7 +62,7 @@ extension NodeConfiguration {
             "data",
             known: [
                 "directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays", "evictAfterSeconds",
-                "conversationDays",
+                "conversationDays", "commitIntervalMilliseconds",
             ],
             "where this node keeps its log"
         )
@@ -110,17 +110,23 @@ extension NodeConfiguration {
             ? 600
             : section.number(
                 "evictAfterSeconds", in: 0...86_400, "seconds for which ended conversations stay in memory")
+        let interval =
+            section.field("commitIntervalMilliseconds") == nil
+            ? 8 : section.number("commitIntervalMilliseconds", in: 0...10, "milliseconds for which a busy node batches")
         var conversationAge: Span?
         if section.field("conversationDays") != nil {
             let meaning = "days for which ended conversations are kept"
             guard let days = section.number("conversationDays", in: 1...36_500, meaning) else { return nil }
             conversationAge = .seconds(Int64(days) * 86_400)
         }
-        guard let directory, let snapshot, let days, let size, let feedDays, let evictAfter else { return nil }
+        guard let directory, let snapshot, let days, let size, let feedDays, let evictAfter, let interval else {
+            return nil
+        }
         return DataSettings(
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
             journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400),
-            evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge)
+            evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge,
+            commitInterval: .milliseconds(Int64(interval)))
     }
 
     private static func document(_ bytes: [UInt8], _ list: ProblemList) -> YAMLNode? {

@@ -58,6 +58,8 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var evictAfter: Span
         /// How long an ended conversation is kept. `conversationDays` in the file; by default, for ever.
         public var conversationAge: Span?
+        /// How long a busy node collects writes for one round of replication. `commitIntervalMilliseconds`, default 8.
+        public var commitInterval: Span
     }
 
     /// The least severe messages that are written.

@@ -19,7 +19,7 @@ final class RaftDriver: @unchecked Sendable {
     /// How long a preferred leader may take to come when a link of others has.
     static let settling = Span.milliseconds(300)
     /// The most inputs whose room is used again.
-    private static let spareInputLimit = 4_096
+    static let spareInputLimit = 4_096
 
     let settings: ReplicatedLog.Settings
     /// Where the groups are to be, as far as this node has heard and written down.
@@ -153,6 +153,8 @@ final class RaftDriver: @unchecked Sendable {
         for case .some(let group) in groups { all[group.shard] = group.raft.status }
         return all
     }
+
+    var hasUncommittedProposals: Bool { groups.contains { $0?.measures == true } }
 
     // MARK: inputs
 

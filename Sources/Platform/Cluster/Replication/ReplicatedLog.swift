@@ -62,6 +62,8 @@ public final class ReplicatedLog: ShardLog {
         /// Bytes handed to the writer in one piece, and what one group has more: far below what the log takes at once,
         /// half a segment.
         public var submissionBytes = 4 << 20
+        /// How long a busy node collects proposals for one round of replication. Zero sends each at once.
+        public var commitInterval = Span.zero
         /// Called when the log cannot go on. It has stopped by then; the node must end.
         public var die: @Sendable (LogFailure) -> Void
         /// Told when the node should lead no more, and when it should again.
@@ -150,6 +152,8 @@ public final class ReplicatedLog: ShardLog {
     private let loop: any EntityLoop
     private let clock: any NodeClock
     private let inbox: Mutex<[Input]> = Mutex([])
+    /// Proposals and reads, which wait here for their round.
+    private let batch: Mutex<(inputs: [Input], pacer: CommitPacer)>
     private let leaders: Mutex<LeaderTable>
     private let driver: RaftDriver
     private let leaderChanged: @Sendable (ShardID, NodeID?) -> Void
@@ -168,6 +172,7 @@ public final class ReplicatedLog: ShardLog {
     ) throws {
         node = settings.node
         followed = Mutex(settings.map)
+        batch = Mutex(([], CommitPacer(interval: settings.commitInterval)))
         leaderChanged = settings.leaderChanged
         self.loop = loop
         self.clock = clock
@@ -207,14 +212,14 @@ public final class ReplicatedLog: ShardLog {
     public func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) { give(.open(shard, tell)) }
 
     public func append(_ record: [UInt8], to shard: ShardID, term: UInt64, isAwaited: Bool) -> UInt64? {
-        give(.propose(shard, term: term, .init(bytes: record, isAwaited: isAwaited)))
+        pace(.propose(shard, term: term, .init(bytes: record, isAwaited: isAwaited)))
         return nil
     }
 
     public func confirm(_ round: UInt64, of shard: ShardID, term: UInt64) -> Bool {
         // The only replica cannot have been deposed.
         if standings.isAlone(shard) { return true }
-        give(.confirm(shard, term: term, round: round))
+        pace(.confirm(shard, term: term, round: round))
         return false
     }
 
@@ -303,8 +308,29 @@ public final class ReplicatedLog: ShardLog {
         if isFirst { loop.execute { [weak self] in self?.empty() } }
     }
 
-    private func empty() {
-        driver.take { inputs in inbox.withLock { swap(&$0, &inputs) } }
+    private func pace(_ input: Input) {
+        let action = batch.withLock { batch in
+            batch.inputs.append(input)
+            return batch.pacer.added(count: batch.inputs.count, at: clock.now)
+        }
+        switch action {
+        case .sendNow: loop.execute { [weak self] in self?.empty(withBatch: true) }
+        case .sendAfter(let delay): loop.schedule(after: delay) { [weak self] in self?.empty(withBatch: true) }
+        case .none: break
+        }
+    }
+
+    private func empty(withBatch: Bool = false) {
+        let overlaps = withBatch && driver.hasUncommittedProposals
+        driver.take { inputs in
+            inbox.withLock { swap(&$0, &inputs) }
+            guard withBatch else { return }
+            batch.withLock { batch in
+                batch.pacer.sent(count: batch.inputs.count, overlaps: overlaps, at: clock.now)
+                inputs.append(contentsOf: batch.inputs)
+                batch.inputs.removeAll(keepingCapacity: batch.inputs.count <= RaftDriver.spareInputLimit)
+            }
+        }
     }
 
     /// The state of each group, for operators and tests; called back on the log's loop, at once by whoever is on it.
