@@ -39,6 +39,7 @@ help:
 	@echo '  make bench-journey     ten million events of a million customers, on one disk and on three nodes (root)'
 	@echo '  make bench-route       from a customer to an agent on three nodes, compared with PostgreSQL and Redis (root)'
 	@echo '  make bench-replay      a day of 500,000 calls and 2,000 agents through tandem-lab replay'
+	@echo '                         both take BASE=commit, and then compare with that commit in the same run'
 	@echo 'Other'
 	@echo '  make build             optimized build of all programs, the benchmarks and the web app'
 	@echo '  make screenshots       renew the pictures in docs/images'
