@@ -176,7 +176,8 @@ public struct AssembledNode: Sendable {
                 _exit(70)
             })
         configuration.detection.apply(to: &settings)
-        settings.commitInterval = configuration.data.commitInterval
+        // A single node has no rounds of replication to save.
+        if map.members.count > 1 { settings.commitInterval = configuration.data.commitInterval }
         settings.dutyChanged = { [logger] duty in logger.warning("\(duty)") }
         settings.leaderChanged = { [logger] shard, leader in
             logger.debug("shard \(shard) is led by \(leader?.name ?? "nobody")")

@@ -105,6 +105,7 @@ extension Replay {
         case .answer(let work, let agent): answer(work, agent)
         case .end(let id, let agent): _ = give(id, .end(by: agent))
         case .wrapUp(let segment, let agent):
+            guard conversation(segment.ticket.conversation.key) != nil else { return }
             _ = give(segment.ticket.conversation.key, .wrapUp(segment, code: Self.code, notes: "", by: agent))
         case .connectFailed(let id, let agent):
             _ = give(id, .connectFailed(by: agent))

@@ -96,7 +96,7 @@ public struct Replay {
         return true
     }
 
-    /// Frees the ended conversations that no agent holds any more. Commands to them are refused, as they would have been.
+    /// Frees the ended conversations that no agent holds any more. A later command to one has no effect.
     private mutating func dropEndedConversations() {
         endedConversations = exchange(&endedConversations, with: []).filter { id in
             guard let state = conversations[id]?.state else { return false }

@@ -177,8 +177,7 @@ final class SimulatedCluster: @unchecked Sendable {
             raft.inflightBytes = Self.segmentBytes / 4
             var replicated = ReplicatedLog.Settings(
                 node: machine.id, map: kept ?? founding, raft: raft, seed: world.random { $0.next() },
-                snapshotBytes: settings.snapshotBytes,
-                planted: settings.planted,
+                snapshotBytes: settings.snapshotBytes, planted: settings.planted,
                 die: { [weak self] failure in self?.logFailed(id, failure) })
             replicated.dutyChanged = { [world] duty in world.show("\(id): \(duty)") }
             replicated.commitInterval = .milliseconds(8)
