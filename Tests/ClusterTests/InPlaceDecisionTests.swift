@@ -5,7 +5,8 @@ import Testing
 /// Messages are decided in place while their entity has uncommitted events. The committed state must not show them.
 @Suite struct InPlaceDecisionTests {
     private let cluster = TestCluster(nodes: 2)
-    private let (n1, n2) = (NodeID("n1"), NodeID("n2"))
+    private let n1 = NodeID("n1")
+    private let n2 = NodeID("n2")
 
     /// Sends each number to a counter on n2 in a record of its own, which stays uncommitted.
     private func counter(receiving numbers: [UInt64]) -> EntityID {
