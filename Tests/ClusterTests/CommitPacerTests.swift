@@ -12,7 +12,7 @@ import Testing
     }
 
     @Test(arguments: [(false, Int64(100)), (true, 5_000)])
-    func `a sequential client and light traffic never wait`(overlaps: Bool, gapMicroseconds: Int64) {
+    func `proposals that do not overlap, or are few, never wait`(overlaps: Bool, gapMicroseconds: Int64) {
         var pacer = CommitPacer(interval: .milliseconds(8))
         for step in Int64(0)..<1_000 {
             let now = start + .microseconds(step * gapMicroseconds)

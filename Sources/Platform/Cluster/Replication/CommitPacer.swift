@@ -3,8 +3,8 @@ package import Primitives
 /// Decides when a node's proposals and reads go to its Raft groups (decision 0054).
 ///
 /// A round of replication costs syncs, frames and wake-ups on three nodes, however little it carries. A busy node
-/// therefore collects proposals until the next multiple of the interval. A node with little traffic, or with a single
-/// sequential client, passes each on at once.
+/// therefore collects proposals until the next multiple of the interval. A node with little traffic, or whose
+/// proposals do not overlap, passes each on at once.
 package struct CommitPacer {
     package enum Action: Equatable {
         case sendNow

@@ -231,12 +231,12 @@ public final class ReplicatedLog: ShardLog {
 
     public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) { give(.purge(order, answer)) }
     public func missesLink(to peer: NodeID?) { give(.missesLink(peer)) }
-    public func drain() { give(.drain) }
-    public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { give(.report(body)) }
-    public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { give(.figures(body)) }
+    public func drain() { giveAfterBatch(.drain) }
+    public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { giveAfterBatch(.report(body)) }
+    public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { giveAfterBatch(.figures(body)) }
 
     public func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void = { _ in }) {
-        give(.transfer(shard, to: heir, begun: begun))
+        giveAfterBatch(.transfer(shard, to: heir, begun: begun))
     }
 
     public func leader(of shard: ShardID) -> NodeID? { leaders.withLock { $0[shard] } }
@@ -318,6 +318,12 @@ public final class ReplicatedLog: ShardLog {
         case .sendAfter(let delay): loop.schedule(after: delay) { [weak self] in self?.empty(withBatch: true) }
         case .none: break
         }
+    }
+
+    /// Sends the open batch at once, followed by an input that must not overtake it.
+    private func giveAfterBatch(_ input: Input) {
+        batch.withLock { $0.inputs.append(input) }
+        loop.execute { [weak self] in self?.empty(withBatch: true) }
     }
 
     private func empty(withBatch: Bool = false) {
