@@ -8,6 +8,8 @@ from support.browser import People, chromium
 from support.capture import Capture
 from support.centre import Centre
 from support.crm import Crm
+from support.knowledge import Knowledge
+from support.model_stand_in import EngineStandIn, ModelStandIn
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.receiver import Receiver
@@ -78,6 +80,23 @@ def receiver(centre):
 def crm(centre):
     with Crm(centre) as crm:
         yield crm
+
+
+@pytest.fixture
+def knowledge(centre):
+    return Knowledge(centre)
+
+
+@pytest.fixture
+def model(centre):
+    with ModelStandIn(centre) as model:
+        yield model
+
+
+@pytest.fixture
+def engine(centre):
+    with EngineStandIn(centre) as engine:
+        yield engine
 
 
 @pytest.fixture
