@@ -22,6 +22,7 @@ export { Icon } from "./Icon";
 export { Input, SearchInput, Select, TextArea } from "./Input";
 export { KeyHint } from "./KeyHint";
 export { Skeleton, Spinner } from "./Loading";
+export { Markdown } from "./Markdown";
 export { Menu, MenuGroup, MenuItem, MenuList } from "./Menu";
 export { MessageCards, QuickReplies } from "./MessageCards";
 export { MultiSelect, type SelectOption } from "./MultiSelect";
