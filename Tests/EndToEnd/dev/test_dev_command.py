@@ -71,6 +71,19 @@ def test_the_shop_tracks_an_order_and_hands_a_stranger_over(stack, centre):
     assert "failure" not in customer.exits().values()
 
 
+def test_the_shops_bot_answers_from_an_article_and_masks_a_card_number(stack, centre):
+    visitor = Visitor(stack.url, stack.url, "demo-assistant")
+    customer = Customer(centre, visitor.say("How long do refunds take?"))
+    customer.send = visitor.say
+    customer.answer("Am I a gold member? My card is CLUB-1001", "No thanks", "5")
+
+    customer.ended()
+    transcript = "\n".join(text for _, text in centre.transcript(customer.conversation))
+    assert "Source: When a refund arrives" in transcript and "Your Fernway Club level is Gold." in transcript
+    assert "CLUB-1001" not in transcript
+    assert stack.admin.get("/copilots/shop/broken-rules")["items"] == []
+
+
 def test_a_used_folder_or_port_is_refused(stack, tmp_path):
     assert f"Another tandemctl dev (process {supervisor(stack).pid})" in refusal(stack.directory, stack.port)
     assert f"Port {stack.port}, needed for the web app, is in use" in refusal(tmp_path, stack.port)

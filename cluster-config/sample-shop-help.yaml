@@ -1,0 +1,271 @@
+# Fernway's bot, knowledge base and copilot. None of them needs a language model.
+# `tandemctl dev --sample` loads this together with sample-shop.yaml, and then imports sample-shop-articles.csv.
+#
+# After a change: tandemctl apply -f cluster-config/sample-shop-help.yaml --server http://127.0.0.1:8080
+
+knowledgeBases:
+  - {id: shop-help, name: Fernway help, division: shop}
+
+bots:
+  - id: shop-assistant
+    name: Fernway assistant
+    division: shop
+    knowledgeBases: [shop-help]
+    wrapUpCodes: [question-answered, order-changed, return-started, product-recommended]
+    retries: 2
+    texts:
+      question: I can track an order, start a return or answer a question about Fernway. How can I help?
+      unknown: Sorry, I do not know the answer to that. Try other words, or write "agent" to reach our team.
+      handOver: I will pass you on to our team. They can read this chat.
+    intents:
+      - id: track-order
+        label: Track an order
+        description: The customer wants to know where an order is.
+        examples:
+          - Where is my order?
+          - Has my parcel been shipped yet?
+          - I want to track my package
+          - What is the status of order FW-20417?
+          - My delivery still has not arrived
+          - When will my jacket get here?
+          - Can you check on an order for me?
+          - I ordered a tent last week and have heard nothing
+          - My parcel is late
+          - Have you sent my stuff?
+          - Any update on my order?
+          - I am still waiting for my boots
+          - Order tracking
+          - FW-24460
+        slots:
+          - &order {name: order, type: pattern, formats: ["FW-#####"], prompt: "What is your order number? Try FW-23881."}
+      - id: start-return
+        label: Return an item
+        description: The customer wants to send an item back or exchange it.
+        examples:
+          - I want to return my boots
+          - I would like to send something back
+          - Please start a return for order FW-23102
+          - The jacket is too small and I need to exchange it
+          - Can you send me a return label?
+          - These shoes do not fit
+          - You sent me the wrong item
+          - My lantern arrived damaged
+          - I changed my mind about the tent
+          - I want my money back
+          - I need to swap this for a bigger size
+          - I want a refund for my order
+          - It was broken when I opened the box
+        slots:
+          - *order
+          - name: problem
+            type: list
+            prompt: Why are you sending it back?
+            values:
+              - {value: Wrong size, synonyms: [size, fit, small, big, large, tight, loose, bigger, smaller]}
+              - {value: Damaged, synonyms: [broken, faulty, torn, ripped, cracked, defective]}
+              - {value: Wrong item, synonyms: [wrong colour, wrong product, wrong thing]}
+              - {value: Not needed, synonyms: [changed my mind, don't like, do not like, don't need, do not need]}
+        confirmation: "Order {{order}}, reason: {{problem}}. Shall I ask our team for a prepaid label?"
+        wrapUpCode: return-started
+      - id: move-delivery
+        label: Change the delivery day
+        description: The customer wants an order delivered on another day.
+        examples:
+          - Can you deliver on Friday instead?
+          - I need to change the delivery date
+          - I will not be at home tomorrow
+          - Please reschedule my delivery
+          - Could my parcel come on another day?
+          - Move the delivery of FW-23881 to Monday
+          - I am on holiday when the order is due
+          - Postpone my delivery until next week
+          - Please bring it on 12 March
+          - Can I pick a different day for my package?
+          - Hold my order until I am back
+        slots:
+          - *order
+          - {name: day, type: date, cues: [to, "on", until], prompt: "Which day suits you? For example Friday, or 12 March."}
+        confirmation: Shall I ask our team to deliver {{order}} on {{day}}?
+        wrapUpCode: order-changed
+      - id: club-level
+        label: My Club level
+        description: The customer wants to know their own level in the Fernway Club.
+        examples:
+          - What is my membership level?
+          - Am I a gold member?
+          - Check my club status
+          - Which tier am I on?
+          - Have I reached gold yet?
+          - Look up my club card
+          - Do I still have gold status?
+          - Tell me my loyalty level
+          - Please check my membership
+          - I want to know what level I am
+        slots:
+          - {name: card, type: pattern, formats: ["CLUB-####"], sensitive: true, prompt: "What is the number on your Club card? Try CLUB-1001."}
+      - id: gear-advice
+        label: Gear advice
+        description: The customer wants help choosing what to buy.
+        examples:
+          - Which tent should I buy?
+          - I am looking for a new backpack
+          - Can you recommend some hiking boots?
+          - I need a rain jacket for under 200 euros
+          - Help me choose gear for a trip
+          - What would you suggest for a weekend in the mountains?
+          - What is your best lantern?
+          - I need advice on equipment
+          - I want to buy a tent for about €300
+          - I am going camping and do not know what to get
+          - Which pack is right for me?
+        slots:
+          - name: gear
+            type: list
+            prompt: What are you looking for?
+            values:
+              - {value: Tent, synonyms: [tents]}
+              - {value: Pack, synonyms: [packs, backpack, backpacks, rucksack]}
+              - {value: Boots, synonyms: [boot, shoes]}
+              - {value: Jacket, synonyms: [jackets, coat, raincoat]}
+              - {value: Lantern, synonyms: [lanterns, lamp]}
+              - {value: Something else, synonyms: [other, not sure, don't know, everything]}
+          - {name: budget, type: amount, prompt: "About how many euros would you like to spend?"}
+        wrapUpCode: product-recommended
+      - id: about-assistant
+        description: The customer asks who or what is answering.
+        examples:
+          - Are you a robot?
+          - Who are you?
+          - Am I chatting with a bot?
+          - What can you do?
+          - Is this a machine?
+          - What is your name?
+          - Are you an AI?
+          - What can I ask you?
+          - Is this automated?
+          - How does this chat work?
+        reply: >-
+          I am Fernway's automated assistant. I track orders, prepare returns and answer questions from our help pages.
+          Write "agent" at any time to reach our team.
+    # General questions share words with the intents. Listing them here leaves them to the articles.
+    noneExamples:
+      - How long does delivery take?
+      - How much does shipping cost?
+      - Do you deliver to other countries?
+      - Do you offer next day delivery?
+      - What is your return policy?
+      - How many days do I have to return something?
+      - Are returns free?
+      - When will I get my refund?
+      - How long does a refund take?
+      - How do I cancel my order?
+      - Can I change the delivery address?
+      - Where can I find my invoice?
+      - Where do I find my order number?
+      - Which payment methods do you accept?
+      - What size boots should I get?
+      - How do I wash my jacket?
+      - The zip on my jacket broke after two years
+      - Can you repair my tent?
+      - What are the benefits of gold membership?
+      - How do I join the club?
+      - How much does the tent weigh?
+      - How much is the backpack?
+      - Are the boots waterproof?
+      - How long does the lantern battery last?
+      - I forgot my password
+      - What are your opening hours?
+
+flows:
+  - id: shop-assistant
+    name: Fernway assistant
+    description: A bot tracks orders and answers from the help articles, and hands everything else to the right team.
+    division: shop
+    steps:
+      - id: assistant
+        type: bot
+        bot: shop-assistant
+        saveAs: request
+        tasks: [{intent: track-order, next: get-order}, {intent: club-level, next: get-member}]
+        next: solved
+        agent: person
+        timeout: goodbye
+      - {id: get-order, type: dataAction, action: crm-get-order, inputs: {order: "{{request.order}}"}, saveAs: order, failure: crm-down}
+      - id: order-status
+        type: say
+        text: "{{order.found ? order.items + ': ' + order.status : 'I could not find the order ' + request.order}}."
+        next: assistant
+      - id: get-member
+        type: dataAction
+        action: crm-find-contact
+        inputs: {account: "{{request.card.split('-')[1]}}"}
+        note: The card number is sensitive, so only a data action can read it.
+        saveAs: member
+        failure: crm-down
+      - id: member-level
+        type: say
+        text: "{{member.count == 1 ? 'Your Fernway Club level is ' + member.level : 'I could not find that card'}}."
+        next: assistant
+      - {id: solved, type: outcome, name: Solved without an agent, result: success}
+      - {id: rating, type: survey, name: Satisfaction, text: "How did I do, from 1 (badly) to 5 (very well)?", retries: 0}
+      - {id: goodbye, type: say, text: Thank you. Enjoy the trail!}
+      - {id: end, type: end}
+      - {id: crm-down, type: say, text: "Sorry, I cannot look that up right now. I will pass you on to our team."}
+      - {id: person, type: outcome, name: Solved without an agent, result: failure}
+      - {id: hours, type: hours, serviceLine: shop-orders, closed: closed, failure: choose-team}
+      - id: choose-team
+        type: branch
+        cases:
+          - {when: request.intent == 'gear-advice', next: to-advice}
+          - {when: request.intent == 'start-return', next: to-returns}
+      - {id: to-orders, type: transfer, queue: shop-support, skills: [orders]}
+      - {id: to-returns, type: transfer, queue: shop-support, skills: [returns]}
+      - {id: to-advice, type: transfer, queue: shop-sales, skills: [gear-advice]}
+      - {id: closed, type: say, text: Our team is away at the moment. Please write to help@fernway.example., next: end}
+    tests:
+      - name: An order is tracked and the bot is rated
+        replies: ["Where is my parcel?", fw 23881, "No, thanks", "5"]
+        results: [{step: get-order, value: {found: true, items: Alder rain jacket, status: Shipped}}]
+        expect: {says: [order number, "Alder rain jacket: Shipped", anything else, How did I do], status: ended}
+      - name: A Club card is looked up
+        replies: [My Club level, CLUB-1001]
+        results: [{step: get-member, value: {count: 1, level: Gold}}]
+        expect: {says: [level is Gold], status: message}
+      - name: A return reaches the returns team
+        replies: [I want to return my boots, FW-23102, too small, "Yes"]
+        expect: {says: [Wrong size], queue: shop-support, skills: [returns]}
+      - name: The CRM is down
+        replies: [Track an order, FW-23881]
+        results: [{step: get-order, exit: failure}]
+        expect: {says: [cannot look that up], status: transferred}
+      - name: The team is away
+        replies: [agent]
+        results: [{step: hours, exit: closed}]
+        expect: {says: [team is away], status: ended}
+
+copilots:
+  - id: shop
+    name: Fernway copilot
+    division: shop
+    queues: [shop-support, shop-sales]
+    knowledgeBases: [shop-help]
+    bot: shop-assistant
+    suggestionRules:
+      - {when: start, response: greeting}
+      - {when: intent, intent: track-order, queue: shop-support, script: order-help}
+      - {when: intent, intent: start-return, response: start-return}
+      - {when: intent, intent: move-delivery, knowledgeBase: shop-help, article: change-order}
+
+webDeployments:
+  - id: demo-assistant
+    name: Fernway assistant
+    division: shop
+    allowedOrigins: [self]
+    flow: shop-assistant
+    title: Ask Fernway
+    welcomeMessage: Hi! Our assistant answers at once. Write "agent" at any time to reach our team.
+    color: "#1f6b4a"
+    askName: false
+    askEmail: false
+    topics:
+      - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
