@@ -5,7 +5,7 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 # Debian's Python. A version manager's would change the environment, which makes SwiftPM plan the build again.
 PYTHON := /usr/bin/python3
-.PHONY: help run run-case-system stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
+.PHONY: help run run-case-system models stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
 	test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
 	bench-journey bench-route bench-replay package install clean
 
@@ -15,6 +15,7 @@ help:
 	@echo '  make stop              stop it and keep its data'
 	@echo '  make reset             stop it and delete its data'
 	@echo '  make run-case-system   connect the sample case system to it, at http://127.0.0.1:8090'
+	@echo '  make models            serve a small embedding model, at http://127.0.0.1:8090/v1 (CHAT=1: also a chat model)'
 	@echo 'Install'
 	@echo '  make package           a Debian package and a tarball, in dist'
 	@echo '  make install           install into /usr/local (PREFIX=DIR: elsewhere; DESTDIR=DIR: below a staging folder)'
@@ -60,6 +61,11 @@ run: programs
 
 run-case-system:
 	@python3 -B samples/case-system/casebook.py
+
+models:
+	@Scripts/setup models
+	@exec .build/models/bin/python -B -m models $${EMBEDDINGS:+--embeddings "$$EMBEDDINGS"} \
+		$(if $(filter-out 0,$(CHAT)),--chat $(if $(filter-out 1,$(CHAT)),"$$CHAT")) $(OPTIONS)
 
 package:
 	@Scripts/setup package

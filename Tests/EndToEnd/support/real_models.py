@@ -1,0 +1,52 @@
+"""The server of `make models`, on loopback. Its first use installs packages and downloads the models."""
+
+import contextlib
+import shutil
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+import httpx
+
+from support.ports import reserve_port
+from support.processes import ROOT, Child, temporary_folder
+from support.waiting import until
+
+COMMAND = [ROOT / ".build/models/bin/python", "-B", "-m", "models"]
+# Smaller and faster than the default of `make models CHAT=1`.
+CHAT_MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
+# Long enough to download the models.
+START_SECONDS = 480
+
+
+@dataclass(frozen=True)
+class RealModels:
+    # The base URL, which ends in /v1.
+    url: str
+    embedding_model: str
+    chat_model: str | None
+    process: Child
+
+
+@contextlib.contextmanager
+def real_models(*options: str, chat: bool = False) -> Iterator[RealModels]:
+    """Runs the server with the embedding model, and with the chat model if `chat`. `options` are the server's."""
+    subprocess.run([ROOT / "Scripts/setup", "models"], check=True)
+    with contextlib.ExitStack() as cleanup:
+        folder, port = temporary_folder(), reserve_port()
+        cleanup.callback(shutil.rmtree, folder)
+        chat_options = ["--chat", CHAT_MODEL] if chat else []
+        child = Child([*COMMAND, "--port", str(port), *chat_options, *options], folder / "models.log")
+        cleanup.callback(child.stop)
+        origin = f"http://127.0.0.1:{port}"
+        client = cleanup.enter_context(httpx.Client(base_url=origin, trust_env=False))
+
+        def is_ready() -> bool:
+            child.check_running()
+            with contextlib.suppress(httpx.TransportError):
+                return client.get("/readyz").is_success
+            return False
+
+        until(is_ready, "the model server to start", START_SECONDS)
+        names = [model["id"] for model in client.get("/v1/models").json()["data"]]
+        yield RealModels(f"{origin}/v1", names[0], names[1] if chat else None, child)
