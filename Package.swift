@@ -221,7 +221,12 @@ let package = Package(
                 hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
             ]),
         library("Apps", "Expressions", ["JSONDocuments"]),
-        library("Apps", "FlowEngine", ["Expressions", "JSONDocuments", "MailAddresses", "PhoneNumbers"]),
+        library("Apps", "TextAnalysis", ["Primitives"]),
+        library(
+            "Apps", "FlowEngine", ["Expressions", "JSONDocuments", "MailAddresses", "PhoneNumbers", "TextAnalysis"]),
+        feature("LanguageModels", ["TextAnalysis"]),
+        feature("Knowledge", ["LanguageModels", "MailFormat", "TextFiles"]),
+        feature("Bots", ["FlowEngine", "Knowledge", hummingbird]),
         library("Apps", "SCIM", ["JSONDocuments", "TandemSDK"]),
         feature(
             "Accounts",
@@ -234,7 +239,8 @@ let package = Package(
         feature("Reporting", [hummingbird]),
         feature("JourneyAnalysis", ["Alerts"]),
         feature(
-            "Flows", ["ConfigurationBatches", "DataActions", "FlowEngine", "TextFiles", "YAMLDocuments", hummingbird]),
+            "Flows",
+            ["Bots", "ConfigurationBatches", "DataActions", "FlowEngine", "TextFiles", "YAMLDocuments", hummingbird]),
         feature(
             "WorkTriggers",
             ["Alerts", "ConfigurationBatches", "DataActions", "Expressions", "FlowEngine", "Flows", "Webhooks"]),
@@ -245,6 +251,7 @@ let package = Package(
         feature("FlowRuns", ["Alerts", "FlowEngine", "Flows"]),
         feature("WebChat", ["FlowEngine", "FlowRuns", "Messaging"]),
         feature("AgentScripts", ["DataActions", "Desktop", "Expressions"]),
+        feature("Assist", ["AgentScripts", "Bots"]),
         feature("ExternalRouting", ["Alerts", "Webhooks"]),
         feature("WorkCapture", ["Alerts", "Cryptography", "DataActions", "Expressions", "TextFiles", hummingbird]),
         feature("Supervision", ["Alerts"]),
@@ -264,7 +271,7 @@ let package = Package(
         program(
             "Apps", "tandem-apps",
             [
-                "Accounts", "AgentScripts", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
+                "Accounts", "Assist", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
                 "Mail", "MetaChannels", "ReportExports", "SMS", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
                 "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
@@ -333,6 +340,7 @@ let package = Package(
                 "Messaging", "SCIM", "JourneyAnalysis", "Supervision", "WebChat", "Webhooks", "DataActions",
                 "JSONDocuments", "Primitives", logging,
             ]),
+        test("BotTests", ["Bots", "Primitives"]),
         test("ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.

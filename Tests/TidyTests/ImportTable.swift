@@ -100,7 +100,12 @@ enum ImportTable {
             "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
                 + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches"),
-        "FlowEngine": Row(8, "Expressions JSONDocuments MailAddresses PhoneNumbers Foundation"),
+        "FlowEngine": Row(8, "Expressions JSONDocuments MailAddresses PhoneNumbers TextAnalysis Foundation"),
+        "TextAnalysis": Row(4, "Primitives Foundation"),
+        "LanguageModels": Row(8, feature + " TextAnalysis"),
+        "Knowledge": Row(9, feature + " LanguageModels MailFormat Primitives TextAnalysis TextFiles"),
+        "Bots": Row(10, feature + " Dispatch Expressions FlowEngine Hummingbird Knowledge LanguageModels TextAnalysis"),
+        "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
         "Accounts": Row(9, feature + " CArgon2 ConfigurationBatches Cryptography Hummingbird NIOPosix Primitives SCIM"),
         "CustomerSearch": Row(8, feature),
@@ -109,9 +114,9 @@ enum ImportTable {
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts"),
-        "Flows": Row(10, feature + " ConfigurationBatches DataActions FlowEngine Hummingbird TextFiles YAMLDocuments"),
+        "Flows": Row(11, feature + " Bots ConfigurationBatches DataActions FlowEngine Hummingbird Knowledge TextFiles YAMLDocuments"),
         "WorkTriggers": Row(
-            11, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
+            12, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
         "Desktop": Row(9, feature + " Messaging"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
@@ -119,8 +124,8 @@ enum ImportTable {
         "Reporting": Row(8, feature + " Hummingbird"),
         "ReportExports": Row(
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
-        "FlowRuns": Row(11, feature + " Alerts FlowEngine Flows"),
-        "WebChat": Row(12, feature + " FlowEngine FlowRuns Messaging"),
+        "FlowRuns": Row(12, feature + " Alerts Bots FlowEngine Flows TextAnalysis"),
+        "WebChat": Row(13, feature + " FlowEngine FlowRuns Messaging"),
         "ExternalRouting": Row(10, feature + " Alerts Webhooks"),
         "Supervision": Row(9, feature + " Alerts"),
         "Webhooks": Row(9, feature + " Alerts Cryptography"),
@@ -128,19 +133,20 @@ enum ImportTable {
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
         "MailFormat": Row(4, "CGMime CGumbo MailAddresses Foundation"),
-        "Channels": Row(12, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird Messaging"),
+        "Channels": Row(13, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird Messaging"),
         "Mail": Row(
-            13,
+            14,
             adapter + " Alerts CCurl Desktop FlowRuns Logging MailAddresses MailFormat NIOCore NIOPosix ServerRuntime"),
-        "SMS": Row(13, adapter + " NIOCore NIOPosix PhoneNumbers"),
-        "Messengers": Row(13, adapter + " Webhooks"),
+        "SMS": Row(14, adapter + " NIOCore NIOPosix PhoneNumbers"),
+        "Messengers": Row(14, adapter + " Webhooks"),
         "Sentiment": Row(4, ""),
-        "Social": Row(14, adapter + " Alerts FlowRuns Messengers Reporting Sentiment"),
-        "SocialNetworks": Row(15, adapter + " MailFormat Social"),
-        "MetaChannels": Row(15, adapter + " PhoneNumbers Social"),
+        "Social": Row(15, adapter + " Alerts FlowRuns Messengers Reporting Sentiment"),
+        "SocialNetworks": Row(16, adapter + " MailFormat Social"),
+        "MetaChannels": Row(16, adapter + " PhoneNumbers Social"),
         "tandem-apps": Row(
-            16,
+            17,
             "Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
+                + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
                 + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(

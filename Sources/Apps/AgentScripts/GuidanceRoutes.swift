@@ -57,17 +57,9 @@ struct GuidanceRoutes: Sendable {
         try await services.cluster.client(for: reader.user).conversation(reader.conversation)
     }
 
-    /// Reading is not enough for a change: an agent may also read an offered conversation, and a past one.
     private func handledConversation(_ reader: ConversationReader) async throws -> Conversation {
         let conversation = try await conversation(reader)
-        let own = conversation.segments.filter {
-            $0.agent == reader.user.id && ["owner", "conference"].contains($0.role)
-        }
-        // After a transfer the script is the next agent's, even during the first one's wrap-up.
-        let states = conversation.state == "ended" ? ["wrapUp"] : ["connected"]
-        guard own.contains(where: { states.contains($0.state) }) else {
-            throw Problem.forbidden("Only an agent who is handling the conversation can do this.")
-        }
+        try conversation.requireHandled(by: reader.user.id)
         return conversation
     }
 
@@ -83,13 +75,14 @@ struct GuidanceRoutes: Sendable {
         let named = attributes["script"]
         let ofQueue = try await QueueAssignments.script.document(of: conversation.queue, in: database)
         var chosen: (id: String, script: AgentScript)?
-        for case let id? in [named, ofQueue, state.script] where chosen == nil && id.isIdentifier {
+        let launched = state.launchedIn == conversation.queue ? state.script : nil
+        for case let id? in [launched, named, ofQueue, state.script] where chosen == nil && id.isIdentifier {
             guard let script = try await scripts.document(id) else { continue }
             if id == ofQueue || script.division == nil || script.division == conversation.division {
                 chosen = (id, script)
             }
         }
-        if let named, named != chosen?.id {
+        if let named, named != chosen?.id, launched == nil {
             guidance.warning = "The script '\(named.prefix(64))' does not exist in this division."
         }
         let pop = try await screenPop(of: conversation)

@@ -3,14 +3,14 @@ import Database
 import JSONDocuments
 import TandemSDK
 
-/// Gives each queue at most one script and one screen pop.
-enum QueueAssignments: String {
-    case script
+/// Gives each queue at most one script, one screen pop and one copilot.
+package enum QueueAssignments: String {
+    case script, copilot
     case screenPop = "screen pop"
 
-    static let rule = FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: "queues")
+    package static let rule = FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: "queues")
 
-    static func problems(of queues: [String], in division: String?, _ services: Services) async throws -> [FieldProblem]
+    package static func problems(of queues: [String], in division: String?, _ services: Services) async throws -> [FieldProblem]
     {
         struct Queue: Decodable { let division: String? }
         let cluster = services.cluster.client(forChannel: AgentScripts.name)
@@ -24,9 +24,13 @@ enum QueueAssignments: String {
         return problems
     }
 
-    func document(of queue: String, in database: Database) async throws -> String? {
+    package func document(of queue: String, in database: Database) async throws -> String? {
         try await database.query("SELECT document FROM queue_guidance WHERE queue = \(queue) AND kind = \(rawValue)")
             .first?.get("document")
+    }
+
+    package func isUsed(in database: some SQLExecutor) async throws -> Bool {
+        try await !database.query("SELECT FROM queue_guidance WHERE kind = \(rawValue) LIMIT 1").isEmpty
     }
 
     /// Returns a problem for each of the queues that another document has.
@@ -40,7 +44,7 @@ enum QueueAssignments: String {
         }
     }
 
-    func assign(_ queues: [String], to id: String, in transaction: Transaction) async throws {
+    package func assign(_ queues: [String], to id: String, in transaction: Transaction) async throws {
         let taken = try await conflicts(of: queues, with: id, in: transaction)
         guard taken.isEmpty else { throw Problem.invalid(taken) }
         try await transaction.query("DELETE FROM queue_guidance WHERE kind = \(rawValue) AND document = \(id)")

@@ -6,6 +6,8 @@ import JSONDocuments
 struct ScriptState: APIModel {
     /// The script that was used last.
     var script: String?
+    /// The queue in which an agent opened that script in place of the queue's own.
+    var launchedIn: String?
     /// The pages that buttons have led to in that script, ending with the present one.
     var trail: [String] = []
     /// Scripts share the fields that have the same name.

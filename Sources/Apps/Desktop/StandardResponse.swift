@@ -22,8 +22,8 @@ package struct StandardResponse: ConfigurationKind {
         "division": FieldRule(.identifier, note: "Only this division's agents see it. Without one, all do."),
     ]
 
-    let name: String
-    let text: String
+    package let name: String
+    package let text: String
     let shortcut: String?
     let keywords: [String]?
     package let division: String?

@@ -1,10 +1,12 @@
 import AppCore
+import Bots
 import Database
 import FlowEngine
 import Flows
 import Foundation
 import JSONDocuments
 import TandemSDK
+import TextAnalysis
 
 /// The interface between a channel and the flows that run on its conversations.
 ///
@@ -25,9 +27,11 @@ package struct FlowChannel: Sendable {
     let library: FlowLibrary
     private let services: Services
     private let store: RunStore
+    private let bots: BotRunner
 
     package init(_ services: Services) {
         (self.services, library, store) = (services, FlowLibrary(services), RunStore(services: services))
+        bots = BotRunner(services)
     }
 
     /// Returns the latest published version of a flow, if conversations of this division may use it.
@@ -58,8 +62,12 @@ package struct FlowChannel: Sendable {
     ) async throws -> String? {
         guard let lease = conversation.lease, lease.holder == RunEffects.holder else { return nil }
         let effects = RunEffects(services, conversation: conversation, lease: lease.number)
+        let formats = program.bots.isEmpty ? nil : try await bots.sensitiveFormats(of: program.bots)
+        var inputs = inputs
+        if let formats, awaitsMessage { inputs = inputs.mapValues { Masking.masked($0, formats: formats) } }
         var progress = RunProgress(
             program, context: try await effects.context(), inputs: JSONValue(texts: inputs), now: services.now)
+        (progress.formats, progress.consumed) = (formats, conversation.messageCount ?? 0)
         if awaitsMessage {
             let number: Int = (conversation.messageCount ?? 0) + 1
             progress.opening = RunProgress.Opening(number: number, deadline: services.now + Self.openingWait)
@@ -70,6 +78,7 @@ package struct FlowChannel: Sendable {
     }
 
     /// Returns the message to post. A sensitive answer is stored encrypted for the flow, and replaced by a placeholder.
+    /// So are the sensitive parts of a message to a bot.
     /// - Parameters:
     ///   - key: the sender's id of the message.
     ///   - isSensitive: conceals the message even if no sensitive question is open any more.
@@ -77,8 +86,8 @@ package struct FlowChannel: Sendable {
         _ message: NewMessage, in conversation: String, key: String, isSensitive: Bool
     ) async throws -> NewMessage {
         let answers = ConcealedAnswers(services: services, conversation: conversation)
-        guard try await answers.conceals(message.text, key: key, isSensitive: isSensitive) else { return message }
-        return NewMessage(ConcealedAnswers.placeholder, from: message.from, attachments: message.attachments)
+        guard let shown = try await answers.replacement(for: message.text, key: key, isSensitive: isSensitive) else { return message }
+        return NewMessage(shown, from: message.from, attachments: message.attachments)
     }
 
     /// Lets the conversation's run, if it has one, respond without waiting for the feed.

@@ -64,7 +64,11 @@ package enum FlowRuns: Feature {
             time timestamptz NOT NULL,
             PRIMARY KEY (conversation, key)
         );
+        """,
         """
+        ALTER TABLE flow_run_states ADD COLUMN masks json;
+        ALTER TABLE flow_run_inputs ADD COLUMN shown text;
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { RunData() }

@@ -31,7 +31,7 @@ package struct FlowLibrary: Sendable {
     }
 
     package func summary(_ id: String, for user: Principal) async throws -> FlowSummary {
-        guard let summary = try await summary(id), user.seesFlows(of: summary.division) else {
+        guard let summary = try await summary(id), user.sees(summary.division) else {
             throw StoredFlow.missing(id)
         }
         return summary

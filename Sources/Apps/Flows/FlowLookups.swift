@@ -1,17 +1,22 @@
 import AppCore
+import Bots
 import DataActions
 import FlowEngine
 import Foundation
 import JSONDocuments
+import Knowledge
 import TandemSDK
 
-/// Performs a flow's requests for opening hours, decision tables and data actions.
+/// Performs a flow's requests for opening hours, decision tables, data actions, bots and knowledge.
 package struct FlowLookups: Sendable {
     static let hoursFields = ["state", "specialDay", "message", "until"]
 
-    let actions: DataActionRunner
+    static let articleFields = ["article", "title", "url", "score", "passage", "excerpt"]
 
-    package init(_ services: Services) { actions = DataActionRunner(services) }
+    let actions: DataActionRunner
+    package let bots: BotRunner
+
+    package init(_ services: Services) { (actions, bots) = (DataActionRunner(services), BotRunner(services)) }
 
     /// Returns whether the request may be sent again after an interruption.
     package func isRepeatable(_ lookup: FlowLookup, division: String?) async throws -> Bool {
@@ -20,14 +25,19 @@ package struct FlowLookups: Sendable {
     }
 
     /// Any error becomes a result with the exit `failure`.
-    /// - Parameter rehearsalTime: the time in a test or simulation, whose evaluations do not count in a table's usage.
+    /// - Parameters:
+    ///   - rehearsalTime: the time in a test or simulation, whose evaluations do not count in a table's usage.
+    ///   - caller: the run for which bots and searches are recorded.
     package func perform(
-        _ lookup: FlowLookup, division: String?, cluster: TandemClient, rehearsalTime: Date? = nil
+        _ lookup: FlowLookup, division: String?, cluster: TandemClient, rehearsalTime: Date? = nil,
+        caller: BotCaller? = nil
     ) async -> FlowResult {
         do {
             switch lookup {
             case .hours(let line): return try await hours(of: line, at: rehearsalTime, cluster)
             case .dataAction(let id, let inputs): return try await run(id, inputs: inputs, division: division)
+            case .bot(let request): return try await bots.respond(to: request, division: division, caller: caller)
+            case .knowledge(let request): return try await search(request, division: division, caller: caller)
             case .table(let id, let version, let inputs):
                 let body: JSONValue = ["inputs": inputs, "test": .flag(rehearsalTime != nil)]
                 let pinned = body.setting("version", to: version.map { .integer(Int64($0)) })
@@ -42,6 +52,14 @@ package struct FlowLookups: Sendable {
             return .failure(
                 inputs.isEmpty ? problem.detail : "Missing or invalid inputs: \(inputs.joined(separator: ", ")).")
         }
+    }
+
+    private func search(_ request: KnowledgeRequest, division: String?, caller: BotCaller?) async throws -> FlowResult {
+        var search = KnowledgeLibrary.Search(request.query, in: [request.base], division: division)
+        (search.threshold, search.limit) = (request.threshold, 1)
+        let match = try await bots.knowledge.search(search).first
+        if let caller { try await bots.knowledge.log.record(search, answer: match, by: .flow, origin: caller.origin) }
+        return try match.map { FlowResult(value: try $0.json().picking(Self.articleFields)) } ?? FlowResult(exit: "noMatch")
     }
 
     private func hours(of line: String, at time: Date?, _ cluster: TandemClient) async throws -> FlowResult {

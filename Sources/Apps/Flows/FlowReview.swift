@@ -14,7 +14,7 @@ struct FlowReview: Sendable {
         let id: String
     }
 
-    /// The table evaluations of all tests of one flow.
+    /// The table evaluations, bot turns and searches of all tests of one flow.
     private static let evaluationLimit = 1_000
     /// No further test starts after this many steps.
     private static let stepLimit = 10_000
@@ -51,10 +51,13 @@ struct FlowReview: Sendable {
         guard runsTests, program.flow.obstacles.isEmpty else { return report }
         var evaluations = 0
         func resolve(_ request: FlowRequest) async throws -> FlowResult? {
-            guard case .lookup(let lookup) = request, case .table(let id, let version, _) = lookup else {
-                return request.assumedResult
+            guard case .lookup(let lookup) = request else { return request.assumedResult }
+            switch lookup {
+            case .hours, .dataAction: return request.assumedResult
+            case .table(let id, let version, _):
+                if targets.isPlanned(FlowReference(.tables, id, version: version)) { throw PlannedTable(id: id) }
+            case .bot, .knowledge: break
             }
-            if targets.isPlanned(FlowReference(.tables, id, version: version)) { throw PlannedTable(id: id) }
             evaluations += 1
             guard evaluations <= Self.evaluationLimit else { return nil }
             return await lookups.perform(

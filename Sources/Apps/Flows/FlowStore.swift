@@ -14,7 +14,7 @@ struct FlowStore: Sendable {
     /// Returns nil if there is no such flow, and throws 404 if the user may not see it.
     func find(_ id: String, for user: Principal) async throws -> StoredFlow? {
         let flow = try await StoredFlow.read(id, in: services.database)
-        guard user.seesFlows(of: flow?.summary.division) else { throw StoredFlow.missing(id) }
+        guard user.sees(flow?.summary.division) else { throw StoredFlow.missing(id) }
         return flow
     }
 

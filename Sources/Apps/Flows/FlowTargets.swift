@@ -1,8 +1,10 @@
 import AppCore
+import Bots
 import ConfigurationBatches
 import DataActions
 import FlowEngine
 import JSONDocuments
+import Knowledge
 import TandemSDK
 
 /// Reads the documents that a flow names, with the author's rights, and as the current batch will leave them.
@@ -39,6 +41,8 @@ struct FlowTargets {
             case .flows: targets[reference] = try await flow(reference, in: program)
             case .tables: targets[reference] = try await table(reference)
             case .actions: targets[reference] = try await action(reference.id, from: program.flow.division)
+            case .bots: targets[reference] = try await review.lookups.bots.target(reference.id, from: program.flow.division)
+            case .knowledgeBases: targets[reference] = try await knowledgeBase(reference.id, from: program.flow.division)
             case .queues, .skills, .serviceLines, .workbins:
                 guard let document = try await document(reference.name) else { continue }
                 var target = FlowTarget(division: document["division"]?.text)
@@ -68,7 +72,7 @@ struct FlowTargets {
 
     private func flow(_ reference: FlowReference, in program: FlowProgram) async throws -> FlowTarget? {
         if let called = program.called(reference) { return FlowTarget(called.flow) }
-        guard let summary = try await review.library.summary(reference.id), user.seesFlows(of: summary.division) else {
+        guard let summary = try await review.library.summary(reference.id), user.sees(summary.division) else {
             return nil
         }
         return unpublished(in: summary.division)
@@ -79,6 +83,13 @@ struct FlowTargets {
         var target = FlowTarget(division: division)
         target.inputs = contract.inputs.map { .init($0.name, type: $0.type.rawValue, isRequired: $0.isRequired) }
         target.outputs = contract.outputs.map { .init($0.name, isSensitive: $0.isSensitive) }
+        return target
+    }
+
+    private func knowledgeBase(_ id: String, from division: String?) async throws -> FlowTarget? {
+        guard try await review.lookups.bots.knowledge.bases.document(id, usableIn: division) != nil else { return nil }
+        var target = FlowTarget(division: division)
+        target.outputs = FlowLookups.articleFields.map { .init($0) }
         return target
     }
 

@@ -55,8 +55,6 @@ extension Permission {
 }
 
 extension Principal {
-    func seesFlows(of division: String?) -> Bool { seesAllDivisions || division.map(divisions.contains) ?? true }
-
     func requireOwningFlows(of division: String?) throws {
         guard seesAllDivisions || division.map(divisions.contains) ?? false else {
             throw Problem.forbidden("The flow's division must be one of yours: \(divisions.joined(separator: ", ")).")

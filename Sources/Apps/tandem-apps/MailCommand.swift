@@ -8,10 +8,6 @@ struct MailCommand: ParsableCommand {
         commandName: "mail", abstract: "Work with mail files.", subcommands: [Inspect.self])
 
     struct Inspect: ParsableCommand {
-        private struct Failure: Error, CustomStringConvertible {
-            let description: String
-        }
-
         static let configuration = CommandConfiguration(abstract: "Print how a mail is read, as JSON.")
         /// Well above the highest value of `mail.maximumMegabytes`.
         private static let sizeLimit = 100 << 20
@@ -44,15 +40,15 @@ struct MailCommand: ParsableCommand {
 
         private func content() throws -> [UInt8] {
             let handle = file == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: file)
-            guard let handle else { throw Failure(description: "\(file): \(String(cString: strerror(errno)))") }
+            guard let handle else { throw CommandFailure("\(file): \(String(cString: strerror(errno)))") }
             guard let data = try? handle.read(upToCount: Self.sizeLimit + 1), !data.isEmpty else {
-                throw Failure(description: "\(file) is empty, or is not a file.")
+                throw CommandFailure("\(file) is empty, or is not a file.")
             }
             guard data.count <= Self.sizeLimit else {
-                throw Failure(description: "\(file) is larger than \(Self.sizeLimit >> 20) MB.")
+                throw CommandFailure("\(file) is larger than \(Self.sizeLimit >> 20) MB.")
             }
             guard !data.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) else {
-                throw Failure(description: "\(file) has the format of Outlook's .msg files. Save the mail as .eml.")
+                throw CommandFailure("\(file) has the format of Outlook's .msg files. Save the mail as .eml.")
             }
             return Array(data)
         }

@@ -3,6 +3,8 @@ import AgentScripts
 import Alerts
 import AppCore
 import ArgumentParser
+import Assist
+import Bots
 import Channels
 import CustomerSearch
 import Mail
@@ -19,6 +21,8 @@ import FlowRuns
 import Flows
 import Foundation
 import JourneyAnalysis
+import Knowledge
+import LanguageModels
 import Logging
 import Messaging
 import ReportExports
@@ -38,15 +42,16 @@ struct TandemApps: AsyncParsableCommand {
         abstract: "Serve Tandem's web app, widget and API in front of a cluster.",
         discussion:
             "Runs until SIGTERM or SIGINT; SIGHUP reloads the certificate and key set. Exits with 1 if it cannot start.",
-        subcommands: [MailCommand.self]
+        subcommands: [MailCommand.self, IntentsCommand.self]
     )
 
     /// Every feature, in the order of their migrations.
     private static let features: [any Feature.Type] = [
-        Accounts.self, Alerts.self, DataActions.self, Flows.self, FlowRuns.self, WorkTriggers.self,
+        Accounts.self, Alerts.self, DataActions.self, LanguageModels.self, Knowledge.self, Bots.self,
+        Flows.self, FlowRuns.self, WorkTriggers.self,
         Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
         CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
-        Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self,
+        Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
         // Mail and Social erase by the addresses in the threads of Channels, and so must come first.
         Mail.self, SMS.self, Messengers.self, Social.self, Channels.self, MailReplies.self, SocialNetworks.self,
         MetaChannels.self,

@@ -8,6 +8,8 @@ package protocol ConfigurationKind: APIModel {
     static var info: KindInfo { get }
     /// Whether a document cannot be deleted while another refers to it.
     static var refusesDeletionInUse: Bool { get }
+    /// The most bytes of a document.
+    static var byteLimit: Int { get }
     /// The division that owns the document; nil shares it with all.
     var division: String? { get }
     /// Describes where the document's secrets are sent. A change discards the stored ones.
@@ -24,6 +26,7 @@ package protocol ConfigurationKind: APIModel {
 
 extension ConfigurationKind {
     package static var refusesDeletionInUse: Bool { false }
+    package static var byteLimit: Int { Call.jsonLimit }
     package var division: String? { nil }
     package var secretDestination: [String] { [] }
     package static func problems(ofID id: String) -> [FieldProblem] { [] }

@@ -67,7 +67,7 @@ extension ConfigurationStore {
     }
 
     private func put(_ call: Call, _ user: Principal) async throws -> Response {
-        var body = try await call.json()
+        var body = try await call.json(limit: Kind.byteLimit)
         if let id = body["id"], id != .text(call["id"]) { throw Problem.invalid("/id", "must be the id in the path") }
         if body.members != nil { body = body.setting("id", to: nil) }
         let new = try await validated(body, id: call["id"], by: user)
@@ -139,7 +139,7 @@ extension ConfigurationStore {
         return row
     }
 
-    private func requireOwnership(of division: String?, by user: Principal) throws {
+    package func requireOwnership(of division: String?, by user: Principal) throws {
         guard user.seesAllDivisions || division.map(user.divisions.contains) ?? false else {
             let own = user.divisions.joined(separator: ", ")
             throw Problem.forbidden(
@@ -147,7 +147,7 @@ extension ConfigurationStore {
         }
     }
 
-    private func missing(_ id: String) -> Problem { .notFound("\(Kind.info.singular) '\(id)'") }
+    func missing(_ id: String) -> Problem { .notFound("\(Kind.info.singular) '\(id)'") }
 
     func view(_ document: JSONValue, id: String) -> JSONValue {
         .object([.init("id", .text(id))] + (document.members ?? []))

@@ -25,6 +25,25 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
         return try await cache.value(for: id, now: services.now) { try await document(id, in: services.database) }
     }
 
+    /// Returns a document if it is shared or belongs to this division.
+    package func document(_ id: String?, usableIn division: String?) async throws -> Kind? {
+        guard let id, let document = try await document(id) else { return nil }
+        return document.division == nil || document.division == division ? document : nil
+    }
+
+    /// Returns a document that the user may read.
+    /// - Throws: a 404 ``Problem`` if there is none.
+    package func document(_ id: String, for user: Principal) async throws -> Kind {
+        guard let row = try await current(id, user, in: services.database) else { throw missing(id) }
+        return try decoded(row)
+    }
+
+    /// Checks a reference from a document of this division.
+    package func problems(ofReference id: String?, at pointer: String, in division: String?) async throws -> [FieldProblem] {
+        guard let id, try await document(id, usableIn: division) == nil else { return [] }
+        return [FieldProblem(pointer, "names no \(Kind.info.singular) that is shared or in the same division")]
+    }
+
     /// Reads a document without the cache.
     package func document(_ id: String, in database: some SQLExecutor) async throws -> Kind? {
         try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(id)").first.map(

@@ -45,6 +45,9 @@ package struct Principal: Codable, Sendable, Hashable {
 
     package var seesAllDivisions: Bool { clusterRoles.contains(.admin) || divisions.contains("*") }
 
+    /// Whether the user may see something of this division. Nil is shared by all.
+    package func sees(_ division: String?) -> Bool { seesAllDivisions || division.map(divisions.contains) ?? true }
+
     package func has(_ permission: Permission) -> Bool { permissions.contains(permission.id) }
 
     package func require(_ permission: Permission) throws {

@@ -47,7 +47,7 @@ package final class OutboundClient: Sendable {
     private let idle = Mutex<[OutboundConnection]>([])
     private let inFlight = Atomic(0)
 
-    init(policy: AddressPolicy) { self.policy = policy }
+    package init(policy: AddressPolicy) { self.policy = policy }
 
     /// Returns the response, whatever its status.
     /// - Parameter timeoutSeconds: covers everything from resolving the name to the last byte.

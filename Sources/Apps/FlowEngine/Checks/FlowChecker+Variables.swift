@@ -63,12 +63,16 @@ extension FlowChecker {
         return CELExpression.isVariableName(name) ? nil : rule
     }
 
-    private func outputs(of step: Step) -> [FlowTarget.Field]? { step.subject.flatMap { targets[$0]?.outputs } }
+    private func outputs(of step: Step) -> [FlowTarget.Field]? {
+        guard let subject = step.subject, targets[subject]?.outputs != nil else { return nil }
+        return step.references.filter { $0.reference.kind == subject.kind }.flatMap { targets[$0.reference]?.outputs ?? [] }
+    }
 
     private var variables: [String: Variable] {
         var variables: [String: Variable] = [:]
         for step in flow.steps {
-            let fields: [String]? = step.kind.info.awaits == .message ? [] : outputs(of: step)?.map(\.name)
+            let isAnswer = step.kind.info.awaits == .message && step.subject == nil
+            let fields: [String]? = isAnswer ? [] : outputs(of: step)?.map(\.name)
             for write in step.writes {
                 var variable = variables[write.name] ?? Variable(fields: [], writers: [])
                 variable.writers?.append(step)

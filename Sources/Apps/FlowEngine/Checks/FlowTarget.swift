@@ -44,6 +44,8 @@ package struct FlowTarget: Sendable {
     /// Nil if they are not known.
     package var inputs: [Field]?
     package var outputs: [Field]?
+    /// For a bot, the ids of its intents.
+    package var intents: [String]?
     /// For a queue, the skills of each member.
     package var memberSkills: [Set<String>]?
 

@@ -2,7 +2,8 @@
 package struct FlowReference: Hashable, Sendable {
     /// The raw value is the path of the kind's list.
     package enum Kind: String, Sendable {
-        case queues, skills, flows, workbins
+        case queues, skills, flows, workbins, bots
+        case knowledgeBases = "knowledge-bases"
         case serviceLines = "service-lines"
         case tables = "decision-tables"
         case actions = "data-actions"

@@ -70,6 +70,12 @@ struct StepField: Sendable {
         return field
     }
 
+    var optional: Self {
+        var field = self
+        field.isRequired = false
+        return field
+    }
+
     var acceptingSensitive: Self {
         var field = self
         field.acceptsSensitive = true

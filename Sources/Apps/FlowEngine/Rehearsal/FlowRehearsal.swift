@@ -113,6 +113,8 @@ package struct FlowRehearsal: Sendable {
     private func arguments(of request: FlowRequest) -> JSONValue {
         switch request {
         case .lookup(.hours(let line)): return ["serviceLine": .text(line)]
+        case .lookup(.bot(let request)): return ["bot": .text(request.bot)]
+        case .lookup(.knowledge(let request)): return ["query": .text(request.query)]
         case .lookup(.table(_, _, let values)), .identify(let values), .updateItem(let values): return values
         case .lookup(.dataAction(_, let inputs)):
             let step = program.step(at: state.place)
@@ -132,7 +134,7 @@ package struct FlowRehearsal: Sendable {
 }
 
 extension FlowRequest {
-    /// The success that a rehearsal can assume. Tables and data actions have none.
+    /// The success that a rehearsal can assume. Only opening hours have one among the lookups.
     package var assumedResult: FlowResult? {
         switch self {
         case .lookup(.hours): FlowResult(value: ["state": "open"])

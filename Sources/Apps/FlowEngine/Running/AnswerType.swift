@@ -4,14 +4,14 @@ import MailAddresses
 import PhoneNumbers
 
 /// The type of a question's answer. An answer that can be read in two ways is invalid.
-enum AnswerType: String, CaseIterable {
+package enum AnswerType: String, CaseIterable {
     case text, digits, integer, number, yesNo, date, email, phone
 
     private static let yes = ["yes", "y", "yeah", "yep", "yes please", "ok", "okay", "sure", "ja", "oui", "si", "1"]
     private static let no = ["no", "n", "nope", "no thanks", "no thank you", "nein", "non", "2"]
 
     /// - Parameter country: the country of phone numbers that have no calling code.
-    func value(of answer: String, country: String? = nil) -> JSONValue? {
+    package func value(of answer: String, country: String? = nil) -> JSONValue? {
         let folded = Self.withASCIIDigits(Question.folded(answer))
         switch self {
         case .text: return answer.isEmpty ? nil : .text(answer)

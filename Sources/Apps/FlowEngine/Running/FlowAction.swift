@@ -36,6 +36,8 @@ package enum FlowLookup: Sendable {
     case hours(serviceLine: String)
     case table(id: String, version: Int?, inputs: JSONValue)
     case dataAction(id: String, inputs: JSONValue)
+    case bot(BotRequest)
+    case knowledge(KnowledgeRequest)
 }
 
 /// The routing that a flow has chosen. Nil keeps the conversation's present value.

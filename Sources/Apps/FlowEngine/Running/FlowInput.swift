@@ -25,11 +25,12 @@ package struct FlowResult: Sendable {
     package let exit: String
     package let value: JSONValue
     /// The cause of a failure. It is stored in reports, so it must not contain customer data.
-    package private(set) var detail: String?
+    package var detail: String?
     /// The fields of the value that are sensitive.
     package var sensitiveFields: [String] = []
     /// See ``FlowTransfer/decision``.
     package var decision: JSONValue?
+    package var bot: BotReply?
 
     package init(exit: String = "next", value: JSONValue = .null) { (self.exit, self.value) = (exit, value) }
 

@@ -24,6 +24,9 @@ package struct FlowProgram: Sendable {
 
     package init(_ flow: Flow, as root: FlowVersion) { (self.root, self.flow, flows) = (root, flow, [root: flow]) }
 
+    /// The bots of all its flows.
+    package var bots: Set<String> { Set(flows.values.flatMap(\.references).filter { $0.kind == .bots }.map(\.id)) }
+
     /// Makes all later turns of this program and its copies share one budget. They fail once it is exhausted.
     package mutating func limitRehearsals() {
         rehearsalBudget = SharedStepBudget(FlowLimits.rehearsalExpressionSteps, "in one check or simulation")
@@ -56,9 +59,9 @@ package struct FlowProgram: Sendable {
     package func step(_ state: FlowState, _ input: FlowInput, now: Date) -> Progress {
         guard input.isAwaited(in: state.status) else { return (state, []) }
         var turn = Turn(program: self, now: now, state: state)
-        turn.state.expectsSensitiveMessage = false
+        (turn.state.expectsSensitiveMessage, turn.state.isWithBot) = (false, false)
         if case .message = input { turn.state.stepsWithoutAnswer = 0 }
-        return turn.run(.resume(input))
+        return turn.run(turn.divertToBot(input) ?? .resume(input))
     }
 
     /// Computes the request whose result a stored run waits for.

@@ -12,10 +12,16 @@ package struct FlowState: Sendable {
         var place: FlowPlace
         var variables: JSONValue
         var sensitive = SensitivePaths()
+        /// The state of the bot of each step, which can hold sensitive values.
+        var dialogs: JSONValue = [:]
+        /// The bot step whose task is in progress.
+        var taskOf: String?
     }
 
     package internal(set) var status: FlowStatus
     package internal(set) var expectsSensitiveMessage: Bool
+    /// Whether the open question is a bot's, which accepts any message.
+    package internal(set) var isWithBot: Bool
     var frame: Frame
     /// The flows that wait for a call to return, outermost first.
     var callers: [Frame]
@@ -34,6 +40,7 @@ package struct FlowState: Sendable {
     package init(json: JSONValue) {
         status = FlowStatus(rawValue: json.string("status")) ?? .failed
         expectsSensitiveMessage = json["expectsSensitiveMessage"] == true
+        isWithBot = json["isWithBot"] == true
         frame = Frame(json: json["frame"] ?? .null)
         callers = json.items("callers").map(Frame.init(json:))
         context = .object(json.entries("context"))
@@ -49,7 +56,7 @@ package struct FlowState: Sendable {
             "status": .text(status.rawValue), "expectsSensitiveMessage": .flag(expectsSensitiveMessage),
             "frame": frame.json, "callers": .list(callers.map(\.json)), "context": context, "versions": versions,
             "decisions": decisions, "attempts": .whole(attempts), "stepCount": .whole(stepCount),
-            "stepsWithoutAnswer": .whole(stepsWithoutAnswer),
+            "stepsWithoutAnswer": .whole(stepsWithoutAnswer), "isWithBot": .flag(isWithBot),
         ]
     }
 
@@ -67,7 +74,8 @@ package struct FlowState: Sendable {
     mutating func finish(as status: FlowStatus) {
         self.status = status
         frame.variables = frame.sensitive.masking(frame.variables)
-        for index in callers.indices { callers[index].variables = [:] }
+        frame.dialogs = [:]
+        for index in callers.indices { (callers[index].variables, callers[index].dialogs) = ([:], [:]) }
     }
 }
 
@@ -76,12 +84,14 @@ extension FlowState.Frame {
         place = FlowPlace(flow: json.string("flow"), version: json.int("version") ?? 0, step: json.string("step"))
         variables = .object(json.entries("variables"))
         sensitive = SensitivePaths(paths: Set(json.strings("sensitive")))
+        (dialogs, taskOf) = (.object(json.entries("dialogs")), json["taskOf"]?.text)
     }
 
     fileprivate var json: JSONValue {
         [
             "flow": .text(place.flow), "version": .whole(place.version), "step": .text(place.step),
-            "variables": variables, "sensitive": .texts(sensitive.paths.sorted()),
+            "variables": variables, "sensitive": .texts(sensitive.paths.sorted()), "dialogs": dialogs,
+            "taskOf": taskOf.map(JSONValue.text) ?? .null,
         ]
     }
 }

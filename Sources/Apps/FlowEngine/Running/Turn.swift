@@ -27,6 +27,8 @@ struct Turn {
     let now: Date
     var state: FlowState
     var actions: [FlowAction] = []
+    /// A message that is on its way to a bot step.
+    var diverted: String?
 
     mutating func run(_ first: Transition) -> FlowProgram.Progress {
         let budget = SharedStepBudget(FlowLimits.expressionSteps, "in one turn", within: program.rehearsalBudget)

@@ -32,6 +32,7 @@ struct FlowRun: APIModel {
         "path": FieldRule(note: "Absent in lists.", count: 0...100_000),
     ]
 
+    static let versionFilter = Schema.Field.optional("version", .integer(1...1_000_000_000))
     /// The newest step of a row of `flow_runs`, leaving out called flows.
     static let lastStep: SQL = """
         (SELECT visit.step FROM flow_run_steps visit WHERE run = flow_runs.id AND visit.flow = flow_runs.flow

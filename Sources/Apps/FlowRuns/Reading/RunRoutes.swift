@@ -52,7 +52,7 @@ struct RunRoutes: Sendable {
     }
 
     private static let filters: [Schema.Field] = [
-        .optional("flow", .identifier), RunPeriod.version,
+        .optional("flow", .identifier), FlowRun.versionFilter,
         .optional("state", .choice(FlowRun.State.allCases.map(\.rawValue))),
         .optional("step", .identifier, "The step in which the run ended."), .optional("conversation", .text(1...300)),
     ]
@@ -61,7 +61,7 @@ struct RunRoutes: Sendable {
 
     var routes: [Route] {
         let (read, run) = (Access.permission(.readRuns), Access.permission(.startRuns))
-        let query = Self.filters + RunPeriod.fields + Route.paging
+        let query = Self.filters + QueryPeriod.fields + Route.paging
         return [
             Route(
                 .post, "/flows/{id}/runs", "Create a conversation that a flow serves", access: run, statuses: [201],
@@ -121,7 +121,7 @@ struct RunRoutes: Sendable {
     }
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<FlowRun> {
-        var conditions = [FlowRun.isVisible(to: user), try RunPeriod(call, defaultDays: 1_000).condition]
+        var conditions = [FlowRun.isVisible(to: user), try QueryPeriod(call, defaultDays: 1_000).condition]
         for field in Self.filters {
             if let value = call.query[field.name] { conditions.append("\(identifier: field.name) = \(value)") }
         }

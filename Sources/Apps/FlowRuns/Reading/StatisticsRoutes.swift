@@ -27,12 +27,12 @@ struct StatisticsRoutes: Sendable {
         let zone = Schema.Field.optional("timeZone", .text(1...64), "The IANA zone of the days; UTC if absent.")
         return [
             Route(
-                .get, "/flow-statistics", "Count the runs of each flow", access: access, query: RunPeriod.fields,
+                .get, "/flow-statistics", "Count the runs of each flow", access: access, query: QueryPeriod.fields,
                 handler: overview),
             Route(
                 .get, "/flows/{id}/statistics", "Count a flow's runs, steps, outcomes and survey scores",
                 access: access,
-                query: RunPeriod.fields + [RunPeriod.version, zone], handler: statistics),
+                query: QueryPeriod.fields + [FlowRun.versionFilter, zone], handler: statistics),
         ]
     }
 
@@ -40,14 +40,14 @@ struct StatisticsRoutes: Sendable {
         let rows = try await query(
             """
             SELECT flow, \(sql: Self.totals) FROM flow_runs
-            WHERE \(sql: try RunPeriod(call).condition) AND \(sql: FlowRun.isVisible(to: user)) GROUP BY 1 ORDER BY 1
+            WHERE \(sql: try QueryPeriod(call).condition) AND \(sql: FlowRun.isVisible(to: user)) GROUP BY 1 ORDER BY 1
             """, call)
         return ItemList(try rows.map { FlowOverview(flow: try $0.get("flow"), totals: try $0.json("totals")) })
     }
 
     @Sendable private func statistics(_ call: Call, _ user: Principal) async throws -> FlowStatistics {
         _ = try await library.summary(call["id"], for: user)
-        let (period, zone) = (try RunPeriod(call), call.query["timeZone"] ?? "UTC")
+        let (period, zone) = (try QueryPeriod(call), call.query["timeZone"] ?? "UTC")
         let version: SQL = call.query["version"].map { "own.version = \($0)" } ?? "true"
         let selected: SQL = """
             own.flow = \(call["id"]) AND \(sql: version) AND \(sql: period.condition) AND \(sql: FlowRun.isVisible(to: user))

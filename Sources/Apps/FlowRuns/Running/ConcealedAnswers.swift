@@ -1,37 +1,49 @@
 import AppCore
 import Database
+import TextAnalysis
 
 /// Carries the answers to sensitive questions from a channel to the run, past the conversation's transcript.
 ///
 /// Every message during a run gets a row, so that a repetition is treated like its first attempt after the flow has moved on.
 struct ConcealedAnswers {
-    static let placeholder = "••••••"
-
     let services: Services
     let conversation: String
 
     private var owner: String { "flow-answers/\(conversation)" }
 
     /// Decides once whether a message is concealed, and stores its text if the run needs it.
-    func conceals(_ text: String, key: String, isSensitive: Bool) async throws -> Bool {
+    /// - Returns: the text for the transcript; nil if the message is posted as it is.
+    func replacement(for text: String, key: String, isSensitive: Bool) async throws -> String? {
         let known = try await services.database.query(
             """
-            SELECT (SELECT is_concealed FROM flow_run_inputs WHERE conversation = \(conversation) AND key = \(sql: hash(key))),
-                (SELECT is_concealing FROM flow_runs JOIN flow_run_states USING (id) WHERE conversation = \(conversation)
-                 ORDER BY lease DESC LIMIT 1)
+            SELECT is_concealed, shown, is_concealing, masks FROM (SELECT) one
+            LEFT JOIN flow_run_inputs ON conversation = \(conversation) AND key = \(sql: hash(key))
+            LEFT JOIN (
+                SELECT is_concealing, masks FROM flow_runs JOIN flow_run_states USING (id) WHERE conversation = \(conversation)
+                ORDER BY lease DESC LIMIT 1) run ON true
             """)[0]
-        if let decided: Bool = try known.optional("is_concealed") { return decided }
-        guard let isAsked: Bool = try known.optional("is_concealing") else { return isSensitive }
-        let sealed = isAsked ? services.secrets.seal(text, for: owner) : nil
-        return try await services.database.transaction { transaction in
-            if isAsked { try await ErasedConversations.refuse(conversation, in: transaction) }
-            return try await transaction.query(
-                """
-                INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, time)
-                VALUES (\(conversation), \(sql: hash(key)), \(isAsked || isSensitive), \(sealed), \(services.now))
-                ON CONFLICT (conversation, key) DO UPDATE SET key = excluded.key RETURNING is_concealed
-                """)[0].get("is_concealed")
+        if try known.optional("is_concealed", as: Bool.self) != nil { return try replacement(in: known) }
+        guard let isAsked: Bool = try known.optional("is_concealing") else { return isSensitive ? Masking.placeholder : nil }
+        var shown: String?
+        if !isAsked, !isSensitive, try known.optional("masks", as: String.self) != nil {
+            let masked = Masking.masked(text, formats: try known.json("masks"))
+            shown = masked == text ? nil : masked.filter { $0 != "\0" }
         }
+        let sealed = isAsked || shown != nil ? services.secrets.seal(text, for: owner) : nil
+        return try await services.database.transaction { transaction in
+            if sealed != nil { try await ErasedConversations.refuse(conversation, in: transaction) }
+            let rows = try await transaction.query(
+                """
+                INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, shown, time)
+                VALUES (\(conversation), \(sql: hash(key)), \(sealed != nil || isSensitive), \(sealed), \(shown), \(services.now))
+                ON CONFLICT (conversation, key) DO UPDATE SET key = excluded.key RETURNING is_concealed, shown
+                """)
+            return try replacement(in: rows[0])
+        }
+    }
+
+    private func replacement(in row: Row) throws -> String? {
+        try row.get("is_concealed") ? row.optional("shown") ?? Masking.placeholder : nil
     }
 
     /// Records a message's number. Returns false if it was not sent during a run.

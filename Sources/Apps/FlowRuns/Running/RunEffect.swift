@@ -9,6 +9,7 @@ enum RunEffect: Codable {
     case hours(serviceLine: String)
     case table(id: String, version: Int?, inputs: EmbeddedJSON)
     case dataAction(id: String, inputs: EmbeddedJSON)
+    case bot(request: BotRequest), knowledge(request: KnowledgeRequest)
     /// The body of the cluster's request is in each of these.
     case identify(body: EmbeddedJSON), callback(body: EmbeddedJSON), transfer(body: EmbeddedJSON)
     case end, fallBack
@@ -19,6 +20,8 @@ enum RunEffect: Codable {
         case .lookup(.table(let id, let version, let inputs)):
             self = .table(id: id, version: version, inputs: EmbeddedJSON(inputs))
         case .lookup(.dataAction(let id, let inputs)): self = .dataAction(id: id, inputs: EmbeddedJSON(inputs))
+        case .lookup(.bot(let request)): self = .bot(request: request)
+        case .lookup(.knowledge(let request)): self = .knowledge(request: request)
         case .identify(let contact): self = .identify(body: EmbeddedJSON(contact))
         // Publishing refuses this step in a flow for conversations.
         case .updateItem: self = .fallBack

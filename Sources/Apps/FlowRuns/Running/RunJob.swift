@@ -1,9 +1,11 @@
 import AppCore
+import Bots
 import FlowEngine
 import Flows
 import Foundation
 import JSONDocuments
 import TandemSDK
+import TextAnalysis
 
 /// Advances one run until it has to wait. The run's job stays pending until its end, and is also its timer.
 ///
@@ -118,6 +120,13 @@ struct RunJob {
         case .table(let id, let version, let inputs):
             try await look(.table(id: id, version: version, inputs: inputs.value))
         case .dataAction(let id, let inputs): try await look(.dataAction(id: id, inputs: inputs.value))
+        case .knowledge(let request): try await look(.knowledge(request))
+        case .bot(var request):
+            if request.message == nil {
+                let earlier = try await readAnswers(isForBot: true).map(\.text)
+                request.unprompted = earlier.isEmpty ? nil : earlier.joined(separator: "\n")
+            }
+            try await look(.bot(request))
         case .identify(let body):
             let client = scoped
             let result = try await effects.identify(body.value, by: client, key: key)
@@ -145,9 +154,10 @@ struct RunJob {
             progress.isAttempted = true
             try await save()
         }
-        let result = await lookups.perform(lookup, division: program.flow.division, cluster: scoped)
+        let caller = BotCaller(effects.conversation, lease: run.lease, turn: progress.sequence)
+        let result = await lookups.perform(lookup, division: program.flow.division, cluster: scoped, caller: caller)
         // A shutdown is no failure of the lookup.
-        if result.exit == "failure" { try Task.checkCancellation() }
+        if result.exit == "failure" || result.bot != nil { try Task.checkCancellation() }
         try await resume(with: result)
     }
 
@@ -174,10 +184,17 @@ struct RunJob {
         }
     }
 
-    /// Reads the customer's new messages. Returns whether the flow took a step.
+    /// Returns whether the flow took a step.
     private mutating func takeAnswer() async throws -> Bool {
+        guard progress.openPrompt != nil else { return false }
+        let answers = try await readAnswers(isForBot: progress.flow.isWithBot)
+        return progress.answer(with: answers, of: program, now: services.now)
+    }
+
+    /// Consumes the customer's new messages. Only a sensitive question and a bot get concealed texts.
+    private mutating func readAnswers(isForBot: Bool) async throws -> [(number: Int, text: String)] {
         let conversation = effects.conversation
-        guard progress.openPrompt != nil, conversation.messageCount ?? 0 > progress.consumed else { return false }
+        guard conversation.messageCount ?? 0 > progress.consumed else { return [] }
         let messages = try await effects.cluster.messages(
             in: conversation.id, after: progress.consumed, limit: Self.burstLimit)
         let concealed = ConcealedAnswers(services: services, conversation: conversation.id)
@@ -186,14 +203,18 @@ struct RunJob {
             if let choice = message.choice {
                 // A button of an earlier question is no answer to this one.
                 if choice.message >= progress.question ?? 0 { answers.append((message.number, choice.payload)) }
-            } else if message.text != ConcealedAnswers.placeholder {
-                answers.append((message.number, message.text))
-            } else if progress.flow.expectsSensitiveMessage, let text = try await concealed.text(of: message.number) {
+                continue
+            }
+            let isHidden = message.text == Masking.placeholder
+            let isRevealed = isHidden ? progress.flow.expectsSensitiveMessage : isForBot && message.text.contains(Masking.placeholder)
+            if isRevealed, let text = try await concealed.text(of: message.number) {
                 answers.append((message.number, text))
+            } else if !isHidden || isForBot {
+                answers.append((message.number, message.text))
             }
         }
         progress.consumed = messages.last?.number ?? progress.consumed
-        return progress.answer(with: answers, of: program, now: services.now)
+        return answers
     }
 
     private mutating func sleep(until time: Date) async throws -> Date {

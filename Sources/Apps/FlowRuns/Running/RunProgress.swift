@@ -1,3 +1,4 @@
+import AppCore
 import FlowEngine
 import Foundation
 import JSONDocuments
@@ -19,6 +20,8 @@ struct RunProgress: Codable {
     /// Whether the next effect is a data action that is not safe to repeat, and may have been sent.
     var isAttempted = false
     var isConcealing = false
+    /// The formats of the sensitive slots of the flow's bots; nil without a bot.
+    var formats: [String]?
     /// The number of the flow's newest message.
     var prompt = 0
     /// The number of the message that first asked the open question.
@@ -38,6 +41,12 @@ struct RunProgress: Codable {
     /// The message that the customer is to answer now.
     var openPrompt: Int? { pending.isEmpty && flow.status == .message ? prompt : nil }
 
+    /// The formats to mask in a message that a bot may get, as JSON. A question of another step gets its answer unmasked.
+    var masks: String? {
+        guard let formats, flow.status != .message || flow.isWithBot else { return nil }
+        return JSONValue.list(formats.map(JSONValue.text)).encodedText
+    }
+
     mutating func step(_ input: FlowInput, of program: FlowProgram, now: Date) {
         adopt(program.step(flow, input, now: now), now: now)
     }
@@ -45,6 +54,10 @@ struct RunProgress: Codable {
     /// Takes the first valid answer. Without one, all that the customer wrote since the last prompt costs one retry.
     /// - Returns: whether the flow took a step.
     mutating func answer(with answers: [(number: Int, text: String)], of program: FlowProgram, now: Date) -> Bool {
+        if flow.isWithBot, !answers.isEmpty {
+            step(.message(answers.map(\.text).joined(separator: "\n")), of: program, now: now)
+            return true
+        }
         var chosen: FlowProgram.Progress?
         for (number, text) in answers {
             let turn = program.step(flow, .message(text), now: now)
@@ -64,7 +77,7 @@ struct RunProgress: Codable {
     /// Starts to wait, once the prompt is posted.
     mutating func wait(until time: Date) {
         deadline = time
-        if question == nil { (question, consumed) = (prompt, max(consumed, prompt)) }
+        if question == nil { (question, consumed) = (prompt, flow.isWithBot ? consumed : max(consumed, prompt)) }
     }
 
     /// Drops the pending effects and sends the conversation to its fallback queue.

@@ -39,7 +39,7 @@ struct RunStore: Sendable {
                 """)[0].get("id")
             guard stored == id else { return stored }
             try await transaction.query(
-                "INSERT INTO flow_run_states (id, sealed) VALUES (\(id), \(try seal(progress, id)))")
+                "INSERT INTO flow_run_states (id, sealed, masks) VALUES (\(id), \(try seal(progress, id)), \(progress.masks))")
             try await write(progress.path, of: id, in: transaction)
             try await services.jobs.schedule(RunJob.name, key: id, at: due, in: transaction)
             return id
@@ -63,7 +63,7 @@ struct RunStore: Sendable {
         try await services.database.transaction { transaction in
             let updated = try await transaction.query(
                 """
-                UPDATE flow_run_states SET revision = revision + 1, sealed = \(try seal(progress, run.id)),
+                UPDATE flow_run_states SET revision = revision + 1, sealed = \(try seal(progress, run.id)), masks = \(progress.masks),
                     consumed = \(progress.consumed), question = \(progress.openPrompt), is_concealing = \(progress.isConcealing)
                 WHERE id = \(run.id) AND revision = \(run.revision) RETURNING id
                 """)

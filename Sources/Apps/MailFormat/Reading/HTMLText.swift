@@ -17,18 +17,23 @@ package struct HTMLText {
         "center",
     ]
 
+    private let isMarkdown: Bool
     private var output: [UInt8] = []
     private var (pendingBreaks, hasPendingSpace) = (0, false)
     private var (quoteDepth, preformattedDepth, linkStart) = (0, 0, 0)
 
+    private init(isMarkdown: Bool) { self.isMarkdown = isMarkdown }
+
     /// Returns nil if even the text without its markup is over Gumbo's budget.
-    package static func text(of html: String) -> String? {
+    /// - Parameter isMarkdown: marks headings, and leaves out a web page's navigation and footer.
+    package static func text(of html: String, isMarkdown: Bool = false) -> String? {
         var (bytes, start) = (Array(html.utf8), 0)
         while let open = bytes.offset(of: "<", from: start) {
             start = bytes.has("/", at: open + 1) ? open + 2 : open + 1
             if unsafeTags.contains(where: { bytes.has($0, at: start) }) { bytes[start] = UInt8(ascii: "x") }
         }
-        return render(bytes, seconds: secondsLimit) ?? render(withoutTags(bytes), seconds: 4 * secondsLimit)
+        return render(bytes, isMarkdown, seconds: secondsLimit)
+            ?? render(withoutTags(bytes), isMarkdown, seconds: 4 * secondsLimit)
     }
 
     /// Returns the charset of a `meta` element.
@@ -51,11 +56,11 @@ package struct HTMLText {
         return text + html[start...]
     }
 
-    private static func render(_ html: [UInt8], seconds: Double) -> String? {
+    private static func render(_ html: [UInt8], _ isMarkdown: Bool, seconds: Double) -> String? {
         let arena = UnsafeMutableRawPointer.allocate(byteCount: memoryLimit, alignment: 8)
         defer { arena.deallocate() }
         guard let root = gumbo_parse_within(html, html.count, arena, memoryLimit, seconds) else { return nil }
-        var writer = HTMLText()
+        var writer = HTMLText(isMarkdown: isMarkdown)
         var stack: [(node: Node, isEnd: Bool)] = [(root, false)]
         while let (node, isEnd) = stack.popLast() {
             let type = node.pointee.type
@@ -63,7 +68,7 @@ package struct HTMLText {
             guard type == GUMBO_NODE_ELEMENT else { continue }
             let element = node.pointee.v.element
             let tag = String(cString: gumbo_normalized_tagname(element.tag))
-            guard !hidden.contains(tag) else { continue }
+            guard !hidden.contains(tag), !isMarkdown || (tag != "nav" && tag != "footer") else { continue }
             writer.pass(element, tag, isEnd: isEnd)
             guard !isEnd else { continue }
             stack.append((node, true))
@@ -78,6 +83,9 @@ package struct HTMLText {
     private mutating func pass(_ element: GumboElement, _ tag: String, isEnd: Bool) {
         if Self.paragraphs.contains(tag) { pendingBreaks = 2 }
         if Self.blocks.contains(tag) { pendingBreaks = max(pendingBreaks, 1) }
+        if isMarkdown, !isEnd, tag.hasPrefix("h"), let level = Int(tag.dropFirst()) {
+            write(String(repeating: "#", count: level) + " ")
+        }
         switch (tag, isEnd) {
         case ("blockquote", _): quoteDepth += isEnd ? -1 : 1
         case ("pre", _): preformattedDepth += isEnd ? -1 : 1

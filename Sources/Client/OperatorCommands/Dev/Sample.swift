@@ -35,6 +35,8 @@ package struct Sample: Sendable {
 
     static let centreFile = "sample-centre.yaml"
     static let shopFile = "sample-shop.yaml"
+    static let helpFile = "sample-shop-help.yaml"
+    static let articlesFile = "sample-shop-articles.csv"
     static let backOfficeFile = "sample-back-office.yaml"
     static let peopleFile = "sample-shop-people.yaml"
 
@@ -42,12 +44,15 @@ package struct Sample: Sendable {
     package let shop: CentreFile
     package let people: People
     let backOffice: CentreFile
+    /// The CSV of the shop's knowledge base.
+    let articles: String
     /// The CSV for each capture point of the back office.
     let tasks: [(capturePoint: String, csv: String)]
 
     package init(directory: String) throws {
         centre = try CentreFile(paths: ["\(directory)/\(Self.centreFile)"]).checked()
-        shop = try CentreFile(paths: ["\(directory)/\(Self.shopFile)"]).checked()
+        shop = try CentreFile(paths: [Self.shopFile, Self.helpFile].map { "\(directory)/\($0)" }).checked()
+        articles = try String(contentsOfFile: "\(directory)/\(Self.articlesFile)", encoding: .utf8)
         backOffice = try CentreFile(paths: ["\(directory)/\(Self.backOfficeFile)"]).checked()
         tasks = try ["refunds", "repairs"].map {
             ($0, try String(contentsOfFile: "\(directory)/sample-tasks/\($0).csv", encoding: .utf8))

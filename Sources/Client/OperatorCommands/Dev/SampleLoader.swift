@@ -39,12 +39,20 @@ struct SampleLoader: Sendable {
         let dated = csv.replacing(/now([+-]\d+)h/) { match -> String in
             now.addingTimeInterval((Double(match.1) ?? 0) * 3_600).formatted(.iso8601)
         }
+        try await upload(dated, from: "sample-tasks/\(point).csv", to: "capture-points/\(point)/batch?waitSeconds=20", key: point)
+    }
+
+    func importArticles(_ csv: String) async throws {
+        let path = "knowledge-bases/shop-help/imports?state=published&name=\(Sample.articlesFile)"
+        try await upload(csv, from: Sample.articlesFile, to: path, key: "articles")
+    }
+
+    private func upload(_ csv: String, from file: String, to path: String, key: String) async throws {
         let response = try await api.send(
-            "POST", "/api/v1/capture-points/\(point)/batch?waitSeconds=20", body: Array(dated.utf8),
-            headers: [("Content-Type", "text/csv"), ("Idempotency-Key", point)], repeatedBy: ContinuousClock())
+            "POST", "/api/v1/" + path, body: Array(csv.utf8),
+            headers: [("Content-Type", "text/csv"), ("Idempotency-Key", key)], repeatedBy: ContinuousClock())
         guard response.status == 200 else {
-            let reasons = ApplyRun.reasons(response).joined(separator: "; ")
-            throw CommandFailure(.failed, "sample-tasks/\(point).csv was refused: \(reasons)")
+            throw CommandFailure(.failed, "\(file) was refused: \(ApplyRun.reasons(response).joined(separator: "; "))")
         }
     }
 

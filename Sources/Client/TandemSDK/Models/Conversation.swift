@@ -60,6 +60,8 @@ public struct Segment: Decodable, Sendable {
     public let connectedAt: Date?
     public let endedAt: Date?
     public let wrapUpCode: String?
+    /// Whether the queue set the code because the agent chose none in time.
+    public let wrapUpByDefault: Bool?
 }
 
 public enum TransferTarget: Sendable {

@@ -1,21 +1,19 @@
-import AppCore
 import Database
 import Foundation
 import JSONDocuments
 import TandemSDK
 
-/// The period of a query, which selects runs by their start.
-struct RunPeriod {
-    static let fields: [Schema.Field] = [
+/// The query parameters `from` and `to`, which select rows by their column `started_at`.
+package struct QueryPeriod {
+    package static let fields: [Schema.Field] = [
         .optional("from", .time, "The earliest start. Statistics default to seven days before the end."),
         .optional("to", .time, "The end of the period, exclusive."),
     ]
-    static let version = Schema.Field.optional("version", .integer(1...1_000_000_000))
 
-    let from: Date
+    package let from: Date
     private let to: Date
 
-    init(_ call: Call, defaultDays: Double = 7) throws {
+    package init(_ call: Call, defaultDays: Double = 7) throws {
         func time(_ name: String) throws -> Date? {
             guard let text = call.query[name] else { return nil }
             guard let time = try? TandemJSON.date(from: text), time.timeIntervalSince1970 >= 0 else {
@@ -29,5 +27,5 @@ struct RunPeriod {
         guard from < to else { throw Problem.malformed("The query parameter 'from' must be before 'to'.") }
     }
 
-    var condition: SQL { "started_at >= \(from) AND started_at < \(to)" }
+    package var condition: SQL { "started_at >= \(from) AND started_at < \(to)" }
 }

@@ -1,0 +1,37 @@
+import AppCore
+import TandemSDK
+
+/// Opens a script in a conversation, for other features.
+package struct ScriptLauncher: Sendable {
+    private let services: Services
+    private let scripts: ConfigurationStore<AgentScript>
+
+    package init(_ services: Services) { (self.services, scripts) = (services, ConfigurationStore(services)) }
+
+    /// Returns nil if this division has no such script or page.
+    package func title(of id: String, page: String?, in division: String?) async throws -> String? {
+        guard let script = try await scripts.document(id, usableIn: division) else { return nil }
+        let name = script.name.isEmpty ? id : script.name
+        guard let page else { return name }
+        return script.pages.first { $0.id == page }.map { $0.title.isEmpty ? name : "\(name): \($0.title)" }
+    }
+
+    /// Shows the script in place of the queue's, until the conversation moves to another queue.
+    package func launch(_ id: String, page: String?, in conversation: Conversation, by agent: String) async throws {
+        try conversation.requireHandled(by: agent)
+        try await ScriptStates(services: services).update(conversation.id) { state in
+            (state.script, state.launchedIn, state.trail) = (id, conversation.queue, page.map { [$0] } ?? [])
+        }
+    }
+}
+
+extension Conversation {
+    /// Reading is not enough for a change: an agent may also read an offered conversation, and a past one.
+    func requireHandled(by agent: String) throws {
+        let own = segments.filter { $0.agent == agent && ["owner", "conference"].contains($0.role) }
+        // After a transfer the script is the next agent's, even during the first one's wrap-up.
+        guard own.contains(where: { $0.state == (state == "ended" ? "wrapUp" : "connected") }) else {
+            throw Problem.forbidden("Only an agent who is handling the conversation can do this.")
+        }
+    }
+}

@@ -1,0 +1,99 @@
+import AgentScripts
+import AppCore
+import Bots
+import Desktop
+import Foundation
+import JSONDocuments
+import Knowledge
+import TandemSDK
+
+/// An agent's part in a conversation.
+struct AgentTurn {
+    let conversation: Conversation
+    let segment: Segment
+    /// The segment from which the conversation was transferred to this one.
+    let previous: Segment?
+    let cluster: TandemClient
+    private let services: Services
+
+    static let query = [Schema.Field.optional("segment", .text(1...200), "One of your segments. Default: the latest.")]
+
+    /// Takes the reader's latest segment, or the one that the query names.
+    /// - Throws: a 403 ``Problem`` if the reader has not handled the conversation.
+    init(_ reader: ConversationReader, _ call: Call) async throws {
+        services = call.services
+        cluster = services.cluster.client(for: reader.user)
+        conversation = try await cluster.conversation(reader.conversation)
+        let handled = conversation.segments.filter { $0.connectedAt != nil && ["owner", "conference", "consult"].contains($0.role) }
+        guard let index = handled.lastIndex(where: { $0.agent == reader.user.id && $0.id == call.query["segment"] ?? $0.id }) else {
+            throw Problem.forbidden("Only an agent who has accepted the conversation can do this.")
+        }
+        segment = handled[index]
+        let opened = try await conversation.openedAt(services)
+        previous = handled[..<index].last { $0.endedAt ?? .distantFuture > opened }
+    }
+
+    func messages() async throws -> [Message] { try await conversation.messages(upTo: segment, by: cluster, services) }
+}
+
+extension Conversation {
+    /// Returns when the conversation's thread was last reopened.
+    func openedAt(_ services: Services) async throws -> Date {
+        try await services.database.query("SELECT time FROM assist_reopenings WHERE conversation = \(id)").first?.get("time") ?? .distantPast
+    }
+
+    /// Leaves out the earlier conversations of a thread, and what followed the segment.
+    func messages(upTo segment: Segment, by cluster: TandemClient, _ services: Services) async throws -> [Message] {
+        guard messageCount ?? 0 > 0 else { return [] }
+        let (opened, end) = (try await openedAt(services), segment.endedAt ?? .distantFuture)
+        let start = end > opened ? opened : segment.connectedAt ?? opened
+        return try await cluster.messages(in: id).filter { $0.time >= start && $0.time <= end }
+    }
+}
+
+/// The configuration and content that copilots draw on.
+struct AssistSources: Sendable {
+    /// The present content of a ``Target``.
+    struct Content {
+        let title: String
+        var text = ""
+        var article: ArticleMatch?
+    }
+
+    let services: Services
+    let copilots: ConfigurationStore<Copilot>
+    let bots: BotRunner
+    let scripts: ScriptLauncher
+    private let responses: ConfigurationStore<StandardResponse>
+
+    init(_ services: Services) {
+        (self.services, bots, scripts) = (services, BotRunner(services), ScriptLauncher(services))
+        (copilots, responses) = (ConfigurationStore(services), ConfigurationStore(services))
+    }
+
+    var knowledge: KnowledgeLibrary { bots.knowledge }
+
+    /// Returns nil if the queue has no copilot, or its copilot is off.
+    func copilot(of queue: String) async throws -> (id: String, copilot: Copilot)? {
+        guard let id = try await QueueAssignments.copilot.document(of: queue, in: services.database),
+            let copilot = try await copilots.document(id), copilot.enabled
+        else { return nil }
+        return (id, copilot)
+    }
+
+    /// Returns nil if the target is deleted or withdrawn, or belongs to another division.
+    func content(of target: Target, in division: String?) async throws -> Content? {
+        switch target.kind {
+        case .article:
+            guard try await knowledge.bases.document(target.document, usableIn: division) != nil,
+                let article = try await knowledge.article(target.part, in: target.document)
+            else { return nil }
+            return Content(title: article.title, text: article.text, article: article)
+        case .response:
+            return try await responses.document(target.document, usableIn: division).map { Content(title: $0.name, text: $0.text) }
+        case .script:
+            let page = target.part.isEmpty ? nil : target.part
+            return try await scripts.title(of: target.document, page: page, in: division).map { Content(title: $0) }
+        }
+    }
+}

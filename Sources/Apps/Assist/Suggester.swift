@@ -1,0 +1,91 @@
+import AppCore
+import Knowledge
+import TandemSDK
+import TextAnalysis
+
+/// Finds the suggestions for one agent's segment.
+struct Suggester {
+    enum Cause: String, Choice {
+        case message, search, start, transfer, end, intent
+    }
+
+    struct Finding {
+        let target: Target
+        let cause: Cause
+        var intent: String?
+        var match: ArticleMatch?
+    }
+
+    /// Of more new messages from the customer, only the latest are read.
+    private static let messageLimit = 3
+    private static let matchesForMessage = 3
+
+    let sources: AssistSources
+    let copilot: Copilot
+    let turn: AgentTurn
+
+    /// Returns the findings for what has happened after the message `seen`, the most relevant first.
+    /// - Parameter seen: nil at the segment's first request.
+    func findings(after seen: Int?) async throws -> [Finding] {
+        var findings: [Finding] = []
+        if seen == nil {
+            findings += try await apply(turn.previous == nil ? .start : .transfer)
+            let intents = try await sources.bots.sessions.sessions(of: turn.conversation.id).last?.intents ?? []
+            for intent in intents where turn.previous == nil { findings += try await apply(.intent, intent: intent) }
+        }
+        if turn.conversation.messageCount ?? 0 > seen ?? 0, turn.segment.state == "connected" {
+            let all = if let seen { try await turn.cluster.messages(in: turn.conversation.id, after: seen) } else { try await turn.messages() }
+            let requests = all.filter {
+                $0.from == "customer" && $0.choice == nil && !Phrases.isSmallTalk($0.text) && !Phrases.requestsAgent($0.text)
+            }
+            for message in requests.suffix(Self.messageLimit) { findings = try await read(message) + findings }
+        }
+        if turn.conversation.state == "ended" { findings = try await apply(.end) + findings }
+        return findings
+    }
+
+    /// Searches for an agent's own query, with half the threshold because the agent judges the result.
+    func findings(for query: String) async throws -> [Finding] {
+        let cause = "search \(turn.segment.id) \(Words.key(of: query).prefix(100))"
+        return try await search(query, threshold: copilot.threshold / 2, limit: copilot.maximumSuggestions, by: .agentSearch, cause: cause)
+    }
+
+    private func read(_ message: Message) async throws -> [Finding] {
+        async let matches = search(
+            message.text, threshold: copilot.threshold, limit: Self.matchesForMessage, by: .assist, cause: "message \(message.number)")
+        guard copilot.suggestionRules.contains(where: { $0.when == .intent }),
+            let bot = try await sources.bots.bots.document(copilot.bot, usableIn: copilot.division),
+            let intent = try await sources.bots.intent(of: message.text, by: bot)
+        else { return try await matches }
+        return try await apply(.intent, intent: intent) + matches
+    }
+
+    private func search(
+        _ text: String, threshold: Double, limit: Int, by application: QueryLog.Application, cause: String
+    ) async throws -> [Finding] {
+        guard !copilot.knowledgeBases.isEmpty else { return [] }
+        var search = KnowledgeLibrary.Search(text, in: copilot.knowledgeBases, division: copilot.division)
+        (search.language, search.threshold, search.limit) = (copilot.language, threshold, limit)
+        let matches = try await sources.knowledge.search(search)
+        // Most messages are details, such as a name or a number, and no gap in the knowledge.
+        let isQuery = text.contains("?") || Words.roots(of: text).count { !$0.contains(where: \.isNumber) } > 2
+        if !matches.isEmpty || isQuery || application == .agentSearch {
+            let origin = QueryLog.Origin(conversation: turn.conversation.id, division: turn.conversation.division, cause: cause)
+            try await sources.knowledge.log.record(search, answer: matches.first, by: application, origin: origin)
+        }
+        return matches.map {
+            Finding(
+                target: Target(kind: .article, document: $0.knowledgeBase, part: $0.article),
+                cause: application == .assist ? .message : .search, match: $0)
+        }
+    }
+
+    private func apply(_ event: CopilotRule.Event, intent: String? = nil) async throws -> [Finding] {
+        var findings: [Finding] = []
+        for rule in copilot.suggestionRules where rule.when == event && rule.intent == intent && rule.queue ?? turn.segment.queue == turn.segment.queue {
+            guard try await sources.content(of: rule.target, in: copilot.division) != nil else { continue }
+            findings.append(Finding(target: rule.target, cause: Cause(rawValue: event.rawValue) ?? .start, intent: intent))
+        }
+        return findings
+    }
+}

@@ -1,0 +1,103 @@
+import AppCore
+import FlowEngine
+import Hummingbird
+import JSONDocuments
+import TandemSDK
+
+/// Tries and analyses a bot that need not be saved. Neither is recorded.
+struct AuthoringRoutes: Sendable {
+    private struct BotTrial: APIModel {
+        static let rules = [
+            "outcome": FieldRule(
+                .choice(BotReply.Outcome.allCases.map(\.rawValue)), note: "After task, continue without a message."),
+            "sensitive": FieldRule(note: "The awaited answer is sensitive."),
+            "guess": FieldRule(note: "The likeliest intent, even below the threshold."),
+            "task": FieldRule(note: "The present or latest task."), "state": FieldRule(stateSchema),
+        ]
+        let messages: [String]
+        let choices: [String]
+        let outcome: String
+        let sensitive: Bool
+        let guess: BotSession.BotTask?
+        let task: BotSession.BotTask?
+        let failure: String?
+        let state: String
+    }
+
+    private static let stateSchema = Schema.text(1...1_000_000)
+    private static let document: [Schema.Field] = [
+        .optional("id", .identifier, "The saved bot, whose engine token applies."), .required("document", .anything, "A BotInput."),
+    ]
+    private static let analysisInput = Schema.named("BotAnalysisInput", .object(document))
+    private static let trialFields: [Schema.Field] = [
+        .optional("state", stateSchema, "From the previous response. Without it, the bot starts."),
+        .optional("message", .text(0...32_768)),
+    ]
+    private static let trialInput = Schema.named("BotTrialInput", .object(document + trialFields))
+
+    let runner: BotRunner
+    private let analyses = RateLimiter(20, per: 60, of: "analyses")
+
+    init(runner: BotRunner) { self.runner = runner }
+
+    var routes: [Route] {
+        [
+            Route(
+                .post, "/bot-trials", "Start or continue a conversation with a bot", access: .permission(.editBots),
+                input: .json(Self.trialInput), handler: trial),
+            Route(
+                .post, "/bot-analyses", "Find the examples that a bot confuses, by cross-validation",
+                access: .permission(.editBots), input: .json(Self.analysisInput), handler: analysis),
+        ]
+    }
+
+    private func read(_ call: Call, _ schema: Schema, _ user: Principal) async throws -> (bot: Bot, body: JSONValue) {
+        let body = try await call.json(limit: Bot.byteLimit)
+        let mistakes = schema.problems(of: body)
+        guard mistakes.isEmpty else { throw Problem.invalid(mistakes) }
+        do {
+            var bot = try Bot(json: body["document"].map { $0.members == nil ? $0 : $0.setting("id", to: nil) } ?? .null)
+            try runner.bots.requireOwnership(of: bot.division, by: user)
+            let problems = try await bot.problems(checkedWith: call.services)
+            guard problems.isEmpty else { throw Problem.invalid(problems) }
+            if let id = body["id"]?.text, let saved = try await runner.bots.document(id), saved.division == bot.division,
+                saved.secretDestination == bot.secretDestination
+            {
+                bot.engineToken = bot.engineToken ?? saved.engineToken
+            }
+            return (bot, body)
+        } catch let problem as Problem where !problem.fields.isEmpty {
+            throw Problem.invalid(problem.fields.map { FieldProblem("/document" + $0.pointer, $0.detail) })
+        }
+    }
+
+    @Sendable private func trial(_ call: Call, _ user: Principal) async throws -> BotTrial {
+        let (bot, body) = try await read(call, Self.trialInput, user)
+        let (secrets, owner) = (call.services.secrets, "bot trial/\(user.id)")
+        let dialog: Dialog? = try body["state"]?.text.map { sealed in
+            guard let text = secrets.open(sealed, for: owner) else { throw Problem.invalid("/state", "is not from a trial that you started") }
+            return try TandemJSON.decode(from: Array(text.utf8))
+        }
+        var request = BotRequest(bot: "")
+        (request.message, request.tasks) = (body["message"]?.text, bot.intents.filter { $0.reply == nil }.map(\.id))
+        let (turn, failure) = try await runner.run(bot, dialog: dialog ?? Dialog(bot: ""), request: request, caller: nil)
+        return BotTrial(
+            messages: turn.reply.messages, choices: turn.reply.choices, outcome: turn.reply.outcome.rawValue,
+            sensitive: turn.reply.expectsSensitiveMessage, guess: turn.guess.map { .init($0, of: bot) },
+            task: turn.task.map { .init($0, of: bot) }, failure: failure,
+            state: secrets.seal(String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self), for: owner))
+    }
+
+    @Sendable private func analysis(_ call: Call, _ user: Principal) async throws -> IntentEvaluation {
+        let bot = try await read(call, Self.analysisInput, user).bot
+        try analyses.take(user.id, now: call.services.now)
+        var examples = bot.examples
+        if let provider = try await runner.knowledge.providers.document(bot.provider, usableIn: bot.division),
+            provider.embeddingSpace != nil
+        {
+            examples = (try? await IntentModels.embedded(examples, by: provider, seconds: 10, call.services)) ?? examples
+        }
+        let guesses = await IntentModels.train(examples, validatesAll: true).validation
+        return IntentEvaluation(examples.indices.compactMap { index in examples[index].label == nil ? nil : guesses[index].map { (examples[index], $0) } })
+    }
+}

@@ -1,0 +1,157 @@
+import AppCore
+import JSONDocuments
+import Knowledge
+
+/// A bot's intents, knowledge and texts.
+package struct Bot: ConfigurationKind {
+    enum Recognition: String, Choice {
+        case examples, languageModel, engine
+    }
+
+    enum AnswerMode: String, Choice {
+        case highlight, generate
+    }
+
+    package static let info = KindInfo(
+        path: "bots", title: "Bots", singular: "bot",
+        description: "Recognize requests, collect details and answer from articles, as a step of a flow.", read: .readBots,
+        write: .editBots)
+    package static let refusesDeletionInUse = true
+    package static let byteLimit = 2 << 20
+    private static let share = Schema.number(0...1, step: nil)
+    package static let rules = [
+        "name": FieldRule(.text(1...200)), "division": FieldRule(.identifier),
+        "language": FieldRule(Stemmer.language, note: "Of its articles.", standard: "en"),
+        "intents": FieldRule(standard: [], count: 0...200, unique: "id"),
+        "noneExamples": FieldRule(BotIntent.sentence, note: "Sentences that mean none of the intents.", standard: [], count: 0...2_000),
+        "threshold": FieldRule(share, note: "The lowest confidence of an intent, and score of an article.", standard: 0.6),
+        "retries": FieldRule(.integer(0...5), note: "How often to ask again before handing over.", standard: 1),
+        "recognition": FieldRule(note: "A language model reads descriptions, and falls back on the examples.", standard: "examples"),
+        "provider": FieldRule(.identifier, title: "Model provider", references: "model-providers"),
+        "engineUrl": FieldRule(.text(1...2_000), title: "Engine URL"),
+        "engineToken": FieldRule(.text(1...4_000), note: "Sent as a bearer token.", isSecret: true),
+        "engineTimeoutSeconds": FieldRule(.integer(1...10), standard: 3),
+        "knowledgeBases": FieldRule(.identifier, standard: [], count: 0...5, unique: "", references: "knowledge-bases"),
+        "answerMode": FieldRule(note: "Quote an article, or let the language model write from articles.", standard: "highlight"),
+        "summary": FieldRule(note: "Writes a summary at the end of each session.", standard: true),
+        "wrapUpCodes": FieldRule(
+            .identifier, title: "Wrap-up codes", note: "The codes that a session can get. The first is the default.",
+            standard: [], count: 0...50, unique: "", references: "wrap-up-codes"),
+        "texts": FieldRule(standard: [:]),
+    ]
+
+    package let name: String
+    package let division: String?
+    let language: String
+    let intents: [BotIntent]
+    let noneExamples: [String]
+    let threshold: Double
+    let retries: Int
+    let recognition: Recognition
+    let provider: String?
+    let engineUrl: String?
+    var engineToken: String?
+    let engineTimeoutSeconds: Int
+    let knowledgeBases: [String]
+    let answerMode: AnswerMode
+    let summary: Bool
+    let wrapUpCodes: [String]
+    let texts: BotTexts
+
+    package var secretDestination: [String] { [OutboundClient.origin(of: engineUrl ?? "")] }
+    package var intentIDs: [String] { intents.map(\.id) }
+    var slots: [BotSlot] { intents.flatMap(\.slots) }
+    var sensitiveFormats: [String] { Set(slots.filter(\.sensitive).flatMap(\.formats)).sorted() }
+
+    subscript(intent id: String?) -> BotIntent? { intents.first { $0.id == id } }
+
+    package func problems() -> [FieldProblem] { BotCheck(self).problems }
+
+    package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
+        try await BotCheck.problems(ofReferencesIn: self, services)
+    }
+}
+
+/// A goal that customers have.
+struct BotIntent: APIModel {
+    static let sentence = Schema.text(1...500)
+    static let rules = [
+        "id": FieldRule(.identifier), "label": FieldRule(.text(1...80), note: "Offers the intent as a quick reply."),
+        "description": FieldRule(sentence, note: "Tells a language model, and agents, what the intent means."),
+        "examples": FieldRule(sentence, standard: [], count: 0...1_000),
+        "slots": FieldRule(note: "Asked for in this order.", standard: [], count: 0...20, unique: "name"),
+        "confirmation": FieldRule(BotTexts.text, note: "A yes-or-no question once the slots are filled. It can use {{slot}}."),
+        "reply": FieldRule(BotTexts.text, note: "With neither a reply nor a path in the flow, the bot hands over."),
+        "wrapUpCode": FieldRule(.identifier, note: "One of the bot's codes."),
+    ]
+
+    let id: String
+    let label: String?
+    let description: String?
+    let examples: [String]
+    let slots: [BotSlot]
+    let confirmation: String?
+    let reply: String?
+    let wrapUpCode: String?
+}
+
+/// A detail that an intent needs.
+struct BotSlot: APIModel {
+    enum Kind: String, Choice {
+        case text, number, amount, date, list, pattern, email, phone, yesNo
+    }
+
+    struct BotSlotValue: APIModel {
+        static let rules = [
+            "value": FieldRule(.text(1...80)), "synonyms": FieldRule(.text(1...80), standard: [], count: 0...20),
+        ]
+        let value: String
+        let synonyms: [String]
+    }
+
+    static let rules = [
+        "name": FieldRule(.text(1...64)), "type": FieldRule(standard: "text"),
+        "prompt": FieldRule(BotTexts.text, note: "The question for it. It can use earlier slots as {{slot}}."),
+        "description": FieldRule(BotIntent.sentence, note: "For a language model."),
+        "values": FieldRule(note: "For a list.", standard: [], count: 0...1_000, unique: "value"),
+        "formats": FieldRule(
+            .text(1...64), note: "For a pattern, as ORD-######: # is a digit, @ a letter, * either.", standard: [], count: 0...20),
+        "cues": FieldRule(.text(1...40), note: "Words that come before the value, such as from.", standard: [], count: 0...10),
+        "sensitive": FieldRule(note: "Masks the value everywhere. Only data actions get it.", standard: false),
+    ]
+
+    let name: String
+    let type: Kind
+    let prompt: String
+    let description: String?
+    let values: [BotSlotValue]
+    let formats: [String]
+    let cues: [String]
+    let sensitive: Bool
+}
+
+/// The bot's own messages.
+struct BotTexts: APIModel {
+    static let text = Schema.text(1...2_000)
+    static let rules: [String: FieldRule] = [
+        "question": "How can I help you?", "anythingElse": "Is there anything else I can help with?",
+        "notUnderstood": "Sorry, I did not understand that. Could you put it another way?",
+        "unknown": "Sorry, I do not know the answer to that. Could you put it another way?",
+        "invalid": "Sorry, I could not use that answer.", "resume": "Now back to your earlier request.",
+        "cancelled": "All right, I have cancelled that.", "handOver": "I will pass you on to a colleague.",
+        "failure": "Sorry, I cannot help with that at the moment.", "source": "Source:", "yes": "Yes", "no": "No",
+    ].mapValues { FieldRule(text, standard: .text($0)) }
+
+    let question: String
+    let anythingElse: String
+    let notUnderstood: String
+    let unknown: String
+    let invalid: String
+    let resume: String
+    let cancelled: String
+    let handOver: String
+    let failure: String
+    let source: String
+    let yes: String
+    let no: String
+}

@@ -1,0 +1,89 @@
+import AppCore
+import FlowEngine
+import JSONDocuments
+import Knowledge
+import TandemSDK
+import TextAnalysis
+
+/// The run of a flow for which a bot takes a turn.
+package struct BotCaller: Sendable {
+    let conversation: Conversation
+    let lease: Int
+    let turn: Int
+
+    /// - Parameter turn: the same when the run repeats a turn after a crash.
+    package init(_ conversation: Conversation, lease: Int, turn: Int) {
+        (self.conversation, self.lease, self.turn) = (conversation, lease, turn)
+    }
+
+    package var origin: QueryLog.Origin {
+        .init(conversation: conversation.id, division: conversation.division, cause: "flow \(lease) \(turn)")
+    }
+}
+
+/// The interface of bots for flows and for agent assist.
+package struct BotRunner: Sendable {
+    package let bots: ConfigurationStore<Bot>
+    package let knowledge: KnowledgeLibrary
+    package let sessions: SessionStore
+    let services: Services
+
+    package init(_ services: Services) {
+        (bots, knowledge) = (ConfigurationStore(services), KnowledgeLibrary(services))
+        (sessions, self.services) = (SessionStore(services: services), services)
+    }
+
+    /// Takes one turn. It is safe to repeat.
+    /// - Parameter caller: nil in a test or a simulation, which is not recorded and always gets the first bot.
+    package func respond(to request: BotRequest, division: String?, caller: BotCaller?) async throws -> FlowResult {
+        var dialog = try request.dialog.map { try TandemJSON.decode(Dialog.self, from: Array($0.utf8)) }
+        if dialog == nil, let caller { dialog = Dialog(bot: try await sessions.open(for: request, caller, bots: bots)) }
+        let id = dialog?.bot ?? request.bot
+        guard let bot = try await bots.document(id, usableIn: division) else {
+            return .failure("The bot \"\(id)\" is not available.")
+        }
+        let (turn, failure) = try await run(bot, dialog: dialog ?? Dialog(bot: id), request: request, caller: caller)
+        if let caller { try await sessions.record(turn, of: request, caller) }
+        let intent = bot[intent: turn.task?.intent]
+        let slots: JSONValue = turn.task.flatMap { intent?.values(of: $0) } ?? [:]
+        var result = FlowResult(
+            value: slots.setting("intent", to: intent.map { .text($0.id) }).setting("reason", to: turn.reason.map { .text($0.rawValue) }))
+        result.sensitiveFields = bot.slots.filter(\.sensitive).map(\.name)
+        (result.bot, result.detail) = (turn.reply, failure)
+        result.bot?.dialog = String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self)
+        return result
+    }
+
+    func run(_ bot: Bot, dialog: Dialog, request: BotRequest, caller: BotCaller?) async throws -> (DialogTurn, failure: String?) {
+        var turn = DialogTurn(bot, dialog: dialog, request: request, now: services.now)
+        do {
+            try await turn.run(with: BotUnderstanding(bot, runner: self, caller: caller, known: request.slots))
+            return (turn, nil)
+        } catch let failure as BotUnderstanding.EngineFailure {
+            turn.fail()
+            return (turn, failure.detail)
+        }
+    }
+
+    /// Returns the intent that a bot recognizes in a message; nil also if its engine fails.
+    package func intent(of text: String, by bot: Bot) async throws -> String? {
+        let masked = Masking.masked(Words.cleaned(text, limit: 2_000), formats: bot.sensitiveFormats)
+        let guess = try? await BotUnderstanding(bot, runner: self).intent(of: masked, in: Dialog(bot: ""))
+        return guess.flatMap { $0.confidence ?? 1 >= bot.threshold ? $0.intent : nil }
+    }
+
+    package func sensitiveFormats(of ids: Set<String>) async throws -> [String] {
+        var formats: Set<String> = []
+        for id in ids { formats.formUnion(try await bots.document(id)?.sensitiveFormats ?? []) }
+        return formats.sorted()
+    }
+
+    /// Returns a bot's intents and outputs, for the checks of a flow.
+    package func target(_ id: String, from division: String?) async throws -> FlowTarget? {
+        guard let bot = try await bots.document(id, usableIn: division) else { return nil }
+        var target = FlowTarget(division: bot.division)
+        target.intents = bot.intentIDs
+        target.outputs = BotCheck.reservedNames.map { .init($0) } + bot.slots.map { .init($0.name, isSensitive: $0.sensitive) }
+        return target
+    }
+}

@@ -1,0 +1,56 @@
+import AppCore
+
+/// Bots, and the record of their sessions.
+package enum Bots: Feature {
+    package static let name = "bots"
+    package static let permissions = [Permission.readBots, .editBots]
+    package static let migrations = [
+        """
+        CREATE TABLE bot_sessions (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            conversation text,
+            lease bigint NOT NULL,
+            flow text NOT NULL,
+            step text NOT NULL,
+            bot text NOT NULL,
+            division text NOT NULL,
+            language text NOT NULL,
+            started_at timestamptz NOT NULL,
+            tasks json NOT NULL DEFAULT '[]',
+            is_waiting boolean NOT NULL DEFAULT false,
+            reason text,
+            ending text,
+            summary text,
+            code text,
+            UNIQUE (conversation, lease, flow, step)
+        );
+        CREATE INDEX bot_sessions_by_time ON bot_sessions (started_at);
+        CREATE INDEX bot_sessions_by_bot ON bot_sessions (bot, id);
+        CREATE INDEX bot_sessions_open ON bot_sessions (conversation) WHERE ending IS NULL;
+        CREATE TABLE bot_turns (
+            session bigint NOT NULL REFERENCES bot_sessions ON DELETE CASCADE,
+            number integer NOT NULL,
+            result text NOT NULL,
+            unmatched text,
+            PRIMARY KEY (session, number)
+        );
+        CREATE TABLE bot_splits (flow text NOT NULL, step text NOT NULL, sessions bigint NOT NULL, PRIMARY KEY (flow, step));
+        """
+    ]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { SessionData() }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let runner = BotRunner(services)
+        let closer = SessionCloser(runner: runner)
+        registry.add(runner.bots)
+        registry.routes += AuthoringRoutes(runner: runner).routes + [ProposalRoute(runner: runner).route, BotStatistics.route]
+        registry.jobs.append(closer.job)
+        registry.feedConsumers.append(closer)
+    }
+}
+
+extension Permission {
+    static let readBots = Permission("bots.read", roles: [.admin, .rulesAuthor, .supervisor, .reporting])
+    static let editBots = Permission("bots.edit", roles: [.admin, .rulesAuthor])
+}

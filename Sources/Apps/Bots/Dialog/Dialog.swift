@@ -1,0 +1,49 @@
+import JSONDocuments
+
+/// The state of a bot between two turns. It holds sensitive values, so only its flow's run stores it.
+struct Dialog: Codable, Sendable {
+    /// An intent, and the slots that are filled so far.
+    struct Task: Codable, Sendable {
+        let intent: String
+        var confidence: Double?
+        var slots: [String: String] = [:]
+        var isComplete = false
+    }
+
+    enum Question: Codable, Sendable, Equatable {
+        case open, anythingElse, confirmation
+        case slot(name: String)
+    }
+
+    /// A further digression replaces the newest task.
+    static let depthLimit = 3
+    static let historyLimit = 20
+
+    let bot: String
+    /// The present task comes last, after those that it interrupted.
+    var open: [Task] = []
+    /// The completed and cancelled tasks, oldest first.
+    var past: [Task] = []
+    var question = Question.open
+    /// The consecutive messages that the bot could not use.
+    var misses = 0
+    /// Whether the bot has served a request.
+    var hasServed = false
+}
+
+extension BotSlot {
+    /// Returns a stored value with the type that flows and templates get.
+    func json(_ value: String) -> JSONValue {
+        switch type {
+        case .number, .amount: (try? JSONParser.parse(Array(value.utf8))) ?? .null
+        case .yesNo: .flag(value == "true")
+        default: .text(value)
+        }
+    }
+}
+
+extension BotIntent {
+    func values(of task: Dialog.Task) -> JSONValue {
+        .object(slots.compactMap { slot in task.slots[slot.name].map { .init(slot.name, slot.json($0)) } })
+    }
+}

@@ -1,0 +1,240 @@
+import Expressions
+import FlowEngine
+import Foundation
+import JSONDocuments
+import TextAnalysis
+
+/// The sources of meaning for a message. They get it masked.
+protocol Understanding: Sendable {
+    /// Returns the likeliest intent, however low its confidence. The slots' values are not checked yet.
+    func intent(of text: String, in dialog: Dialog) async throws -> Dialog.Task?
+    /// Returns an answer with its source, or nil.
+    func answer(to text: String) async throws -> String?
+}
+
+/// One turn of a bot. Its result depends only on the arguments and on what the ``Understanding`` returns.
+struct DialogTurn {
+    /// What the bot made of the customer's message.
+    enum Result: String {
+        case intent, answer, slot, phrase, invalid, unmatched
+    }
+
+    /// Why the bot gave the conversation up.
+    enum Reason: String {
+        case requested, notUnderstood, intent, failure
+    }
+
+    private static let messageLimit = 4_000
+    /// An intent interrupts a task only with this confidence.
+    private static let digressionThreshold = 0.75
+    private static let choiceLimit = 10
+
+    let bot: Bot
+    private let request: BotRequest
+    private let now: Date
+    private(set) var dialog: Dialog
+    private(set) var reply = BotReply()
+    private(set) var result: Result?
+    private(set) var reason: Reason?
+    /// The message without its sensitive parts.
+    private(set) var masked = ""
+    /// The likeliest intent, even below the threshold.
+    private(set) var guess: Dialog.Task?
+    private var text = ""
+
+    init(_ bot: Bot, dialog: Dialog, request: BotRequest, now: Date) {
+        (self.bot, self.dialog, self.request, self.now) = (bot, dialog, request, now)
+        // The bot can have been edited since the last turn.
+        self.dialog.open.removeAll { bot[intent: $0.intent] == nil }
+    }
+
+    /// The task that the flow is to carry out, or the one that an agent takes over.
+    var task: Dialog.Task? { reply.outcome == .task ? dialog.past.last : dialog.open.last ?? dialog.past.last }
+
+    private var awaitedSlot: BotSlot? {
+        guard case .slot(let name) = dialog.question else { return nil }
+        return bot[intent: dialog.open.last?.intent]?.slots.first { $0.name == name }
+    }
+
+    mutating func run(with understanding: some Understanding) async throws {
+        text = Words.cleaned(request.message ?? request.unprompted ?? "", limit: Self.messageLimit)
+        let isConcealed = request.message != nil && awaitedSlot?.sensitive == true
+        masked = isConcealed ? Masking.placeholder : Masking.masked(text, formats: bot.sensitiveFormats)
+        if Phrases.requestsAgent(text) {
+            result = .phrase
+            handOver(.requested)
+        } else if request.message != nil {
+            try await respond(understanding)
+        } else {
+            try await enter(understanding)
+        }
+    }
+
+    mutating func fail() {
+        (reply.outcome, reply.messages, reason) = (.failure, [bot.texts.failure], .failure)
+    }
+
+    /// A message that the bot has not asked for is used if possible, and is otherwise no miss.
+    private mutating func enter(_ understanding: some Understanding) async throws {
+        (dialog.question, dialog.misses) = (.open, 0)
+        if dialog.open.isEmpty, !Phrases.isSmallTalk(masked), try await serve(understanding) { return }
+        resume()
+    }
+
+    private mutating func respond(_ understanding: some Understanding) async throws {
+        result = .phrase
+        let isYes = Phrases.isYes(text) || Words.key(of: text) == Words.key(of: bot.texts.yes)
+        let isNo = Phrases.isNo(text) || Words.key(of: text) == Words.key(of: bot.texts.no)
+        if dialog.open.isEmpty {
+            if isNo || Phrases.isParting(text), !isYes, dialog.hasServed || dialog.question == .anythingElse {
+                return reply.outcome = .done
+            }
+            if Phrases.isGreeting(text) || (isYes && dialog.question == .anythingElse) { return askOpenly() }
+        } else if Phrases.isCancellation(text) || (isNo && dialog.question == .confirmation) {
+            close(isComplete: false)
+            reply.messages.append(bot.texts.cancelled)
+            return resume()
+        } else if isYes, dialog.question == .confirmation {
+            return complete()
+        }
+        var found: [String: String] = [:]
+        if let slot = awaitedSlot, let intent = bot[intent: dialog.open.last?.intent] {
+            let answer = slot.type == .yesNo && isYes != isNo ? (isYes ? "yes" : "no") : text
+            found = reader(of: answer, isConcealed: slot.sensitive).values(for: intent, asked: slot)
+            let isBrief = Words.of(text).count <= 3 && !text.contains("?")
+            if found[slot.name] != nil, slot.sensitive || isBrief { return fill(found) }
+        } else if dialog.question == .confirmation, let intent = bot[intent: dialog.open.last?.intent] {
+            // A correction, as in "no, to Rome".
+            found = reader(of: text).values(for: intent, asked: nil)
+            if !found.isEmpty { return fill(found) }
+        }
+        let mayBeQuestion = found.isEmpty || text.contains("?")
+        if awaitedSlot?.sensitive != true, try await serve(understanding, searches: mayBeQuestion) { return }
+        if let guess, guess.intent == dialog.open.last?.intent { found.merge(checked(guess)) { own, _ in own } }
+        let isUseful = found.contains { dialog.open.last?.slots[$0.key] != $0.value }
+        if isUseful { fill(found) } else { miss() }
+    }
+
+    /// Starts the task that the message asks for, or answers its question. Returns false if it can do neither.
+    private mutating func serve(_ understanding: some Understanding, searches: Bool = true) async throws -> Bool {
+        let labelled = bot.intents.first { $0.label.map(Words.key) == Words.key(of: text) }
+        guard labelled != nil || !Words.of(masked).isEmpty else { return false }
+        guess = labelled.map { Dialog.Task(intent: $0.id, confidence: 1) }
+        if guess == nil { guess = try await understanding.intent(of: masked, in: dialog) }
+        let threshold = dialog.open.isEmpty ? bot.threshold : max(bot.threshold, Self.digressionThreshold)
+        if let guess, let intent = bot[intent: guess.intent], guess.confidence ?? 1 >= threshold {
+            guard guess.intent != dialog.open.last?.intent else { return false }
+            start(intent, from: guess)
+            return true
+        }
+        guard searches, !Phrases.isSmallTalk(masked), let answer = try await understanding.answer(to: masked) else { return false }
+        reply.messages.append(answer)
+        (result, dialog.misses, dialog.hasServed) = (.answer, 0, true)
+        resume()
+        return true
+    }
+
+    private mutating func start(_ intent: BotIntent, from guess: Dialog.Task) {
+        let earlier = dialog.open.firstIndex { $0.intent == intent.id }.map { dialog.open.remove(at: $0) }
+        if dialog.open.count >= Dialog.depthLimit { close(isComplete: false) }
+        var task = earlier ?? Dialog.Task(intent: intent.id, confidence: guess.confidence)
+        let known = checked(Dialog.Task(intent: intent.id, slots: request.slots))
+        task.slots = [known, task.slots, checked(guess)].reduce([:]) { $0.merging($1) { $1 } }
+        dialog.open.append(task)
+        fill(reader(of: text).values(for: intent, asked: nil))
+        result = .intent
+    }
+
+    private func reader(of text: String, isConcealed: Bool = false) -> SlotReader {
+        SlotReader(text, masked: isConcealed ? "" : Masking.masked(text, formats: bot.sensitiveFormats), now: now)
+    }
+
+    /// Returns those values from a flow, an engine or a model that fit their slots.
+    private func checked(_ task: Dialog.Task) -> [String: String] {
+        var values: [String: String] = [:]
+        for slot in bot[intent: task.intent]?.slots ?? [] {
+            values[slot.name] = task.slots[slot.name].flatMap { reader(of: $0).answer(for: slot) }
+        }
+        return values
+    }
+
+    private mutating func fill(_ values: [String: String]) {
+        dialog.open[dialog.open.count - 1].slots.merge(values) { $1 }
+        (result, dialog.misses) = (.slot, 0)
+        advance()
+    }
+
+    /// Asks the present task's next question, or completes it.
+    private mutating func advance() {
+        guard let task = dialog.open.last, let intent = bot[intent: task.intent] else { return }
+        if let slot = intent.slots.first(where: { task.slots[$0.name] == nil }) {
+            let choices = slot.type == .yesNo ? [bot.texts.yes, bot.texts.no] : slot.values.map(\.value)
+            let isOffered = choices.count <= Self.choiceLimit && !slot.sensitive
+            ask(.slot(name: slot.name), filled(slot.prompt, task), choices: isOffered ? choices : [])
+            reply.expectsSensitiveMessage = slot.sensitive
+        } else if let confirmation = intent.confirmation {
+            ask(.confirmation, filled(confirmation, task), choices: [bot.texts.yes, bot.texts.no])
+        } else {
+            complete()
+        }
+    }
+
+    private mutating func complete() {
+        guard let task = dialog.open.last, let intent = bot[intent: task.intent] else { return }
+        let hasPath = request.tasks.contains(intent.id)
+        guard hasPath || intent.reply != nil else { return handOver(.intent) }
+        if let text = intent.reply { reply.messages.append(filled(text, task)) }
+        close(isComplete: true)
+        if hasPath { reply.outcome = .task } else { resume() }
+    }
+
+    private mutating func close(isComplete: Bool) {
+        var task = dialog.open.removeLast()
+        task.isComplete = isComplete
+        dialog.past = dialog.past.suffix(Dialog.historyLimit - 1) + [task]
+        (dialog.question, dialog.misses, dialog.hasServed) = (.open, 0, true)
+    }
+
+    /// Returns to an interrupted task, or asks for the next request.
+    private mutating func resume() {
+        if !dialog.open.isEmpty {
+            reply.messages.append(bot.texts.resume)
+            advance()
+        } else if dialog.hasServed {
+            ask(.anythingElse, bot.texts.anythingElse, choices: [bot.texts.yes, bot.texts.no])
+        } else {
+            askOpenly()
+        }
+    }
+
+    private mutating func miss() {
+        dialog.misses += 1
+        result = dialog.open.isEmpty ? .unmatched : .invalid
+        guard dialog.misses <= bot.retries else { return handOver(.notUnderstood) }
+        guard dialog.open.isEmpty else {
+            reply.messages.append(bot.texts.invalid)
+            return advance()
+        }
+        askOpenly(bot.knowledgeBases.isEmpty || Phrases.isSmallTalk(masked) ? bot.texts.notUnderstood : bot.texts.unknown)
+    }
+
+    private mutating func askOpenly(_ text: String? = nil) {
+        let labels = bot.intents.compactMap(\.label).prefix(Self.choiceLimit)
+        ask(.open, text ?? request.question ?? bot.texts.question, choices: Array(labels))
+    }
+
+    private mutating func ask(_ question: Dialog.Question, _ text: String, choices: [String]) {
+        reply.messages.append(text)
+        (dialog.question, reply.choices) = (question, choices)
+    }
+
+    private mutating func handOver(_ reason: Reason) {
+        reply.messages.append(bot.texts.handOver)
+        (reply.outcome, self.reason) = (.agent, reason)
+    }
+
+    private func filled(_ template: String, _ task: Dialog.Task) -> String {
+        let scope = ExpressionScope(object: bot[intent: task.intent]?.values(of: task) ?? [:], now: now)
+        return (try? TextTemplate(template).render(scope)) ?? template
+    }
+}

@@ -1,0 +1,79 @@
+import AppCore
+import Database
+import Foundation
+import LanguageModels
+import TandemSDK
+import TextAnalysis
+
+/// Gives a session its ending, summary and wrap-up code once its flow has released the conversation.
+struct SessionCloser: FeedConsumer {
+    static let jobName = "bots.close"
+    static let recheck: TimeInterval = 600
+
+    let name = "bots"
+    let batchInterval = Duration.milliseconds(250)
+    let runner: BotRunner
+
+    private var services: Services { runner.services }
+
+    var job: JobKind {
+        JobKind(Self.jobName, .atLeastOnce(attempts: 20), ownSlots: 16, isInteractive: true) { try await close($0.key) }
+    }
+
+    /// Every open session has a timer.
+    func resynchronize(in database: Database) async throws {}
+
+    func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
+        let released = events.filter { $0.type == "com.tandem.conversation.leaseReleased.v1" }
+            .map { String($0.subject.trimmingPrefix("conversation/")) }
+        guard !released.isEmpty else { return }
+        let rows = try await transaction.query(
+            "SELECT DISTINCT conversation FROM bot_sessions WHERE ending IS NULL AND conversation = ANY(\(released))")
+        for row in rows {
+            try await services.jobs.schedule(Self.jobName, key: row.get("conversation"), at: services.now, in: transaction)
+        }
+        if !rows.isEmpty { try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction) }
+    }
+
+    /// Closes one session in each run, because a model can take a third of the job's time limit.
+    private func close(_ id: String) async throws -> JobKind.Outcome {
+        let rows = try await services.database.query(
+            "SELECT * FROM bot_sessions WHERE conversation = \(id) AND ending IS NULL ORDER BY id")
+        guard let row = rows.first else { return .done }
+        let cluster = services.cluster.client(forChannel: Bots.name)
+        let (conversation, session) = (try await cluster.conversationIfPresent(id), try BotSession(row))
+        let lease = try conversation?.lease?.number == row.get("lease", as: Int.self) ? conversation?.lease : nil
+        guard lease?.state != "active" else { return .again(at: services.now + Self.recheck) }
+        var ending: BotSession.Ending = session.reason == nil ? .completed : .handedOver
+        if let lease { ending = lease.state != "ended" ? .handedOver : conversation?.endReason == "completed" ? .completed : .abandoned }
+        // A customer who falls silent in the middle of a task has given up, even if the flow then ends in order.
+        if ending == .completed, try row.get("is_waiting") { ending = .abandoned }
+
+        var (summary, code): (String?, String?)
+        if let bot = try await runner.bots.document(session.bot) {
+            var suggested: String?
+            if bot.summary, conversation?.isErased == false {
+                // A thread can have older conversations, and a request can have opened this one.
+                let messages = try await cluster.messages(in: id).filter {
+                    $0.time > session.startedAt - 60 && $0.time <= lease?.releasedAt ?? .distantFuture
+                }
+                let provider = try await runner.knowledge.providers.document(bot.provider, usableIn: bot.division)
+                let routine = [bot.texts.handOver, bot.texts.resume, bot.texts.notUnderstood, bot.texts.unknown, bot.texts.invalid]
+                let writer = SummaryWriter(messages.filter { !routine.contains($0.text) }, responder: "system", name: "Bot")
+                let written = await writer.write(
+                    with: provider.map { ModelClient($0, services) },
+                    codes: Dictionary(uniqueKeysWithValues: bot.wrapUpCodes.map { ($0, $0) }))
+                (summary, suggested) = (written.summary.text, written.code)
+            }
+            let ofIntent = session.tasks.compactMap { bot[intent: $0.intent]?.wrapUpCode }.last
+            code = [ofIntent, suggested].compactMap(\.self).first(where: bot.wrapUpCodes.contains) ?? bot.wrapUpCodes.first
+        }
+        try await services.database.query(
+            """
+            UPDATE bot_sessions SET ending = \(ending.rawValue), summary = nullif(\(summary), ''), code = \(code)
+            WHERE id = \(try row.get("id", as: Int.self)) AND ending IS NULL
+            """)
+        services.hub.publish(BotSession.signal(for: id))
+        return rows.count > 1 ? .again(at: services.now) : .done
+    }
+}

@@ -1,0 +1,48 @@
+import JSONDocuments
+
+/// One turn that a bot is to take.
+package struct BotRequest: Codable, Sendable {
+    package var bot: String
+    /// A second bot, and the percentage of sessions that it gets.
+    package var challenger: String?
+    package var challengerPercent = 0
+    package var flow = ""
+    package var step = ""
+    /// Replaces the bot's opening question.
+    package var question: String?
+    /// The intents for which the flow has a path.
+    package var tasks: [String] = []
+    /// Slot values that the flow already has.
+    package var slots: [String: String] = [:]
+    /// The bot's state after its previous turn.
+    package var dialog: String?
+    /// Nil when the flow enters the step.
+    package var message: String?
+    /// Messages that the customer wrote before the bot asked.
+    package var unprompted: String?
+
+    package init(bot: String) { self.bot = bot }
+}
+
+/// The result of a bot's turn.
+package struct BotReply: Sendable {
+    package enum Outcome: String, Sendable, CaseIterable {
+        case question, task, done, agent, failure
+    }
+
+    package var outcome = Outcome.question
+    package var messages: [String] = []
+    /// The quick replies of the last message.
+    package var choices: [String] = []
+    package var expectsSensitiveMessage = false
+    package var dialog = ""
+
+    package init() {}
+}
+
+/// A search for the one article that answers a question.
+package struct KnowledgeRequest: Codable, Sendable {
+    package let base: String
+    package let query: String
+    package let threshold: Double
+}

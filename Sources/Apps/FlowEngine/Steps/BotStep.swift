@@ -1,0 +1,104 @@
+import Expressions
+import JSONDocuments
+import TextAnalysis
+
+enum BotStep: StepKind {
+    static let info = StepInfo(
+        type: "bot", title: "Bot", group: .conversation, summary: "Lets a bot talk with the customer.",
+        description: """
+            The bot recognizes intents, asks for their slots and answers from its knowledge bases. When an intent's \
+            slots are filled, the flow takes that task's path. Lead the path back to this step, and the bot resumes an \
+            interrupted task or asks whether there is anything else. A request for an agent also works at the questions \
+            on a task's path. The variable has the fields intent and reason, and one for each slot.
+            """,
+        example: """
+            {"bot": "shop", "saveAs": "request", "tasks": [{"intent": "track-order", "next": "find-order"}], "agent": "agent"}
+            """,
+        fields: fields, awaits: .message)
+
+    private static let task: [StepField] = [
+        StepField("intent", "Intent", .identifier, "The id of one of the bot's intents.").required,
+        StepField.exit("next", "Next", "The first step of the task.").required,
+    ]
+    private static let fields: [StepField] = [
+        StepField("bot", "Bot", .identifier, "The bot to run.", references: .bots).required,
+        .message("text", "Question", "The opening question. Default: the bot's own."),
+        StepField.list("tasks", "Tasks", "The intents that the flow carries out.", limit: 50, of: task).optional,
+        .values("slots", "Known slots", "Values that the bot need not ask for, by the slot's name."),
+        .saveAs("The variable for the intent and its slots."),
+        StepField("challenger", "Second bot", .identifier, "A bot to compare with the first.", references: .bots),
+        StepField("challengerPercent", "Its share (%)", .integer(0...100), "The sessions of the second bot.", standard: 50),
+        StepField("timeoutSeconds", "Timeout (seconds)", .integer(1...43_200), "The time for each answer.", standard: 300),
+        .next, StepField.exit("agent", "Agent", "The step if the customer needs a person.").required,
+        .exit("failure", "Failure", "The step if the bot or its engine fails.", fallback: "agent"),
+        .exit("timeout", "Timeout", "The step if no answer arrives in time.", fallback: "next"),
+    ]
+
+    static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
+        turn.state.frame.taskOf = nil
+        return try request(step, message: turn.diverted.take(), &turn)
+    }
+
+    static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
+        if case .message(let text) = input { return try request(step, message: text, &turn) }
+        guard case .result(let result) = input else { return .exit("timeout") }
+        guard let reply = result.bot else {
+            turn.warn(result.detail ?? "The bot failed.")
+            turn.say("Sorry, I cannot help with that at the moment.")
+            turn.save(.null, at: step)
+            return .exit("failure")
+        }
+        turn.state.frame.dialogs = turn.state.frame.dialogs.setting(step.id, to: .text(reply.dialog))
+        if let detail = result.detail { turn.warn(detail) }
+        for (index, text) in reply.messages.enumerated() {
+            turn.say(text, choices: index == reply.messages.count - 1 ? reply.choices : [])
+        }
+        guard reply.outcome != .question else {
+            turn.actions.append(.startTimer(seconds: step.fields.int("timeoutSeconds") ?? 0))
+            (turn.state.expectsSensitiveMessage, turn.state.isWithBot) = (reply.expectsSensitiveMessage, true)
+            return .wait(.message)
+        }
+        _ = try turn.accept(result, at: step)
+        guard reply.outcome == .task else { return reply.outcome == .done ? .next : .exit(reply.outcome.rawValue) }
+        guard let index = intents(of: step).firstIndex(of: result.value.string("intent")) else { return .exit("agent") }
+        turn.state.frame.taskOf = step.id
+        return .exit("tasks/\(index)/next")
+    }
+
+    static func check(_ step: Step, _ checker: inout FlowChecker) {
+        let intents = intents(of: step)
+        for (index, intent) in intents.enumerated() where !intent.isEmpty {
+            let path = "tasks/\(index)/intent"
+            if intents[..<index].contains(intent) { checker.report(.schema, step, path, "occurs twice") }
+            for (_, bot) in step.references {
+                guard let known = checker.targets[bot]?.intents, !known.contains(intent) else { continue }
+                let hint = Spelling.hint(for: intent, among: known)
+                checker.report(.contract, step, path, "the \(bot.label) has no intent \"\(intent)\"\(hint)")
+            }
+        }
+    }
+
+    private static func intents(of step: Step) -> [String] { step.fields.items("tasks").map { $0.string("intent") } }
+
+    private static func request(_ step: Step, message: String?, _ turn: inout Turn) throws -> Transition {
+        var request = BotRequest(bot: step.fields.string("bot"))
+        (request.challenger, request.challengerPercent) = (step.fields["challenger"]?.text, step.fields.int("challengerPercent") ?? 0)
+        (request.flow, request.step, request.tasks) = (turn.state.place.flow, step.id, intents(of: step))
+        (request.dialog, request.message) = (turn.state.frame.dialogs[step.id]?.text, message)
+        if request.dialog == nil { request.question = try turn.text("text", of: step) }
+        for slot in try turn.object("slots", of: step).members ?? [] where slot.value != .null {
+            request.slots[slot.name] = TextTemplate.text(of: slot.value)
+        }
+        return turn.request(.lookup(.bot(request)))
+    }
+}
+
+extension Turn {
+    /// Returns to the bot if the customer asks for an agent at a question on a task's path.
+    mutating func divertToBot(_ input: FlowInput) -> Transition? {
+        guard let bot = state.frame.taskOf, case .message(let text) = input, Phrases.requestsAgent(text) else { return nil }
+        actions.append(.left(state.place, exit: "agent"))
+        (state.frame.place.step, state.attempts, diverted) = (bot, 0, text)
+        return .enter
+    }
+}

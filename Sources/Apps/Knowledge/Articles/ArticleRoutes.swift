@@ -1,0 +1,124 @@
+import AppCore
+import Database
+import JSONDocuments
+
+/// Lists, edits and imports articles.
+struct ArticleRoutes: Sendable {
+    private struct ArticleImport: APIModel {
+        let created: Int
+        let updated: Int
+        let unchanged: Int
+    }
+
+    private static let state = Schema.choice(ArticleInput.State.allCases.map(\.rawValue))
+    private static let importQuery: [Schema.Field] = [
+        .required("name", .text(1...255), "The file's name. Its ending gives the format."),
+        .optional("state", state, standard: "draft", "Of articles that name none."), .optional("language", Stemmer.language),
+    ]
+
+    let library: KnowledgeLibrary
+
+    var routes: [Route] {
+        let (all, one) = ("/knowledge-bases/{id}/articles", "/knowledge-bases/{id}/articles/{article}")
+        let (read, edit) = (Access.permission(.readKnowledge), Access.permission(.editKnowledge))
+        let filters: [Schema.Field] = [Route.search, .optional("state", Self.state), .optional("language", Stemmer.language)]
+        return [
+            Route(.get, all, "List articles by id", access: read, query: filters + Route.paging, handler: list),
+            Route(
+                .get, one, "Read an article", access: read,
+                query: [.optional("version", .integer(1...1_000_000_000), "Default: the newest.")], handler: article),
+            Route(.get, "\(one)/versions", "List an article's versions, newest first", access: read, handler: versions),
+            Route(.put, one, "Create an article, or add a version", access: edit, statuses: [200, 201], handler: put),
+            Route(.delete, one, "Delete an article with its versions", access: edit, handler: delete),
+            Route(
+                .post, "/knowledge-bases/{id}/imports", "Import a CSV, Markdown or HTML file, all of it or nothing",
+                access: edit, query: Self.importQuery, input: .bytes, handler: importFile),
+        ]
+    }
+
+    @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<Article> {
+        _ = try await library.bases.document(call["id"], for: user)
+        let words = (call.query["q"] ?? "").split(whereSeparator: \.isWhitespace).map { SQL.containing(String($0)) }
+        let rows = try await call.services.database.query(
+            """
+            SELECT \(sql: Article.listColumns) FROM \(sql: Article.newest)
+            WHERE base = \(call["id"]) AND id > \(call.query["cursor"] ?? "") AND state = coalesce(\(call.query["state"]), state)
+                AND language = coalesce(\(call.query["language"]), language)
+                AND concat_ws(' ', id, title, phrasings, text) ILIKE ALL(\(words)::text[])
+            ORDER BY id LIMIT \(call.limit + 1)
+            """)
+        return ItemList(try rows.map(Article.init), limit: call.limit, cursor: \.id)
+    }
+
+    @Sendable private func versions(_ call: Call, _ user: Principal) async throws -> ItemList<Article> {
+        ItemList(try await rows(call, user, where: "true").map(Article.init))
+    }
+
+    @Sendable private func article(_ call: Call, _ user: Principal) async throws -> Article {
+        let row = try await rows(call, user, where: "own.version = coalesce(\(call.query["version"])::integer, article.version)")[0]
+        var article = try Article(row)
+        article.content = try ArticleInput(row)
+        call.responseHeaders[.eTag] = "\"\(article.version)\""
+        return article
+    }
+
+    private func rows(_ call: Call, _ user: Principal, where condition: SQL) async throws -> [Row] {
+        _ = try await library.bases.document(call["id"], for: user)
+        let rows = try await call.services.database.query(
+            """
+            SELECT own.*, published_version, up, down FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
+            WHERE base = \(call["id"]) AND id = \(call["article"]) AND \(sql: condition) ORDER BY own.version DESC
+            """)
+        guard !rows.isEmpty else { throw Problem.notFound("such article or version") }
+        return rows
+    }
+
+    @Sendable private func put(_ call: Call, _ user: Principal, _ content: ArticleInput) async throws -> Article {
+        try await change(call, user) { store, base in
+            let version = try await store.version(of: call["article"])
+            try call.checkPreconditions(tag: version.map { "\"\($0)\"" })
+            call.status = version == nil ? 201 : 200
+            try await store.save([(call["article"], content)], in: base, by: user)
+        }
+        return try await article(call, user)
+    }
+
+    @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
+        try await change(call, user) { store, _ in
+            guard let version = try await store.version(of: call["article"]) else { throw Problem.notFound("such article") }
+            try call.checkPreconditions(tag: "\"\(version)\"")
+            try await store.delete(call["article"])
+        }
+        return NoContent()
+    }
+
+    @Sendable private func importFile(_ call: Call, _ user: Principal) async throws -> ArticleImport {
+        _ = try await editableBase(call, user)
+        let file = ArticleFile(
+            try await call.bytes(limit: ArticleFile.byteLimit), name: call.query["name"] ?? "",
+            defaults: call.query.filter { $0.key != "name" })
+        if let first = file.problems.first {
+            var problem = Problem(422, "invalid-fields", "The file cannot be imported", "Nothing was imported: \(first.detail).")
+            problem.fields = Array(file.problems.prefix(Schema.problemLimit))
+            throw problem
+        }
+        let counts = try await change(call, user) { try await $0.save(file.articles, in: $1, by: user) }
+        return ArticleImport(
+            created: counts.created, updated: counts.updated, unchanged: file.articles.count - counts.created - counts.updated)
+    }
+
+    private func editableBase(_ call: Call, _ user: Principal) async throws -> KnowledgeBase {
+        let base = try await library.bases.document(call["id"], for: user)
+        try library.bases.requireOwnership(of: base.division, by: user)
+        return base
+    }
+
+    private func change<Result>(
+        _ call: Call, _ user: Principal, _ body: (ArticleStore, KnowledgeBase) async throws -> Result
+    ) async throws -> Result {
+        let base = try await editableBase(call, user)
+        return try await call.services.database.transaction {
+            try await body(ArticleStore(call["id"], call.services, in: $0), base)
+        }
+    }
+}

@@ -1,0 +1,133 @@
+import AppCore
+import Database
+import JSONDocuments
+import TandemSDK
+
+/// Changes the articles of one knowledge base within a transaction.
+struct ArticleStore {
+    struct Counts {
+        var created = 0
+        var updated = 0
+    }
+
+    private struct Change: Encodable {
+        let id: String
+        let content: ArticleInput
+        /// The stemmed title, phrasings and text, one on each line. Nil unless the version is published.
+        var terms: String?
+    }
+
+    private static let articleLimit = 20_000
+    /// Older versions are deleted, except the published one.
+    private static let versionLimit = 100
+    private static let batchSize = 200
+
+    let base: String
+    private let revision: Int
+    private let transaction: Transaction
+    private let services: Services
+
+    /// Takes the base's next revision. Its row stays locked, so revisions commit in order.
+    init(_ base: String, _ services: Services, in transaction: Transaction) async throws {
+        let rows = try await transaction.query(
+            "UPDATE knowledge_revisions SET revision = revision + 1 WHERE base = \(base) RETURNING revision")
+        guard let row = rows.first else { throw Problem.notFound("knowledge base '\(base)'") }
+        (self.base, revision, self.transaction, self.services) = (base, try row.get("revision"), transaction, services)
+    }
+
+    func version(of id: String) async throws -> Int? {
+        try await transaction.query("SELECT version FROM knowledge_articles WHERE base = \(base) AND id = \(id)").first?
+            .get("version")
+    }
+
+    /// Adds a version to each article whose content differs from its newest. The ids must be distinct.
+    @discardableResult
+    func save(_ articles: [(id: String, content: ArticleInput)], in document: KnowledgeBase, by user: Principal) async throws -> Counts {
+        var counts = Counts()
+        for start in stride(from: 0, to: articles.count, by: Self.batchSize) {
+            let batch = articles[start...].prefix(Self.batchSize)
+            let rows = try await transaction.query(
+                "SELECT * FROM \(sql: Article.newest) WHERE base = \(base) AND id = ANY(\(batch.map(\.id)))")
+            let stored = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("id", as: String.self), try ArticleInput($0)) })
+            var changes: [Change] = []
+            for (id, given) in batch {
+                var content = given
+                content.language = given.language ?? document.language
+                guard content != stored[id] else { continue }
+                if stored[id] == nil { counts.created += 1 } else { counts.updated += 1 }
+                changes.append(Change(id: id, content: content))
+            }
+            try await write(stemmed(changes), by: user)
+        }
+        let total: Int = try await transaction.query("SELECT count(*) FROM knowledge_articles WHERE base = \(base)")[0].get("count")
+        guard total <= Self.articleLimit else {
+            throw Problem.conflict("A knowledge base can have at most \(Self.articleLimit) articles. Nothing changed.")
+        }
+        if document.provider != nil { try await services.jobs.schedule(EmbeddingJob.name, key: base, at: services.now, in: transaction) }
+        return counts
+    }
+
+    /// The entry stays, without terms, so that every instance removes the article from its index.
+    func delete(_ id: String) async throws {
+        try await transaction.query("DELETE FROM knowledge_articles WHERE base = \(base) AND id = \(id)")
+        try await transaction.query(
+            "UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL WHERE base = \(base) AND id = \(id)")
+    }
+
+    /// Stores an entry's embeddings, unless it has changed since `read`.
+    func embed(_ id: String, read: Int, _ embeddings: String, space: String) async throws {
+        try await transaction.query(
+            """
+            UPDATE knowledge_entries SET revision = \(revision), embeddings = \(embeddings), embedding_space = \(space)
+            WHERE base = \(base) AND id = \(id) AND revision = \(read)
+            """)
+    }
+
+    private func stemmed(_ changes: [Change]) async throws -> [Change] {
+        var changes = changes
+        let published = changes.indices.filter { changes[$0].content.state == .published }
+        for (language, indices) in Dictionary(grouping: published, by: { changes[$0].content.language ?? "" }) {
+            let texts: [[String]] = indices.map { changes[$0].content }.map {
+                [$0.title] + $0.phrasings + [ArticleText($0.text).plain]
+            }
+            var terms = try await Stemmer(language).terms(of: Array(texts.joined()), in: transaction)[...]
+            for (index, own) in zip(indices, texts) {
+                changes[index].terms = terms.prefix(own.count).map { $0.joined(separator: " ") }.joined(separator: "\n")
+                terms = terms.dropFirst(own.count)
+            }
+        }
+        return changes
+    }
+
+    private func write(_ changes: [Change], by user: Principal) async throws {
+        guard !changes.isEmpty else { return }
+        let json = String(decoding: try TandemJSON.encode(changes), as: UTF8.self)
+        try await transaction.query(
+            """
+            WITH given AS (
+                SELECT change.id, change.terms, content.*
+                FROM json_to_recordset(\(json)) AS change (id text, content json, terms text),
+                    json_to_record(change.content)
+                    AS content (title text, text text, phrasings json, language text, url text, state text)),
+            saved AS (
+                INSERT INTO knowledge_articles AS old (base, id, version, published_version)
+                SELECT \(base), id, 1, CASE state WHEN 'published' THEN 1 END FROM given
+                ON CONFLICT (base, id) DO UPDATE SET version = old.version + 1,
+                    published_version = CASE (SELECT state FROM given WHERE given.id = old.id)
+                        WHEN 'published' THEN old.version + 1 WHEN 'draft' THEN old.published_version END
+                RETURNING id, version, published_version),
+            added AS (
+                INSERT INTO knowledge_versions
+                SELECT \(base), id, version, title, text, phrasings, language, url, state, \(user.id), \(services.now)
+                FROM given JOIN saved USING (id)),
+            pruned AS (
+                DELETE FROM knowledge_versions old USING saved
+                WHERE old.base = \(base) AND old.id = saved.id AND old.version <= saved.version - \(Self.versionLimit)
+                    AND old.version IS DISTINCT FROM saved.published_version)
+            INSERT INTO knowledge_entries (base, id, revision, language, terms)
+            SELECT \(base), id, \(revision), language, terms FROM given WHERE state <> 'draft'
+            ON CONFLICT (base, id) DO UPDATE SET revision = excluded.revision, language = excluded.language,
+                terms = excluded.terms, embeddings = NULL, embedding_space = NULL
+            """)
+    }
+}

@@ -1,0 +1,73 @@
+import Foundation
+import TextAnalysis
+
+/// An article's Markdown as plain text, for search and for channels that show no markup.
+struct ArticleText {
+    struct Block {
+        var text: String
+        var isHeading = false
+    }
+
+    /// Headings, paragraphs and lists. Each item of a list has its own line.
+    private(set) var blocks: [Block] = []
+
+    init(_ markdown: String) {
+        var continues = false
+        for raw in markdown.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
+            let line = raw.drop { $0.isWhitespace || $0 == ">" }
+            let marks = line.prefix { $0 == "#" }
+            let isHeading = !marks.isEmpty && line.dropFirst(marks.count).first == " "
+            let isBullet = ["- ", "* ", "+ "].contains(line.prefix(2))
+            let isNumbered = line.first?.isNumber == true && line.drop(while: \.isNumber).hasPrefix(". ")
+            let text = Self.withoutMarkup(line.dropFirst(isHeading ? marks.count : isBullet ? 2 : 0))
+            if line.hasPrefix("```") || line.allSatisfy({ "-=*_|: ".contains($0) }) {
+                continues = false
+            } else if isHeading || !continues {
+                blocks.append(Block(text: isBullet ? "- " + text : text, isHeading: isHeading))
+                continues = !isHeading
+            } else {
+                blocks[blocks.count - 1].text += (isBullet ? "\n- " : isNumbered || line.first == "|" ? "\n" : " ") + text
+            }
+        }
+    }
+
+    var plain: String { blocks.map(\.text).joined(separator: "\n\n") }
+
+    /// Removes emphasis and code marks, and writes a link as its label with the address in brackets.
+    private static func withoutMarkup(_ line: Substring) -> String {
+        var (text, rest) = ("", line)
+        while let character = rest.popFirst() {
+            let isImage = character == "!" && rest.first == "["
+            if character == "[" || isImage, let link = link(in: rest.dropFirst(isImage ? 1 : 0)) {
+                let label = withoutMarkup(link.label)
+                text += isImage || label == link.target || !link.target.hasPrefix("http") ? label : "\(label) (\(link.target))"
+                rest = link.rest
+            } else if character == "\\", let escaped = rest.first, escaped.isPunctuation {
+                text.append(rest.removeFirst())
+            } else if !isMark(character, after: text.last, before: rest.first) {
+                text.append(character)
+            }
+        }
+        return text.trimmingCharacters(in: .whitespaces)
+    }
+
+    /// An underscore within a word and an asterisk between spaces are text.
+    private static func isMark(_ character: Character, after previous: Character?, before next: Character?) -> Bool {
+        let sides = [previous, next].map { $0 ?? " " }
+        switch character {
+        case "`": return true
+        case "*": return !sides.allSatisfy(\.isWhitespace) || next == nil
+        case "_": return !sides.allSatisfy { $0.isLetter || $0.isNumber }
+        default: return false
+        }
+    }
+
+    /// Reads `label](target)`.
+    private static func link(in text: Substring) -> (label: Substring, target: Substring, rest: Substring)? {
+        let label = text.prefix(300).prefix { $0 != "]" && $0 != "[" }
+        guard text[label.endIndex...].hasPrefix("](") else { return nil }
+        let inner = text[label.endIndex...].dropFirst(2).prefix(2_000).prefix { $0 != ")" }
+        guard text[inner.endIndex...].first == ")" else { return nil }
+        return (label, inner.prefix { $0 != " " }, text[inner.endIndex...].dropFirst())
+    }
+}

@@ -1,0 +1,82 @@
+import AppCore
+
+/// Knowledge bases, their articles, and the log of queries.
+package enum Knowledge: Feature {
+    package static let name = "knowledge"
+    package static let permissions = [Permission.readKnowledge, .editKnowledge, .readKnowledgeReports]
+    package static let migrations = [
+        """
+        CREATE TABLE knowledge_revisions (
+            base text PRIMARY KEY,
+            epoch uuid NOT NULL DEFAULT gen_random_uuid(),
+            revision bigint NOT NULL DEFAULT 0
+        );
+        CREATE TABLE knowledge_articles (
+            base text NOT NULL REFERENCES knowledge_revisions ON DELETE CASCADE,
+            id text COLLATE "C" NOT NULL,
+            version integer NOT NULL,
+            published_version integer,
+            up integer NOT NULL DEFAULT 0,
+            down integer NOT NULL DEFAULT 0,
+            PRIMARY KEY (base, id)
+        );
+        CREATE TABLE knowledge_versions (
+            base text NOT NULL,
+            id text COLLATE "C" NOT NULL,
+            version integer NOT NULL,
+            title text NOT NULL,
+            text text NOT NULL,
+            phrasings json NOT NULL,
+            language text NOT NULL,
+            url text,
+            state text NOT NULL,
+            author text NOT NULL,
+            time timestamptz NOT NULL,
+            PRIMARY KEY (base, id, version),
+            FOREIGN KEY (base, id) REFERENCES knowledge_articles ON DELETE CASCADE
+        );
+        CREATE TABLE knowledge_entries (
+            base text NOT NULL REFERENCES knowledge_revisions ON DELETE CASCADE,
+            id text COLLATE "C" NOT NULL,
+            revision bigint NOT NULL,
+            language text,
+            terms text,
+            embeddings text,
+            embedding_space text,
+            PRIMARY KEY (base, id)
+        );
+        CREATE INDEX knowledge_entries_by_revision ON knowledge_entries (base, revision);
+        CREATE TABLE knowledge_queries (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            base text NOT NULL REFERENCES knowledge_revisions ON DELETE CASCADE,
+            application text NOT NULL,
+            conversation text,
+            cause text,
+            division text,
+            text text,
+            key text,
+            article text COLLATE "C",
+            started_at timestamptz NOT NULL,
+            UNIQUE (conversation, cause)
+        );
+        CREATE INDEX knowledge_queries_by_time ON knowledge_queries (base, started_at);
+        """
+    ]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { QueryLog(services: services) }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let library = KnowledgeLibrary(services)
+        registry.add(library.bases)
+        registry.routes += ArticleRoutes(library: library).routes + SearchRoutes(library: library).routes
+        registry.jobs.append(EmbeddingJob.kind(library))
+    }
+}
+
+extension Permission {
+    static let readKnowledge = Permission(
+        "knowledge.read", roles: [.admin, .rulesAuthor, .supervisor, .reporting, .integration])
+    static let editKnowledge = Permission("knowledge.edit", roles: [.admin, .rulesAuthor, .supervisor])
+    static let readKnowledgeReports = Permission(
+        "knowledge.reports", roles: [.admin, .rulesAuthor, .supervisor, .reporting])
+}

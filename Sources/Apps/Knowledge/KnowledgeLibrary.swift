@@ -1,0 +1,102 @@
+import AppCore
+import Database
+import LanguageModels
+import TextAnalysis
+
+/// Searches and reads published articles, for bots, flows and agents.
+package struct KnowledgeLibrary: Sendable {
+    package struct Search: Sendable {
+        let text: String
+        let bases: [String]
+        let division: String?
+        /// Nil for each base's own.
+        package var language: String?
+        package var threshold = 0.0
+        package var limit = 5
+
+        /// - Parameter division: bases of other divisions are left out.
+        package init(_ text: String, in bases: [String], division: String?) {
+            (self.text, self.bases, self.division) = (Masking.masked(Words.cleaned(text, limit: 2_000)), bases, division)
+        }
+    }
+
+    /// Joins each article with its published version, as `own`.
+    static let published: SQL = """
+        (SELECT own.*, up, down FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
+         WHERE own.version = published_version) own
+        """
+    /// The matches of one base that votes can reorder.
+    private static let candidateLimit = 20
+    /// Unanimous votes move a match by up to this share of its score.
+    private static let voteInfluence = 0.25
+
+    package let bases: ConfigurationStore<KnowledgeBase>
+    package let providers: ConfigurationStore<ModelProvider>
+    package let log: QueryLog
+    let services: Services
+
+    package init(_ services: Services) {
+        (bases, providers) = (ConfigurationStore(services), ConfigurationStore(services))
+        (log, self.services) = (QueryLog(services: services), services)
+    }
+
+    /// Returns the best matches first.
+    /// - Parameter model: lends its deadline to the query's embedding, if a base has the same embedding model.
+    package func search(_ search: Search, model: ModelClient? = nil) async throws -> [ArticleMatch] {
+        var ranked: [(match: ArticleMatch, rank: Double, weights: [String: Double], stemmer: Stemmer)] = []
+        var embeddings: [String: Embedding?] = [:]
+        for id in search.bases {
+            guard let base = try await bases.document(id, usableIn: search.division) else { continue }
+            let provider = try await providers.document(base.provider, usableIn: base.division)
+            let (language, space) = (search.language ?? base.language, provider?.embeddingSpace)
+            if let provider, let space, embeddings[space] == nil {
+                let client = model.flatMap { $0.provider.embeddingSpace == space ? $0 : nil } ?? ModelClient(provider, services)
+                embeddings[space] = .some(try? await client.embed([search.text]).first.map(Embedding.init))
+            }
+            let stemmer = Stemmer(language)
+            let terms = try await stemmer.terms(of: [search.text], in: services.database)[0]
+            let index = try await IndexCache.index(of: id, language: language, space: space, services)
+            let hits = index.search(terms, embedding: space.flatMap { embeddings[$0] ?? nil }, limit: Self.candidateLimit)
+                .filter { $0.score >= search.threshold }
+            let weights = Dictionary(uniqueKeysWithValues: terms.map { ($0, index.weight(of: $0)) })
+            let rows = try await rows(of: hits.map(\.id), in: id)
+            for hit in hits {
+                guard let row = rows[hit.id] else { continue }
+                let (up, down): (Double, Double) = (try row.get("up"), try row.get("down"))
+                let rank = hit.score * (1 + Self.voteInfluence * (up - down) / (up + down + 3))
+                ranked.append((try ArticleMatch(row, score: hit.score), rank, weights, stemmer))
+            }
+        }
+        var matches: [ArticleMatch] = []
+        for var found in ranked.sorted(by: { $0.rank > $1.rank }).prefix(search.limit) {
+            let stemmer = found.stemmer
+            try await found.match.highlight(found.weights) { try await stemmer.terms(of: $0, in: services.database) }
+            matches.append(found.match)
+        }
+        return matches
+    }
+
+    /// Returns an article if it is published. Its passage is its first sentence.
+    package func article(_ id: String, in base: String) async throws -> ArticleMatch? {
+        var article = try await rows(of: [id], in: base)[id].map { try ArticleMatch($0, score: 1) }
+        await article?.highlight([:]) { _ in [] }
+        return article
+    }
+
+    /// Replaces one person's vote. A vote is 1, -1, or 0 for none.
+    package func vote(for article: String, in base: String, from old: Int, to new: Int, in transaction: Transaction) async throws {
+        func change(_ vote: Int) -> Int { (new == vote ? 1 : 0) - (old == vote ? 1 : 0) }
+        try await transaction.query(
+            """
+            UPDATE knowledge_articles SET up = greatest(up + \(change(1)), 0), down = greatest(down + \(change(-1)), 0)
+            WHERE base = \(base) AND id = \(article)
+            """)
+    }
+
+    private func rows(of ids: [String], in base: String) async throws -> [String: Row] {
+        guard !ids.isEmpty else { return [:] }
+        let rows = try await services.database.query(
+            "SELECT * FROM \(sql: Self.published) WHERE base = \(base) AND id = ANY(\(ids))")
+        return Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("id"), $0) })
+    }
+}

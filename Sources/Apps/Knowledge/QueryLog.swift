@@ -1,0 +1,61 @@
+import AppCore
+import Database
+import TextAnalysis
+
+/// Records searches for the optimizer's report. An erased query still counts, without its text.
+package struct QueryLog: PersonalData {
+    package enum Application: String, Choice {
+        case bot, flow, assist, agentSearch, api
+    }
+
+    /// The conversation in which a query arose.
+    package struct Origin: Sendable {
+        let conversation: String
+        let division: String
+        let cause: String
+
+        /// - Parameter cause: distinguishes the conversation's queries, so that a repeated one is recorded once.
+        package init(conversation: String, division: String, cause: String) {
+            (self.conversation, self.division, self.cause) = (conversation, division, cause)
+        }
+    }
+
+    private static let textLimit = 300
+
+    let services: Services
+
+    /// Counts a query for the base that answered it, or else for the first one.
+    package func record(
+        _ search: KnowledgeLibrary.Search, answer: ArticleMatch?, by application: Application, origin: Origin?
+    ) async throws {
+        let text = Words.cleaned(search.text, limit: Self.textLimit)
+        try await services.database.transaction { transaction in
+            if let origin { try await ErasedConversations.refuse(origin.conversation, in: transaction) }
+            try await transaction.query(
+                """
+                INSERT INTO knowledge_queries (base, application, conversation, cause, division, text, key, article, started_at)
+                SELECT base, \(application.rawValue), \(origin?.conversation), \(origin?.cause), \(origin?.division), \(text),
+                    \(Words.key(of: text)), \(answer?.article), \(services.now)
+                FROM knowledge_revisions WHERE base = \(answer?.knowledgeBase ?? search.bases.first) ON CONFLICT DO NOTHING
+                """)
+        }
+    }
+
+    package func conversations(after cursor: String, limit: Int) -> SQL {
+        "SELECT DISTINCT conversation FROM knowledge_queries WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    package func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query(
+            "UPDATE knowledge_queries SET conversation = NULL, text = NULL, key = NULL WHERE conversation = ANY(\(conversations))")
+    }
+
+    package func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        [
+            "knowledgeQueries": """
+            SELECT json_build_object('conversation', conversation, 'text', text, 'article', article, 'time', started_at) AS item
+            FROM knowledge_queries WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
+            """
+        ]
+    }
+}

@@ -1,0 +1,47 @@
+import AppCore
+import Database
+import Foundation
+import LanguageModels
+import TextAnalysis
+
+/// Computes the missing embeddings of a knowledge base. Until it has them, an article is found by its words alone.
+enum EmbeddingJob {
+    static let name = "knowledge.embed"
+    private static let batchSize = 8
+    /// The job looks again after this long, because the provider's model can change.
+    private static let recheck: TimeInterval = 600
+    private static let retryPause: TimeInterval = 30
+
+    static func kind(_ library: KnowledgeLibrary) -> JobKind {
+        JobKind(name, .atLeastOnce(attempts: 100), ownSlots: 2, isInteractive: true) { try await run($0.key, library) }
+    }
+
+    private static func run(_ id: String, _ library: KnowledgeLibrary) async throws -> JobKind.Outcome {
+        let services = library.services
+        guard let base = try await library.bases.document(id, in: services.database), base.provider != nil else { return .done }
+        guard let provider = try await library.providers.document(base.provider, usableIn: base.division),
+            let space = provider.embeddingSpace
+        else { return .again(at: services.now + recheck) }
+        let rows = try await services.database.query(
+            """
+            SELECT own.*, entry.revision FROM knowledge_entries entry JOIN \(sql: KnowledgeLibrary.published) USING (base, id)
+            WHERE base = \(id) AND embedding_space IS DISTINCT FROM \(space) LIMIT \(batchSize)
+            """)
+        guard !rows.isEmpty else { return .again(at: services.now + recheck) }
+        let texts: [[String]] = try rows.map(ArticleInput.init).map {
+            [$0.title, "\($0.title)\n\(ArticleText($0.text).plain.prefix(1_000))"] + $0.phrasings
+        }
+        guard var vectors = try? await ModelClient(provider, services, seconds: 20).embed(Array(texts.joined()))[...] else {
+            return .again(at: services.now + retryPause)
+        }
+        try await services.database.transaction { transaction in
+            let store = try await ArticleStore(id, services, in: transaction)
+            for (row, own) in zip(rows, texts) {
+                let encoded = vectors.prefix(own.count).map { Data(Embedding($0).bytes).base64EncodedString() }
+                vectors = vectors.dropFirst(own.count)
+                try await store.embed(row.get("id"), read: row.get("revision"), encoded.joined(separator: " "), space: space)
+            }
+        }
+        return .again(at: services.now)
+    }
+}

@@ -1,0 +1,53 @@
+import AppCore
+import Foundation
+
+/// The providers of language and embedding models.
+package enum LanguageModels: Feature {
+    private struct ModelProviderTest: APIModel {
+        struct ModelTest: APIModel {
+            let milliseconds: Int
+            let error: String?
+        }
+
+        var chat: ModelTest?
+        var embeddings: ModelTest?
+    }
+
+    package static let name = "languageModels"
+    package static let permissions = [Permission.readProviders, .manageProviders]
+    package static let migrations: [String] = []
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let providers = ConfigurationStore<ModelProvider>(services)
+        registry.add(providers)
+        registry.routes.append(
+            Route(
+                .post, "/model-providers/{id}/test", "Send a short request to each of a provider's models",
+                access: .permission(.manageProviders)
+            ) { call, user in
+                try await test(providers.document(call["id"], for: user), services)
+            })
+    }
+
+    private static func test(_ provider: ModelProvider, _ services: Services) async -> ModelProviderTest {
+        func time(_ request: (ModelClient) async throws -> Void) async -> ModelProviderTest.ModelTest {
+            let began = ContinuousClock.now
+            var failure: String?
+            do { try await request(ModelClient(provider, services)) } catch { failure = "\(error)" }
+            return .init(milliseconds: Int((.now - began) / .milliseconds(1)), error: failure)
+        }
+        var result = ModelProviderTest()
+        if provider.chatModel != nil {
+            result.chat = await time { _ = try await $0.complete(rules: "Reply with one word.", input: "Hello", tokens: 8) }
+        }
+        if provider.embeddingModel != nil { result.embeddings = await time { _ = try await $0.embed(["Hello"]) } }
+        return result
+    }
+}
+
+extension Permission {
+    static let readProviders = Permission("modelProviders.read", roles: [.admin, .rulesAuthor, .supervisor])
+    static let manageProviders = Permission("modelProviders.manage", roles: [.admin])
+}

@@ -1,0 +1,110 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import TextAnalysis
+
+/// Calls a provider. All calls of one client share one deadline, and texts are masked before they are sent.
+package struct ModelClient: Sendable {
+    /// The reason why a model gave no usable response. It never quotes a request or a response.
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    private static let batchSize = 64
+    private static let dimensionLimit = 4_096
+    private static let embeddedLength = 2_000
+
+    package let provider: ModelProvider
+    private let outbound: OutboundClient
+    private let deadline: ContinuousClock.Instant
+    private var failures: FailureLog?
+
+    package init(_ provider: ModelProvider, outbound: OutboundClient, seconds: Int) {
+        (self.provider, self.outbound, deadline) = (provider, outbound, .now + .seconds(seconds))
+    }
+
+    /// - Parameter seconds: replaces the provider's timeout, for work that no person waits for.
+    package init(_ provider: ModelProvider, _ services: Services, seconds: Int? = nil) {
+        self.init(provider, outbound: services.outbound, seconds: seconds ?? provider.timeoutSeconds)
+        failures = services.failures
+    }
+
+    package var timeLeft: Duration { deadline - .now }
+
+    /// Returns the model's text.
+    /// - Parameters:
+    ///   - rules: the system message, which must contain no text from customers or articles.
+    ///   - input: the user message.
+    package func complete(rules: String, input: String, tokens: Int) async throws -> String {
+        guard let model = provider.chatModel else { throw Failure(description: "The provider has no chat model.") }
+        let messages: JSONValue = [
+            ["role": "system", "content": .text(rules)], ["role": "user", "content": .text(Masking.masked(input))],
+        ]
+        let body: JSONValue = [
+            "model": .text(model), "messages": messages, "temperature": 0, "max_tokens": .integer(Int64(tokens)),
+        ]
+        let response = try await post("chat/completions", body, limit: OutboundClient.responseLimit)
+        guard let text = response["choices"]?.list?.first?["message"]?["content"]?.text else {
+            throw failure("The response has no text.")
+        }
+        return Words.cleaned(text, limit: 8 * tokens)
+    }
+
+    /// Returns the JSON object in the model's text, which may have a code fence or other text around it.
+    package func object(rules: String, input: String, tokens: Int) async throws -> JSONValue {
+        let text = try await complete(rules: rules, input: input, tokens: tokens)
+        guard let start = text.firstIndex(of: "{"), let end = text.lastIndex(of: "}"), start < end,
+            let object = try? JSONParser.parse(Array(text[start...end].utf8))
+        else { throw failure("The model's text is not a JSON object.") }
+        return object
+    }
+
+    /// Returns a vector of length one for each text.
+    package func embed(_ texts: [String]) async throws -> [[Float]] {
+        guard let model = provider.embeddingModel else { throw Failure(description: "The provider has no embedding model.") }
+        var vectors: [[Float]] = []
+        while vectors.count < texts.count {
+            let batch: [JSONValue] = texts[vectors.count...].prefix(Self.batchSize).map {
+                let text = Words.cleaned(Masking.masked($0), limit: Self.embeddedLength)
+                return .text(text.isEmpty ? "." : text)
+            }
+            let body: JSONValue = ["model": .text(model), "input": .list(batch)]
+            let items = try await post("embeddings", body, limit: 16 << 20)["data"]?.list ?? []
+            guard items.count == batch.count else { throw failure("The response has the wrong number of embeddings.") }
+            for item in items.sorted(by: { $0["index"]?.integer ?? 0 < $1["index"]?.integer ?? 0 }) {
+                let vector: [Float] = (item["embedding"]?.list ?? []).map { Float($0.number ?? .nan) }
+                let length = vector.reduce(0) { $0 + $1 * $1 }.squareRoot()
+                guard length.isNormal, vector.count <= Self.dimensionLimit, vector.count == (vectors.first ?? vector).count
+                else { throw failure("An embedding is not a list of up to \(Self.dimensionLimit) numbers like the others.") }
+                vectors.append(vector.map { $0 / length })
+            }
+        }
+        return vectors
+    }
+
+    private func post(_ path: String, _ body: JSONValue, limit: Int) async throws -> JSONValue {
+        guard timeLeft > .milliseconds(50) else { throw failure("The provider's time limit has passed.") }
+        var headers = ["Content-Type": "application/json"]
+        headers["Authorization"] = provider.apiKey.map { "Bearer \($0)" }
+        let base = provider.url.hasSuffix("/") ? provider.url : provider.url + "/"
+        var request = OutboundClient.Request("POST", base + path, headers: headers, body: body.encoded)
+        request.responseLimit = limit
+        let response: OutboundClient.Response
+        do {
+            response = try await outbound.send(request, within: timeLeft)
+        } catch let error as OutboundClient.Failure {
+            throw failure("The request failed: \(error).")
+        }
+        guard response.status == 200 else { throw failure("The provider responded with status \(response.status).") }
+        guard !response.isTruncated, let json = try? JSONParser.parse(response.body, valueLimit: limit) else {
+            throw failure("The response is not JSON, or is larger than \(limit >> 10) KB.")
+        }
+        return json
+    }
+
+    private func failure(_ reason: String) -> Failure {
+        let failure = Failure(description: reason)
+        failures?.report("a model gave no usable response", failure, ["provider": "\(provider.name)"])
+        return failure
+    }
+}

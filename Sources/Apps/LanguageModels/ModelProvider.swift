@@ -1,0 +1,51 @@
+import AppCore
+import JSONDocuments
+
+/// A server with the OpenAI-compatible interface for chat completions or embeddings.
+package struct ModelProvider: ConfigurationKind {
+    package static let info = KindInfo(
+        path: "model-providers", title: "Model providers", singular: "model provider",
+        description: "Optional language and embedding models for bots, knowledge and copilots.", read: .readProviders,
+        write: .manageProviders)
+    package static let refusesDeletionInUse = true
+    package static let rules = [
+        "name": FieldRule(.text(1...200)),
+        "url": FieldRule(.text(1...2_000), title: "URL", note: "The interface's base, such as http://127.0.0.1:8090/v1."),
+        "apiKey": FieldRule(.text(1...4_000), title: "API key", note: "Sent as a bearer token.", isSecret: true),
+        "chatModel": FieldRule(.text(1...200), note: "Writes answers and summaries."),
+        "embeddingModel": FieldRule(.text(1...200), note: "Improves search and the recognition of intents."),
+        "timeoutSeconds": FieldRule(
+            .integer(1...10), title: "Timeout (seconds)",
+            note: "For all requests about one message. After it, Tandem works without the model.", standard: 5),
+        "division": FieldRule(.identifier, note: "Only this division can use it. Without one, all can."),
+    ]
+
+    let name: String
+    let url: String
+    let apiKey: String?
+    package let chatModel: String?
+    let embeddingModel: String?
+    let timeoutSeconds: Int
+    package let division: String?
+
+    package init(url: String, embeddingModel: String) {
+        (name, self.url, self.embeddingModel, timeoutSeconds) = (url, url, embeddingModel, 0)
+        (apiKey, chatModel, division) = (nil, nil, nil)
+    }
+
+    package var secretDestination: [String] { [OutboundClient.origin(of: url)] }
+
+    /// Names the model whose embeddings can be compared with each other; nil without one.
+    package var embeddingSpace: String? { embeddingModel.map { "\($0) \(url)" } }
+
+    package func problems(checkedWith services: Services) -> [FieldProblem] {
+        var problems = services.outbound.policy.problem(ofURL: url).map { [FieldProblem("/url", $0)] } ?? []
+        if chatModel == nil, embeddingModel == nil {
+            problems.append(FieldProblem("/chatModel", "is required without an embedding model"))
+        }
+        if apiKey?.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) == false {
+            problems.append(FieldProblem("/apiKey", "must be ASCII, without spaces or line breaks"))
+        }
+        return problems
+    }
+}

@@ -1,0 +1,56 @@
+import Foundation
+
+/// A short account of a conversation.
+package struct Summary: Sendable, Equatable {
+    /// One message of a transcript.
+    package struct Line: Sendable {
+        package let isCustomer: Bool
+        package let text: String
+
+        package init(isCustomer: Bool, text: String) { (self.isCustomer, self.text) = (isCustomer, text) }
+    }
+
+    private static let sentenceLimit = 300
+    private static let keptSentences = 4
+
+    package let text: String
+    package let reason: String
+    package let resolution: String
+
+    package init(text: String, reason: String, resolution: String) {
+        (self.text, self.reason, self.resolution) = (text, reason, resolution)
+    }
+
+    /// Quotes the customer's first request, the last statement in reply, and the most central sentences between them.
+    /// - Parameter responder: the name of the other side, as `Agent`.
+    package init(extractingFrom lines: [Line], responder: String) {
+        let sentences: [(line: Line, roots: Set<String>)] = lines.flatMap { line in
+            Words.sentences(of: line.text).filter { !Phrases.isSmallTalk($0) }.map {
+                (
+                    Line(isCustomer: line.isCustomer, text: Words.cleaned($0, limit: Self.sentenceLimit)),
+                    Set(Words.roots(of: $0))
+                )
+            }
+        }
+        var counts: [String: Double] = [:]
+        for root in sentences.flatMap(\.roots) { counts[root, default: 0] += 1 }
+        func centrality(_ index: Int) -> Double {
+            let roots = sentences[index].roots
+            return roots.reduce(0) { $0 + (counts[$1] ?? 0) } / Double(roots.count).squareRoot()
+        }
+        let requests = sentences.indices.filter { sentences[$0].line.isCustomer }
+        let first = requests.first { sentences[$0].roots.count > 1 } ?? requests.first
+        let later = sentences.indices.filter { index in
+            let (line, roots) = sentences[index]
+            return index > first ?? -1 && (line.isCustomer || (!line.text.hasSuffix("?") && roots.count > 2))
+        }
+        let last = later.last { !sentences[$0].line.isCustomer }
+        var kept = [first, last].compactMap(\.self)
+        for index in later.sorted(by: { centrality($0) > centrality($1) }) where kept.count < Self.keptSentences {
+            if !kept.contains(where: { sentences[index].roots.isSubset(of: sentences[$0].roots) }) { kept.append(index) }
+        }
+        text = kept.sorted().map { sentences[$0].line }.map { "\($0.isCustomer ? "Customer" : responder): \($0.text)" }
+            .joined(separator: "\n")
+        (reason, resolution) = (first.map { sentences[$0].line.text } ?? "", last.map { sentences[$0].line.text } ?? "")
+    }
+}
