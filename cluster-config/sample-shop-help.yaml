@@ -23,7 +23,7 @@ bots:
         description: The customer wants to know where an order is.
         examples:
           - Where is my order?
-          - Has my parcel been shipped yet?
+          - Has it shipped yet?
           - I want to track my package
           - What is the status of order FW-20417?
           - My delivery still has not arrived
@@ -36,6 +36,10 @@ bots:
           - I am still waiting for my boots
           - Order tracking
           - FW-24460
+          - When does FW-23102 arrive?
+          - Has it been dispatched?
+          - What is the status of my delivery?
+          - It has been a week and nothing has turned up
         slots:
           - &order {name: order, type: pattern, formats: ["FW-#####"], prompt: "What is your order number? Try FW-23881."}
       - id: start-return
@@ -44,10 +48,10 @@ bots:
         examples:
           - I want to return my boots
           - I would like to send something back
-          - Please start a return for order FW-23102
+          - Please start a return for my order
           - The jacket is too small and I need to exchange it
-          - Can you send me a return label?
-          - These shoes do not fit
+          - I need a return label
+          - These boots are too tight and do not fit
           - You sent me the wrong item
           - My lantern arrived damaged
           - I changed my mind about the tent
@@ -55,6 +59,8 @@ bots:
           - I need to swap this for a bigger size
           - I want a refund for my order
           - It was broken when I opened the box
+          - It is the wrong colour
+          - Return a jacket
         slots:
           - *order
           - name: problem
@@ -64,7 +70,8 @@ bots:
               - {value: Wrong size, synonyms: [size, fit, small, big, large, tight, loose, bigger, smaller]}
               - {value: Damaged, synonyms: [broken, faulty, torn, ripped, cracked, defective]}
               - {value: Wrong item, synonyms: [wrong colour, wrong product, wrong thing]}
-              - {value: Not needed, synonyms: [changed my mind, don't like, do not like, don't need, do not need]}
+              - {value: Not needed, synonyms: [changed my mind, don't like, do not like, don't need, do not need, don't want]}
+              - {value: Other, synonyms: [another reason]}
         confirmation: "Order {{order}}, reason: {{problem}}. Shall I ask our team for a prepaid label?"
         wrapUpCode: return-started
       - id: move-delivery
@@ -76,11 +83,11 @@ bots:
           - I will not be at home tomorrow
           - Please reschedule my delivery
           - Could my parcel come on another day?
-          - Move the delivery of FW-23881 to Monday
+          - Move the delivery to Monday
           - I am on holiday when the order is due
           - Postpone my delivery until next week
           - Please bring it on 12 March
-          - Can I pick a different day for my package?
+          - Can it be delivered on a different day?
           - Hold my order until I am back
         slots:
           - *order
@@ -128,8 +135,8 @@ bots:
               - {value: Boots, synonyms: [boot, shoes]}
               - {value: Jacket, synonyms: [jackets, coat, raincoat]}
               - {value: Lantern, synonyms: [lanterns, lamp]}
-              - {value: Something else, synonyms: [other, not sure, don't know, everything]}
-          - {name: budget, type: amount, prompt: "About how many euros would you like to spend?"}
+              - {value: Something else, synonyms: [other, not sure, don't know, everything, sleeping bag, stove, present, gift]}
+          - {name: budget, type: amount, prompt: "About how many euros would you like to spend? A rough number is fine."}
         wrapUpCode: product-recommended
       - id: about-assistant
         description: The customer asks who or what is answering.
@@ -160,7 +167,9 @@ bots:
       - How long does a refund take?
       - How do I cancel my order?
       - Can I change the delivery address?
-      - Where can I find my invoice?
+      - I want to cancel my order
+      - If I order now, will it come tomorrow?
+      - Please send me an invoice
       - Where do I find my order number?
       - Which payment methods do you accept?
       - What size boots should I get?
@@ -168,13 +177,17 @@ bots:
       - The zip on my jacket broke after two years
       - Can you repair my tent?
       - What are the benefits of gold membership?
-      - How do I join the club?
+      - What do gold members get?
+      - How do I get gold?
       - How much does the tent weigh?
+      - Is the tent good for winter?
       - How much is the backpack?
       - Are the boots waterproof?
       - How long does the lantern battery last?
       - I forgot my password
       - What are your opening hours?
+      - Are you open on Sundays?
+      - Are you a British company?
 
 flows:
   - id: shop-assistant
