@@ -10,3 +10,5 @@ export { summariseJourney } from "./journey";
 export { NoteForm } from "./NoteForm";
 export { ScriptForm } from "./script/ScriptForm";
 export { ScriptSession } from "./script/ScriptSession";
+export { furtherParts, type PlacedSummary, placeSummaries } from "./summaries/placement";
+export { SummaryCard, summaryOrigin } from "./summaries/SummaryCard";

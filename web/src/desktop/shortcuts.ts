@@ -16,4 +16,6 @@ export const shortcuts = {
   takeNext: "alt+g",
   end: "alt+w",
   details: "alt+i",
+  knowledge: "alt+k",
+  topSuggestion: "alt+j",
 } as const;

@@ -277,7 +277,7 @@ export const t = defineTexts({
   noCallbacks: "This queue does not make callbacks. An administrator can turn them on.",
   script: "Script",
   customerTab: "Customer",
-  scriptAndCustomer: "Script and customer",
+  sidePane: "Beside the conversation",
   guidanceUnavailable: "Scripts and CRM links cannot be loaded at the moment.",
   crm: "CRM",
   openRecord: "Open CRM record",

@@ -5,7 +5,7 @@ import noteIcon from "icons/lock.svg";
 import attachIcon from "icons/paperclip.svg";
 import consultIcon from "icons/people.svg";
 import sendIcon from "icons/send.svg";
-import { type ClipboardEvent, type KeyboardEvent, useRef, useState } from "react";
+import { type ClipboardEvent, type KeyboardEvent, type Ref, useImperativeHandle, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { events, serverNow, useSession } from "../../api";
 import { accountChannel, extensionOf } from "../../channels";
@@ -31,8 +31,13 @@ import "./Composer.css";
 const icons: Record<TextKind, string> = { reply: replyIcon, note: noteIcon, consult: consultIcon };
 const tones: Record<TextKind, string> = { reply: "accent", note: "warning", consult: "success" };
 
+export interface ComposerHandle {
+  /** Puts text at the cursor, apart from the word before it. */
+  insert: (text: string) => void;
+}
+
 /** Where the agent writes replies, notes and consult talk. */
-export function Composer({ work }: { work: Work }) {
+export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHandle> }) {
   const { id, data } = work;
   const { outbox, drafts } = useDesktop();
   const { user } = useSession();
@@ -85,6 +90,9 @@ export function Composer({ work }: { work: Work }) {
     });
     field.focus(firstPlaceholder(next) ?? { start: start + added.length, end: start + added.length });
   };
+  useImperativeHandle(handle, () => ({
+    insert: (added) => insert(/\S/.test(text[field.selection().start - 1] ?? "") ? ` ${added}` : added),
+  }));
 
   const handleKey = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;

@@ -1,7 +1,9 @@
 import backIcon from "icons/chevron-left.svg";
+import suggestionsIcon from "icons/lightbulb.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
 import { navigate } from "../../router";
 import { Avatar, Icon, IconButton, mediumOf } from "../../ui";
+import { t as assistText } from "../assist/texts";
 import { Stopwatch } from "../Countdown";
 import { appearanceOf } from "../channel/appearance";
 import { addressBesideName, personName, queueNameOf, titleOf, topicOf } from "../model/identity";
@@ -16,9 +18,11 @@ interface HeaderProps {
   work: Work;
   /** Given where the screen is too narrow to show the customer beside the thread. */
   onShowDetails?: () => void;
+  /** Given on such a screen if the queue has a copilot. */
+  onShowSuggestions?: () => void;
 }
 
-export function ConversationHeader({ work, onShowDetails }: HeaderProps) {
+export function ConversationHeader({ work, onShowDetails, onShowSuggestions }: HeaderProps) {
   const { data, state, segment } = work;
   const { icon, label } = appearanceOf(data);
   const about = data.channel ? [label, topicOf(data), addressBesideName(data)] : [topicOf(data) ?? label];
@@ -46,6 +50,9 @@ export function ConversationHeader({ work, onShowDetails }: HeaderProps) {
         </p>
       </div>
       {segment && <Actions work={work} />}
+      {onShowSuggestions && (
+        <IconButton icon={suggestionsIcon} label={assistText("suggestions")} onClick={onShowSuggestions} />
+      )}
       {onShowDetails && (
         <IconButton
           icon={detailsIcon}

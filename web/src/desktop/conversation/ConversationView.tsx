@@ -1,20 +1,25 @@
 import scriptIcon from "icons/card-checklist.svg";
+import suggestionsIcon from "icons/lightbulb.svg";
 import linkIcon from "icons/link-45deg.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
 import whyIcon from "icons/question-circle.svg";
 import missingIcon from "icons/slash-circle.svg";
 import callbackIcon from "icons/telephone-outbound.svg";
-import { type DragEvent, useState } from "react";
+import { type DragEvent, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { hasStatus } from "../../api";
-import { Dialog, EmptyState, ErrorState, LinkButton, Skeleton, useCommands } from "../../ui";
-import { Composer } from "../composer/Composer";
+import { Badge, Dialog, EmptyState, ErrorState, LinkButton, Skeleton, useCommands } from "../../ui";
+import { SuggestionPanel } from "../assist/SuggestionPanel";
+import { TopSuggestion } from "../assist/TopSuggestion";
+import { t as assistText } from "../assist/texts";
+import { useAssist } from "../assist/useAssist";
+import { Composer, type ComposerHandle } from "../composer/Composer";
 import { CustomerDetails } from "../customer/CustomerDetails";
 import { LinkCustomerDialog } from "../customer/LinkCustomerDialog";
 import { ScheduleCallbackDialog } from "../customer/ScheduleCallbackDialog";
 import { WhyMe } from "../customer/WhyMe";
 import { GuidanceBar } from "../guidance/GuidanceBar";
-import { ScriptPanel, SidePane } from "../guidance/ScriptPanel";
+import { ScriptPanel } from "../guidance/ScriptPanel";
 import { canLinkCustomer, servesCustomer, type Work, writableKinds } from "../model/work";
 import { desktopPath } from "../paths";
 import { shortcuts } from "../shortcuts";
@@ -26,6 +31,7 @@ import { Thread } from "../thread/Thread";
 import { useMediaQuery } from "../useMediaQuery";
 import { ConversationHeader } from "./ConversationHeader";
 import { Finished } from "./Finished";
+import { type Side, SidePane, type SidePart } from "./SidePane";
 import { StatusBanner } from "./StatusBanner";
 import "./Conversation.css";
 
@@ -56,20 +62,35 @@ export function ConversationView({ id }: { id: string }) {
 function LoadedConversation({ work }: { work: Work }) {
   const { id, data, state, segment, wrapUp } = work;
   const isWide = useMediaQuery("(min-width: 1200px)");
-  const [dialog, setDialog] = useState<"details" | "link" | "callback" | "why" | "script">();
-  const [side, setSide] = useState<"script" | "details">("script");
+  const [dialog, setDialog] = useState<Side | "link" | "callback" | "why">();
+  const [chosenSide, setSide] = useState<Side>();
+  const composer = useRef<ComposerHandle>(null);
   const task = itemPropsOf(useDesktop(), work);
   const hasScript = !!data.guidance?.script;
   const close = () => setDialog(undefined);
   const drop = useFileDrop(work);
   const group = t("conversation");
-  const show = (part: typeof side, elementId: string) => {
-    if (!isWide) return setDialog(part);
-    flushSync(() => setSide(part));
-    document.getElementById(elementId)?.focus();
+  const show = (part: Side, elementId: string) => {
+    flushSync(() => (isWide ? setSide(part) : setDialog(part)));
+    if (isWide || part === "suggestions") document.getElementById(elementId)?.focus();
   };
   const showDetails = () => show("details", "customer-details");
   const showScript = () => show("script", "conversation-script");
+  const showSuggestions = () => show("suggestions", "conversation-suggestions");
+  const hasComposer = !!segment && !task;
+  const insert = (text: string) => {
+    flushSync(close);
+    composer.current?.insert(text);
+  };
+  const assist = useAssist(work, { insert: hasComposer ? insert : undefined, showScript });
+  const knowledgeCommand = {
+    id: "desktop.knowledge",
+    label: assistText(assist.canSearch ? "search" : "suggestions"),
+    group: assistText("suggestions"),
+    icon: suggestionsIcon,
+    shortcut: shortcuts.knowledge,
+    run: assist.canSearch ? () => show("suggestions", "knowledge-search") : showSuggestions,
+  };
   const link = () => setDialog("link");
   const callBack = () => setDialog("callback");
   const explain = () => setDialog("why");
@@ -84,6 +105,7 @@ function LoadedConversation({ work }: { work: Work }) {
     },
     { id: "desktop.why", label: t("whyMe"), group, icon: whyIcon, run: explain },
     ...(hasScript ? [{ id: "desktop.script", label: t("script"), group, icon: scriptIcon, run: showScript }] : []),
+    ...(assist.isEnabled ? [knowledgeCommand] : []),
     ...(canLinkCustomer(work)
       ? [{ id: "desktop.link", label: t("linkCustomer"), group, icon: linkIcon, run: link }]
       : []),
@@ -92,6 +114,19 @@ function LoadedConversation({ work }: { work: Work }) {
       : []),
   ]);
   const details = <CustomerDetails work={work} onLink={link} onCallBack={callBack} onExplain={explain} />;
+  const suggestions = <SuggestionPanel assist={assist} />;
+  const parts: SidePart[] = [];
+  if (hasScript) parts.push({ id: "script", label: t("script"), content: <ScriptPanel work={work} /> });
+  if (assist.isEnabled) {
+    parts.push({
+      id: "suggestions",
+      label: <SuggestionsTab count={assist.suggestions.length} />,
+      content: suggestions,
+    });
+  }
+  parts.push({ id: "details", label: t("customerTab"), content: details });
+  const side = (parts.find((part) => part.id === chosenSide) ?? parts[0])?.id ?? "details";
+  const seesSuggestions = isWide && side === "suggestions";
   return (
     <>
       <section
@@ -101,15 +136,27 @@ function LoadedConversation({ work }: { work: Work }) {
         data-phase={segment ? "active" : state}
         {...drop.handlers}
       >
-        <ConversationHeader work={work} onShowDetails={isWide ? undefined : showDetails} />
+        <ConversationHeader
+          work={work}
+          onShowDetails={isWide ? undefined : showDetails}
+          onShowSuggestions={assist.isEnabled && !isWide ? showSuggestions : undefined}
+        />
         <StatusBanner work={work} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />
         {task ? <TaskBody work={work} {...task} /> : <Thread work={work} />}
+        {assist.isEnabled && (
+          <TopSuggestion work={work} assist={assist} onShowAll={seesSuggestions ? undefined : showSuggestions} />
+        )}
         {state !== "loading" && (!segment || wrapUp) && <Finished key={wrapUp?.segment.id} work={work} />}
-        {segment && !task && <Composer work={work} />}
+        {hasComposer && <Composer work={work} handle={composer} />}
         {drop.isOver && <div className="conversation-drop">{t("dropFiles")}</div>}
       </section>
-      {isWide && (hasScript ? <SidePane work={work} selected={side} onSelect={setSide} details={details} /> : details)}
+      {isWide && <SidePane parts={parts} selected={side} onSelect={setSide} />}
+      {dialog === "suggestions" && (
+        <Dialog title={assistText("suggestions")} onClose={close} closeOnOutsideClick>
+          {suggestions}
+        </Dialog>
+      )}
       {dialog === "script" && (
         <Dialog title={t("script")} onClose={close}>
           <ScriptPanel work={work} />
@@ -127,6 +174,14 @@ function LoadedConversation({ work }: { work: Work }) {
           <WhyMe data={data} />
         </Dialog>
       )}
+    </>
+  );
+}
+
+function SuggestionsTab({ count }: { count: number }) {
+  return (
+    <>
+      {assistText("suggestions")} {count > 0 && <Badge>{count}</Badge>}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { api, useLoad } from "../../api";
 import { Button, ErrorState, Skeleton, useCommands } from "../../ui";
 import { endText } from "../../workitem";
+import { SummaryEditor } from "../assist/SummaryEditor";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import type { Work } from "../model/work";
 import { closeAndMoveOn } from "../paths";
@@ -49,6 +50,7 @@ export function Finished({ work }: { work: Work }) {
             {close && <Button onClick={close}>{t("close")}</Button>}
           </div>
           {wrapUp && codes.loading && <Skeleton lines={2} />}
+          {!codes.loading && <SummaryEditor work={work} />}
           {codes.error !== undefined && <ErrorState error={codes.error} onRetry={codes.reload} />}
         </>
       )}

@@ -1,13 +1,15 @@
-import { type FormEvent, type KeyboardEvent, useId, useState } from "react";
+import { type FormEvent, type KeyboardEvent, useState } from "react";
 import { errorMessage, type ResponseOf, useAction } from "../../api";
-import { Banner, Button, FieldGroup, SearchInput, TextArea, toast } from "../../ui";
+import { Banner, Button, TextArea, toast } from "../../ui";
+import { SummaryEditor } from "../assist/SummaryEditor";
+import { useProposal } from "../assist/useAssist";
 import { Countdown } from "../Countdown";
-import { matchesQuery } from "../model/search";
 import type { Work, WrapUp } from "../model/work";
 import { closeAndMoveOn } from "../paths";
 import { useDesktop, useDraft } from "../state/context";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
+import { WrapUpCodes } from "./WrapUpCodes";
 
 interface WrapUpFormProps {
   work: Work;
@@ -19,18 +21,18 @@ interface WrapUpFormProps {
 }
 
 const maxNotesLength = 4096;
-/** With more codes than this, a search box appears. */
-const scannableCodes = 12;
 
 export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, onSkip }: WrapUpFormProps) {
   const desktop = useDesktop();
-  const group = useId();
+  const proposal = useProposal(work);
   const [draft, updateDraft] = useDraft(work.id);
-  const [query, setQuery] = useState("");
   const [wasSubmitted, setSubmitted] = useState(false);
   const nameOfCode = (id: string | null | undefined) => codes.items.find((each) => each.id === id)?.name;
   const code = (nameOfCode(draft.wrapUpCode) ? draft.wrapUpCode : segment.wrapUpCode) ?? "";
   const notes = draft.wrapUpNotes ?? segment.notes ?? "";
+  const addToNotes = (text: string) => {
+    if (!notes.includes(text)) updateDraft({ wrapUpNotes: `${notes.trim()}\n${text}`.trim().slice(0, maxNotesLength) });
+  };
 
   const finish = useAction(async () => {
     await commandsFor(desktop, work).wrapUp(segment.id, code, notes);
@@ -44,6 +46,7 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
     event.preventDefault();
     setSubmitted(true);
     if (code) finish.run();
+    else event.currentTarget.querySelector<HTMLElement>("[type=radio]")?.focus();
   };
   const submitOnModEnter = (event: KeyboardEvent) => {
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) submit(event);
@@ -62,26 +65,15 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
         <p className="muted">{summary}</p>
         {until && <Countdown until={until} label={t("timeForWrapUp")} />}
       </div>
-      {codes.items.length > scannableCodes && (
-        <SearchInput label={t("searchCodes")} value={query} onChange={(event) => setQuery(event.target.value)} />
-      )}
-      <FieldGroup label={t("outcome")} hint={hint} error={wasSubmitted && !code ? t("chooseCode") : undefined}>
-        <div className="wrap-up-codes">
-          {codes.items
-            .filter(({ id, name }) => id === code || matchesQuery(query, name))
-            .map(({ id, name }) => (
-              <label key={id}>
-                <input
-                  type="radio"
-                  name={group}
-                  checked={id === code}
-                  onChange={() => updateDraft({ wrapUpCode: id })}
-                />
-                {name}
-              </label>
-            ))}
-        </div>
-      </FieldGroup>
+      <SummaryEditor work={work} onCopy={addToNotes} />
+      <WrapUpCodes
+        codes={codes.items}
+        predicted={proposal?.value?.codes ?? []}
+        chosen={code}
+        hint={hint}
+        error={wasSubmitted && !code ? t("chooseCode") : undefined}
+        onChoose={(wrapUpCode) => updateDraft({ wrapUpCode })}
+      />
       <TextArea
         aria-label={t("notes")}
         placeholder={t("wrapUpNotesHint")}

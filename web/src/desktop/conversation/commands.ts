@@ -58,6 +58,7 @@ export function commandsFor(desktop: Desktop, work: Work) {
       if (segment?.role === "consult") closeAndMoveOn(desktop, id);
     },
     wrapUp: async (finished: string, code: string, notes: string) => {
+      desktop.summaryEdits.save();
       await desktop.conversation(id)?.script.save();
       await apply(api.post("/segments/{id}/wrap-up", { path: { id: finished }, body: { code, notes } }));
     },

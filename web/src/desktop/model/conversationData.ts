@@ -1,6 +1,7 @@
 import type {
   Conversation,
   ConversationChannel,
+  ConversationSummaries,
   Customer,
   Guidance,
   Note,
@@ -36,6 +37,8 @@ export interface ConversationData {
   /** The screen pop. The live conversation has the current page of the script. */
   guidance?: Guidance;
   guidanceError?: unknown;
+  /** The sessions of bots and the summaries of agents. */
+  summaries?: ConversationSummaries;
   marks?: ReadMarks;
   isCustomerTyping?: boolean;
 }

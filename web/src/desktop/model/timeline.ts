@@ -1,4 +1,5 @@
 import type { Message, Note, Segment } from "../../api/generated";
+import type { PlacedSummary } from "../../conversation";
 import { t } from "../texts";
 import { type ConversationData, nameOf } from "./conversationData";
 import { isEchoed, type Outgoing } from "./outgoing";
@@ -9,6 +10,7 @@ export type Entry = { key: string; time: number } & (
   | { kind: "event"; text: string }
   | { kind: "message"; message: Message }
   | { kind: "note"; note: Note }
+  | { kind: "summary"; placed: PlacedSummary }
   | { kind: "outgoing"; outgoing: Outgoing }
 );
 
@@ -17,16 +19,22 @@ const groupingMs = 5 * 60_000;
 /** An agent who leaves this shortly before the end has left because of it. */
 const sameMomentMs = 1000;
 
-/** Merges messages, notes and routing events by time. Unconfirmed entries come last, in the order they were written. */
-export function buildTimeline(data: ConversationData, outgoing: readonly Outgoing[], me: string): Entry[] {
+/** Merges messages, notes, routing events and summaries by time. Unconfirmed entries come last, in their own order. */
+export function buildTimeline(
+  data: ConversationData,
+  outgoing: readonly Outgoing[],
+  me: string,
+  summaries: readonly PlacedSummary[] = [],
+): Entry[] {
   const messages = (data.transcript?.messages ?? []).map(
     (message): Entry => ({ kind: "message", key: `m${message.number}`, time: Date.parse(message.time), message }),
   );
   const notes = (data.notes ?? []).map(
     (note): Entry => ({ kind: "note", key: `n${note.id}`, time: Date.parse(note.time), note }),
   );
+  const cards = summaries.map((placed): Entry => ({ kind: "summary", key: placed.key, time: placed.time, placed }));
   const start = data.transcript?.olderCursor ? (messages[0]?.time ?? 0) : 0;
-  const others = [...notes, ...routingEvents(data, me)].filter(({ time }) => time >= start);
+  const others = [...notes, ...routingEvents(data, me), ...cards].filter(({ time }) => time >= start);
   // The sort is stable, and the cluster never gives a later message an earlier time.
   const stored = withDays([...messages, ...others].sort((a, b) => a.time - b.time));
   const unconfirmed = outgoing

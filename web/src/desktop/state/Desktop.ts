@@ -2,6 +2,7 @@ import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEv
 import type { Offer } from "../../api/generated";
 import { SavedValues, Store } from "../../state";
 import { CaseDrafts } from "../../workitem";
+import { SummaryEdits } from "../assist/SummaryEdits";
 import type { ConversationData } from "../model/conversationData";
 import { lastWritten, noteSummary } from "../model/preview";
 import { describeWork, type Slot, type Work } from "../model/work";
@@ -32,6 +33,7 @@ export class Desktop {
   readonly alerts: Alerts;
   readonly drafts: Drafts;
   readonly outbox: Outbox;
+  readonly summaryEdits: SummaryEdits;
   /** The conversations in My work, the oldest first. Finished ones stay until the agent closes them. */
   readonly work = new Store<readonly Work[]>([]);
   /** All loaded conversations: those in My work, those on offer, and the one on screen. */
@@ -59,6 +61,7 @@ export class Desktop {
     this.alerts = new Alerts(me);
     this.drafts = new Drafts(me, (id) => this.live.get(id)?.data.channel);
     this.outbox = new Outbox(me, (id) => this.live.get(id));
+    this.summaryEdits = new SummaryEdits(me, (id, summary) => this.live.get(id)?.assist.showSaved(summary));
     this.savedOpen = new SavedValues(me, "open");
     this.open = [...this.savedOpen.readAll()].sort((a, b) => a[1] - b[1]).map(([id]) => id);
   }
@@ -186,6 +189,7 @@ export class Desktop {
     else if (frame.type === "event") this.receiveEvent(frame.event);
     else if (frame.type === "note") this.receiveNote(frame.conversation);
     else if (frame.type === "guidance") this.live.get(frame.conversation)?.reloadGuidance();
+    else if (frame.type === "assist") this.live.get(frame.conversation)?.reloadSummaries();
     else if (frame.type === "channel") this.live.get(frame.conversation)?.reloadChannel();
     else if (frame.type === "read") this.live.get(frame.conversation)?.reloadMarks();
     else if (frame.type === "typing" && frame.from === "customer") {
@@ -265,6 +269,7 @@ export class Desktop {
     this.agent.reload();
     this.agent.reloadQueues();
     for (const live of this.live.values()) live.reloadAll();
+    this.summaryEdits.save();
   }
 
   private poll(): void {
@@ -272,6 +277,7 @@ export class Desktop {
     this.agent.reload();
     if (!document.hidden) this.agent.reloadQueues();
     for (const live of this.live.values()) live.reloadFailedParts();
+    this.summaryEdits.save();
   }
 
   /** Adds the agent's new slots to My work, and reloads each conversation whose slot has changed. */
@@ -330,6 +336,7 @@ export class Desktop {
     this.conversations.set(new Map([...this.live].map(([id, { data }]) => [id, data])));
     this.work.set(work);
     this.outbox.removeEchoed();
+    for (const each of work) this.live.get(each.id)?.assist.follow(each);
     const obsolete = findObsolete(work, this.slots, this.viewed);
     if (obsolete) this.close(obsolete.id);
   }

@@ -3,6 +3,7 @@ import type { Conversation, Message, Note } from "../../api/generated";
 import { accountChannel } from "../../channels";
 import { ScriptSession } from "../../conversation";
 import { readWorktype } from "../../workitem";
+import { LiveAssist } from "../assist/LiveAssist";
 import { type ConversationData, isWritten } from "../model/conversationData";
 import { type MessagePage, withDeliveries, withMessages, withNewest, withOlder } from "../model/transcript";
 import { reloader } from "./reloader";
@@ -17,11 +18,13 @@ export class LiveConversation {
   readonly script = new ScriptSession((body) =>
     api.post("/conversations/{id}/script", { path: this.path, body, keepalive: true }),
   );
+  readonly assist: LiveAssist;
   private readonly path: { id: string };
   private namesLoadedFor = "";
   private guidanceLoadedFor = "";
   private typingTimer: number | undefined;
   private haveMarksFailed = false;
+  private haveSummariesFailed = false;
   /** The delivery states of messages from this number on may have changed. */
   private staleFrom = Infinity;
 
@@ -31,6 +34,7 @@ export class LiveConversation {
   ) {
     this.data = { id, names: {} };
     this.path = { id };
+    this.assist = new LiveAssist(id);
   }
 
   async reloadAll(): Promise<void> {
@@ -41,6 +45,7 @@ export class LiveConversation {
       this.reloadNotes(),
       this.reloadMarks(),
       this.reloadChannel(),
+      this.reloadSummaries(),
     ]);
   }
 
@@ -55,6 +60,8 @@ export class LiveConversation {
     const isCalling = this.script.state.get().view?.blocks.some(({ status }) => status === "running");
     if (isCalling || this.data.guidanceError) this.reloadGuidance();
     if (this.haveMarksFailed) this.reloadMarks();
+    if (this.haveSummariesFailed) this.reloadSummaries();
+    this.assist.reloadFailedParts();
   }
 
   readonly reloadConversation = reloader(
@@ -94,6 +101,16 @@ export class LiveConversation {
       this.update(
         hasStatus(error, 403, 404) ? { guidance: noGuidance, guidanceError: undefined } : { guidanceError: error },
       ),
+  );
+
+  readonly reloadSummaries = reloader(
+    async () => {
+      this.update({ summaries: await api.get("/conversations/{id}/summaries", { path: this.path }) });
+      this.haveSummariesFailed = false;
+    },
+    (error) => {
+      this.haveSummariesFailed = !hasStatus(error, 403, 404);
+    },
   );
 
   readonly reloadCustomer = reloader(

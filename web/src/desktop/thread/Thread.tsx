@@ -1,6 +1,7 @@
 import downIcon from "icons/arrow-down.svg";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import { errorMessage, useAction } from "../../api";
+import { placeSummaries } from "../../conversation";
 import { useStore } from "../../state";
 import { Banner, Button, ErrorState, Skeleton, toastError } from "../../ui";
 import { isWritten } from "../model/conversationData";
@@ -22,7 +23,13 @@ export function Thread({ work }: { work: Work }) {
   const { me } = desktop;
   const live = desktop.conversation(id);
   const outgoing = useStore(desktop.outbox.entries);
-  const entries = useMemo(() => buildTimeline(data, outgoing, me), [data, outgoing, me]);
+  const inWrapUp = work.wrapUp?.segment.id;
+  const entries = useMemo(() => {
+    const placed = data.summaries ? placeSummaries(data.summaries, data.conversation?.segments) : [];
+    // The wrap-up form has the agent's own summary.
+    const others = placed.filter((each) => !("summary" in each && each.summary.segment === inWrapUp));
+    return buildTimeline(data, outgoing, me, others);
+  }, [data, outgoing, me, inWrapUp]);
   const older = useAction(async () => live?.loadOlder().catch(toastError));
 
   const scroller = useRef<HTMLDivElement>(null);

@@ -1,6 +1,7 @@
 import { serverNow } from "../../api";
+import { SummaryCard } from "../../conversation";
 import { formatDate, formatTime } from "../../text";
-import type { ConversationData } from "../model/conversationData";
+import { type ConversationData, nameOf } from "../model/conversationData";
 import type { Entry } from "../model/timeline";
 import { t } from "../texts";
 import { NoteMessage } from "./NoteMessage";
@@ -37,6 +38,8 @@ export function ThreadEntry({ entry, data, isGrouped, lastReply }: ThreadEntryPr
       );
     case "note":
       return <NoteMessage note={entry.note} isGrouped={isGrouped} />;
+    case "summary":
+      return <SummaryCard entry={entry.placed} agentName={(id) => nameOf(data.names, "agents", id)} />;
     case "outgoing":
       return <OutgoingMessage entry={entry.outgoing} isGrouped={isGrouped} />;
   }

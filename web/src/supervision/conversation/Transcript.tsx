@@ -1,15 +1,15 @@
 import { api, useLoad, usePolled } from "../../api";
 import type { Conversation, ConversationNames, Message, Note } from "../../api/generated";
 import { accountChannel, TranscriptMessage } from "../../channels";
-import { Bubble, NoteForm } from "../../conversation";
+import { Bubble, NoteForm, type PlacedSummary, placeSummaries, SummaryCard } from "../../conversation";
 import { DeliveryStatus, WhenLoaded } from "../../ui";
 import { customerOf } from "../model";
 import { t } from "../texts";
 
 const messageLimit = 200;
-const channelPollMs = 5000;
+const slowPollMs = 5000;
 
-/** The newest messages with the internal notes between them, and a field for a new note. */
+/** The newest messages with the internal notes and summaries between them, and a field for a new note. */
 export function Transcript({ conversation, names }: { conversation: Conversation; names?: ConversationNames }) {
   const { id, messageCount } = conversation;
   const messages = useLoad(
@@ -22,18 +22,27 @@ export function Transcript({ conversation, names }: { conversation: Conversation
     async (signal) =>
       accountChannel(conversation) ? api.get("/conversations/{id}/channel", { path: { id }, signal }) : undefined,
     [messageCount],
-    channelPollMs,
+    slowPollMs,
     { keepPrevious: true },
   );
-  const entries = [...[...(messages.data?.items ?? [])].reverse(), ...(notes.data?.items ?? [])].sort(
-    (a, b) => Date.parse(a.time) - Date.parse(b.time),
+  const summaries = usePolled(
+    (signal) => api.get("/conversations/{id}/summaries", { path: { id }, signal }),
+    [id],
+    slowPollMs,
   );
-  const bubble = (entry: Message | Note) => {
+  const entries = [
+    ...[...(messages.data?.items ?? [])].reverse(),
+    ...(notes.data?.items ?? []),
+    ...(summaries.data ? placeSummaries(summaries.data, conversation.segments) : []),
+  ].sort((a, b) => new Date(a.time).getTime() - new Date(b.time).getTime());
+  const agentName = (agent: string) => names?.agents[agent] ?? agent;
+  const bubble = (entry: Message | Note | PlacedSummary) => {
+    if ("key" in entry) return <SummaryCard key={entry.key} entry={entry} agentName={agentName} />;
     const shared = { time: entry.time, text: entry.text, isGrouped: false };
     if ("kind" in entry)
       return <Bubble key={`note-${entry.id}`} from={entry.kind} author={entry.author.name} {...shared} />;
     const { number, from, agent, delivery } = entry;
-    const sender = agent ? (names?.agents[agent] ?? agent) : t("automatic");
+    const sender = agent ? agentName(agent) : t("automatic");
     return (
       <TranscriptMessage
         key={number}
