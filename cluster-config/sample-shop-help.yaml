@@ -23,23 +23,26 @@ bots:
         description: The customer wants to know where an order is.
         examples:
           - Where is my order?
-          - Has it shipped yet?
+          - Where is my parcel?
+          - Where is my package now?
           - I want to track my package
-          - What is the status of order FW-20417?
-          - My delivery still has not arrived
-          - When will my jacket get here?
-          - Can you check on an order for me?
-          - I ordered a tent last week and have heard nothing
-          - My parcel is late
-          - Have you sent my stuff?
-          - Any update on my order?
-          - I am still waiting for my boots
+          - Track my order
+          - Can I track my parcel?
           - Order tracking
-          - FW-24460
-          - When does FW-23102 arrive?
-          - Has it been dispatched?
+          - What is the status of order FW-20417?
           - What is the status of my delivery?
-          - It has been a week and nothing has turned up
+          - Check my order status
+          - Can you check order FW-23102 for me?
+          - Has it shipped yet?
+          - Has my order been shipped or dispatched?
+          - My delivery still has not arrived
+          - My parcel is late and has not arrived
+          - When will my jacket arrive?
+          - When does FW-23102 arrive?
+          - I ordered a tent last week and am still waiting
+          - I am still waiting for the boots that I ordered
+          - Any update on my order?
+          - FW-24460
         slots:
           - &order {name: order, type: pattern, formats: ["FW-#####"], prompt: "What is your order number? Try FW-23881."}
       - id: start-return
@@ -47,20 +50,24 @@ bots:
         description: The customer wants to send an item back or exchange it.
         examples:
           - I want to return my boots
-          - I would like to send something back
+          - I would like to return an item
           - Please start a return for my order
-          - The jacket is too small and I need to exchange it
-          - I need a return label
-          - These boots are too tight and do not fit
-          - You sent me the wrong item
-          - My lantern arrived damaged
-          - I changed my mind about the tent
-          - I want my money back
-          - I need to swap this for a bigger size
-          - I want a refund for my order
-          - It was broken when I opened the box
-          - It is the wrong colour
           - Return a jacket
+          - I need a return label
+          - I would like to send something back
+          - I changed my mind and want to send the tent back
+          - The jacket is too small and I need to exchange it
+          - Can I exchange or swap this for a bigger size?
+          - My boots are too small
+          - These boots are too big and do not fit
+          - The jacket does not fit
+          - You sent me the wrong item
+          - It is the wrong colour
+          - I got the wrong size
+          - My lantern came damaged
+          - It was damaged or broken in the box, and I want to return it
+          - I want a refund for my order
+          - Please refund this, I want my money back
         slots:
           - *order
           - name: problem
@@ -79,16 +86,21 @@ bots:
         description: The customer wants an order delivered on another day.
         examples:
           - Can you deliver on Friday instead?
+          - Please deliver on 12 March instead
           - I need to change the delivery date
-          - I will not be at home tomorrow
-          - Please reschedule my delivery
-          - Could my parcel come on another day?
-          - Move the delivery to Monday
-          - I am on holiday when the order is due
-          - Postpone my delivery until next week
-          - Please bring it on 12 March
+          - Change the day of my delivery
           - Can it be delivered on a different day?
-          - Hold my order until I am back
+          - Could my parcel come on another day?
+          - Can I pick another delivery date?
+          - Please reschedule my delivery
+          - I want to reschedule it for Tuesday
+          - Move the delivery to Monday
+          - Can you move it to a later day?
+          - Postpone my delivery until next week
+          - I am away, so please postpone it until I am back
+          - I will not be at home tomorrow
+          - Nobody is at home on Wednesday
+          - I am away on that day
         slots:
           - *order
           - {name: day, type: date, cues: [to, "on", until], prompt: "Which day suits you? For example Friday, or 12 March."}
@@ -99,15 +111,18 @@ bots:
         description: The customer wants to know their own level in the Fernway Club.
         examples:
           - What is my membership level?
-          - Am I a gold member?
-          - Check my club status
-          - Which tier am I on?
-          - Have I reached gold yet?
-          - Look up my club card
-          - Do I still have gold status?
+          - What is my club level?
           - Tell me my loyalty level
-          - Please check my membership
           - I want to know what level I am
+          - Am I a gold member?
+          - Am I gold yet?
+          - Have I reached gold?
+          - Am I still a gold member?
+          - Check my club status
+          - Please check my membership
+          - Look up my club card
+          - Which tier am I on?
+          - What is my loyalty tier?
         slots:
           - {name: card, type: pattern, formats: ["CLUB-####"], sensitive: true, prompt: "What is the number on your Club card? Try CLUB-1001."}
       - id: gear-advice
@@ -115,16 +130,21 @@ bots:
         description: The customer wants help choosing what to buy.
         examples:
           - Which tent should I buy?
-          - I am looking for a new backpack
-          - Can you recommend some hiking boots?
-          - I need a rain jacket for under 200 euros
+          - Which pack should I choose?
           - Help me choose gear for a trip
-          - What would you suggest for a weekend in the mountains?
-          - What is your best lantern?
-          - I need advice on equipment
           - I want to buy a tent for about €300
-          - I am going camping and do not know what to get
-          - Which pack is right for me?
+          - I need a new rain jacket for under 200 euros
+          - I am looking for a new backpack
+          - I am looking for hiking shoes
+          - I need a new tent
+          - Can you recommend some hiking boots?
+          - What do you recommend for camping?
+          - What gear would you suggest for a hiking weekend?
+          - Can you suggest a good lantern?
+          - Which boots are best for me?
+          - What is the best pack for a camping trip?
+          - I need advice on gear
+          - Can I get some advice on what to buy?
         slots:
           - name: gear
             type: list
@@ -142,15 +162,17 @@ bots:
         description: The customer asks who or what is answering.
         examples:
           - Are you a robot?
-          - Who are you?
+          - Are you a bot?
           - Am I chatting with a bot?
-          - What can you do?
-          - Is this a machine?
-          - What is your name?
+          - Am I talking to a machine?
+          - Is this a robot or a machine?
           - Are you an AI?
+          - Is this an automated AI chat?
+          - Who are you?
+          - Who am I talking to?
+          - What can you do?
+          - What can this bot do?
           - What can I ask you?
-          - Is this automated?
-          - How does this chat work?
         reply: >-
           I am Fernway's automated assistant. I track orders, prepare returns and answer questions from our help pages.
           Write "agent" at any time to reach our team.
