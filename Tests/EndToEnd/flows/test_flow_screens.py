@@ -22,7 +22,7 @@ def first_text(centre, flow):
 
 
 def test_the_editor_is_not_in_the_script_that_agents_load():
-    (script,) = (path.name for path in WEB.glob("assets/*.js") if "Reply as the customer" in path.read_text())
+    (script,) = (path.name for path in WEB.glob("assets/*.js") if "Let the time run out" in path.read_text())
     assert script.startswith("app-FlowPages-")
 
 

@@ -9,6 +9,8 @@ export class ApiError extends Error {
   readonly fieldErrors: Readonly<Record<string, string>>;
   /** All of the fields' messages, including several for one pointer. */
   readonly reasons: readonly string[];
+  /** The same as sentences of their own, for messages that name their subject, such as a line of a file. */
+  readonly details: readonly string[];
 
   /** @param status The HTTP status, or 0 if no response arrived. */
   constructor(
@@ -18,6 +20,7 @@ export class ApiError extends Error {
     super(sentence(problem.detail || problem.title || fallbackMessage(status)));
     this.type = problem.type?.split(/[/:#]/).pop() ?? "";
     this.reasons = (problem.errors ?? []).map(({ detail }) => fieldMessage(detail));
+    this.details = (problem.errors ?? []).map(({ detail }) => sentence(detail));
     this.fieldErrors = Object.fromEntries(
       (problem.errors ?? []).map(({ pointer, detail }) => [pointer.replace(/^#/, ""), fieldMessage(detail)]),
     );

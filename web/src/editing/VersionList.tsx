@@ -14,13 +14,15 @@ export interface ListedVersion {
 interface VersionListProps {
   versions: readonly ListedVersion[];
   selected?: number;
+  /** The version in use, or null if there is none. The default is the newest. */
+  live?: number | null;
   onSelect: (version: number) => void;
   /** Called after the user has confirmed. Absent without the right to publish. */
   onRollBack?: (version: number) => Promise<unknown>;
 }
 
-/** Lists published versions, starting with the newest, which is the live one. */
-export function VersionList({ versions, selected, onSelect, onRollBack }: VersionListProps) {
+/** Lists published versions, starting with the newest. */
+export function VersionList({ versions, selected, live, onSelect, onRollBack }: VersionListProps) {
   const [target, setTarget] = useState<number>();
   if (versions.length === 0)
     return <EmptyState icon={historyIcon} title={t("noVersions")} description={t("noVersionsHint")} />;
@@ -41,7 +43,7 @@ export function VersionList({ versions, selected, onSelect, onRollBack }: Versio
                 <small>{[author, formatDateTime(publishedAt)].filter(Boolean).join(" · ")}</small>
               </span>
             </button>
-            {index === 0 && <Badge tone="success">{t("live")}</Badge>}
+            {(live === undefined ? index === 0 : version === live) && <Badge tone="success">{t("live")}</Badge>}
             {index > 0 && onRollBack && (
               <Button size="small" aria-label={t("rollBackTo", { version })} onClick={() => setTarget(version)}>
                 {t("rollBack")}

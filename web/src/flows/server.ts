@@ -1,4 +1,4 @@
-import { api, hasStatus, type ListPage, largestPage, type ResponseOf, readPages, request, useSession } from "../api";
+import { api, largestPage, type ResponseOf, readPages, useSession } from "../api";
 import type { Catalogue, FlowDocument, StepType } from "./model/document";
 
 export type FlowSummary = ResponseOf<"get", "/flows">["items"][number];
@@ -38,28 +38,14 @@ export interface Choice {
   division?: string | null;
   state?: string;
   kind?: string;
+  /** Of a bot. */
+  intents?: readonly { id: string }[] | null;
   /** Only flows of its division may use it, and this flow has none. */
   needsDivision?: boolean;
 }
 
 /** The documents that steps can name, by the path of their list. A list that the user may not read is absent. */
 export type Choices = Readonly<Record<string, readonly Choice[] | undefined>>;
-
-export async function loadChoices(lists: readonly string[], signal: AbortSignal): Promise<Choices> {
-  const load = async (list: string) => {
-    try {
-      const { items } = await readPages(
-        async (cursor) =>
-          (await request<ListPage<Choice>>("GET", `/${list}`, { query: { limit: largestPage, cursor }, signal })).data,
-      );
-      return [list, items.sort((a, b) => (a.name ?? a.id).localeCompare(b.name ?? b.id))];
-    } catch (error) {
-      if (hasStatus(error, 403)) return [list, undefined];
-      throw error;
-    }
-  };
-  return Object.fromEntries(await Promise.all(lists.map(load)));
-}
 
 export const nameIn = (choices: Choices, list: string, id: string) =>
   choices[list]?.find((choice) => choice.id === id)?.name ?? id;

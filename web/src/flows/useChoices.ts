@@ -1,11 +1,12 @@
 import { useEffect, useMemo } from "react";
 import { useLoad } from "../api";
-import { type Choices, loadChoices } from "./server";
+import { readLists } from "../editing";
+import type { Choices } from "./server";
 
 /** A flow without a division may use these from all divisions. */
 const routingLists = ["queues", "skills", "service-lines", "workbins"];
-export const itemLists = [...routingLists, "decision-tables", "data-actions", "flows"];
-const conversationLists = itemLists.filter((list) => list !== "workbins");
+export const itemLists = [...routingLists, "decision-tables", "data-actions", "flows", "knowledge-bases"];
+const conversationLists = [...itemLists.filter((list) => list !== "workbins"), "bots"];
 
 /** Reloads when the user returns, perhaps from creating a queue or publishing a table in another tab. */
 export function useReloadOnFocus(reload: () => void): void {
@@ -17,7 +18,7 @@ export function useReloadOnFocus(reload: () => void): void {
 
 /** Loads the documents that the steps of a flow in `division` can name. */
 export function useChoices(division?: unknown, lists = conversationLists): Choices {
-  const { data, reload } = useLoad((signal) => loadChoices(lists, signal), [lists]);
+  const { data, reload } = useLoad((signal) => readLists<Choices>(lists, signal), [lists]);
   useReloadOnFocus(reload);
   return useMemo(() => {
     const usable = Object.entries(data ?? {}).map(([list, items]) => [

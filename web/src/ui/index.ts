@@ -33,6 +33,8 @@ export { type PickItem, PickList } from "./PickList";
 export { Popover } from "./Popover";
 export { ProgressBar } from "./ProgressBar";
 export { calendarDay, isTimeZone, localTimeZone, periodPresets, resolvePeriod } from "./period";
+export { Ranking, type RankingRow } from "./Ranking";
+export { numberColumn, percentColumn, percentOf, Report, ReportColumns, usePeriod } from "./Report";
 export { SideNavigation } from "./SideNavigation";
 export { EmptyState, ErrorState, WhenLoaded } from "./States";
 export { matchesShortcut } from "./shortcuts";

@@ -1,8 +1,7 @@
 import type { WorktypeAttribute } from "../api/generated";
-import { FlagField, Rows, SelectField, TextField, useValue } from "../editing";
+import { FlagField, type Listed, Rows, SelectField, TextField, useValue } from "../editing";
 import { labelOf } from "../text";
 import { Section } from "../ui";
-import type { Listed } from "./documents";
 import { LinesField } from "./fields";
 import { t } from "./texts";
 

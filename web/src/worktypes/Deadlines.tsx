@@ -1,8 +1,8 @@
 import type { Escalation } from "../api/generated";
-import { Rows, SelectField, TextField, useValue } from "../editing";
+import { ReferenceField, Rows, SelectField, TextField, useValue } from "../editing";
 import { Section } from "../ui";
 import type { References } from "./documents";
-import { DurationField, EitherField, OptionalPart, ReferenceField } from "./fields";
+import { DurationField, EitherField, OptionalPart } from "./fields";
 import { t } from "./texts";
 
 export const defaultPercent = 80;

@@ -1,7 +1,7 @@
-import { Rows, TextField, useValue } from "../editing";
+import { ReferenceField, Rows, TextField, useValue } from "../editing";
 import { Section } from "../ui";
 import { useAttributes } from "./Attributes";
-import { DurationField, EitherField, LinesField, OptionalPart, ReferenceField, SubsetField } from "./fields";
+import { DurationField, EitherField, LinesField, OptionalPart, SubsetField } from "./fields";
 import { t } from "./texts";
 
 export function PriorityRules() {

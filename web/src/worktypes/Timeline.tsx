@@ -1,7 +1,8 @@
 import type { Escalation, PriorityRule } from "../api/generated";
+import { nameOf } from "../editing";
 import { Banner, Section, type Tone } from "../ui";
 import { defaultPercent } from "./Deadlines";
-import { type Draft, nameOf, type References } from "./documents";
+import type { Draft, References } from "./documents";
 import { describeDuration } from "./durations";
 import { t } from "./texts";
 

@@ -1,9 +1,17 @@
 import type { Workbin } from "../api/generated";
-import { EditorForm, EditorPage, SelectField, TextField, useEditor } from "../editing";
+import {
+  EditorForm,
+  EditorPage,
+  type EditorProps,
+  KindPage,
+  nameOf,
+  ReferenceField,
+  SelectField,
+  TextField,
+  useEditor,
+} from "../editing";
 import { type Column, Section } from "../ui";
-import { nameOf, type References, workbins } from "./documents";
-import { ReferenceField } from "./fields";
-import { type EditorProps, KindPage } from "./KindPage";
+import { type References, workbins } from "./documents";
 import { t } from "./texts";
 
 const ownerKinds = (["general", "group", "agent", "supervisor"] as const).map((id) => [id, t(`owner.${id}`)] as const);
@@ -24,7 +32,7 @@ export function WorkbinsPage() {
   );
 }
 
-function WorkbinEditor({ initial, references }: EditorProps<Partial<Workbin>>) {
+function WorkbinEditor({ initial, references }: EditorProps<Partial<Workbin>, References>) {
   const editor = useEditor(workbins, initial);
   const kind = editor.document.owner?.kind;
   return (

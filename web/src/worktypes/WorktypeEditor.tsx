@@ -1,21 +1,32 @@
 import copyIcon from "icons/files.svg";
 import { useSession } from "../api";
-import { EditorForm, EditorPage, FlagField, newId, Rows, SelectField, TextField, useEditor } from "../editing";
+import {
+  EditorForm,
+  EditorPage,
+  type EditorProps,
+  FlagField,
+  newId,
+  ReferenceField,
+  Rows,
+  SelectField,
+  TextField,
+  useEditor,
+} from "../editing";
 import { Link, navigate } from "../router";
 import { IconButton, Section } from "../ui";
 import { Attributes, useAttributes } from "./Attributes";
 import { Deadlines, Escalations } from "./Deadlines";
 import { type Draft, type References, worktypes } from "./documents";
-import { LinesField, OptionalPart, ReferenceField, SubsetField } from "./fields";
-import type { EditorProps } from "./KindPage";
+import { LinesField, OptionalPart, SubsetField } from "./fields";
 import { PriorityRules } from "./PriorityRules";
 import { Statuses } from "./Statuses";
 import { Timeline } from "./Timeline";
 import { t } from "./texts";
+import "./worktypes.css";
 
 const distributions = (["push", "pull"] as const).map((id) => [id, t(`distribution.${id}`)] as const);
 
-export function WorktypeEditor({ initial, references }: EditorProps<Draft>) {
+export function WorktypeEditor({ initial, references }: EditorProps<Draft, References>) {
   const editor = useEditor(worktypes, initial);
   const copy = () => navigate(`${worktypes.path}/${newId}?copy=${editor.id}`);
   return (

@@ -1,8 +1,8 @@
 import type { Worktype } from "../api/generated";
+import { KindPage, nameOf } from "../editing";
 import { Badge, type Column } from "../ui";
-import { type Draft, nameOf, type References, worktypes } from "./documents";
+import { type Draft, type References, worktypes } from "./documents";
 import { describeDuration } from "./durations";
-import { KindPage } from "./KindPage";
 import { categories } from "./Statuses";
 import { t } from "./texts";
 import { WorktypeEditor } from "./WorktypeEditor";

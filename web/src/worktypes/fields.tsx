@@ -1,7 +1,6 @@
 import { type ReactNode, useState } from "react";
-import { type BoundProps, SelectField, useValue } from "../editing";
+import { type BoundProps, type Listed, nameOf, useValue } from "../editing";
 import { Checkbox, Field, FieldGroup, Input, Select, Switch, TextArea } from "../ui";
-import { type Listed, nameOf } from "./documents";
 import { unitsOf } from "./durations";
 import { t } from "./texts";
 
@@ -47,16 +46,6 @@ export function DurationField({ at, business, ...field }: Props & { business?: b
       </div>
     </Field>
   );
-}
-
-/** Chooses one of some documents, without those of other divisions. */
-export function ReferenceField({ among = [], none, ...field }: Props & { among?: Listed[]; none?: string }) {
-  const { value } = useValue<string>(field.at);
-  const { value: own } = useValue<string>("/division");
-  const usable = among.filter(({ id, division }) => id === value || !own || !division || division === own);
-  if (value && !usable.some(({ id }) => id === value)) usable.push({ id: value, name: value });
-  const options = usable.map(({ id, name }) => [id, name || id] as const);
-  return <SelectField {...field} options={[[undefined, none ?? t("choose")], ...options]} />;
 }
 
 const linesOf = (text: string) => [...new Set(text.split("\n").flatMap((line) => line.trim() || []))];

@@ -65,6 +65,16 @@ export function EditorPage({ editor, actions, showsForm = true, children }: Edit
   );
 }
 
+/** The form that the header's button submits. */
+export function BareForm({ editor: { error, errors, save }, children }: { editor: Editor; children: ReactNode }) {
+  const isCorrected = hasStatus(error, 422) && error.reasons.length > 0 && Object.keys(errors).length === 0;
+  return (
+    <Form id={formId} error={hasStatus(error, 412) || isCorrected ? undefined : error} onSubmit={() => save.run(false)}>
+      {children}
+    </Form>
+  );
+}
+
 /** The form, starting with the name, ID and division, and the fields in `general`. */
 export function EditorForm({
   editor,
@@ -73,11 +83,11 @@ export function EditorForm({
 }: {
   editor: Editor;
   general?: ReactNode;
-  children: ReactNode;
+  children?: ReactNode;
 }) {
-  const { error, divisions, readOnly } = editor;
+  const { divisions, readOnly } = editor;
   return (
-    <Form id={formId} error={hasStatus(error, 412) ? undefined : error} onSubmit={() => editor.save.run(false)}>
+    <BareForm editor={editor}>
       <Section title={t("general")}>
         <div className="editing-row">
           <TextField at="/name" label={t("name")} hint={editor.isNew ? undefined : t("idIs", { id: editor.id })} />
@@ -91,6 +101,6 @@ export function EditorForm({
         {general}
       </Section>
       {children}
-    </Form>
+    </BareForm>
   );
 }

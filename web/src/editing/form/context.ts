@@ -1,4 +1,5 @@
 import { createContext, useContext } from "react";
+import { ApiError } from "../../api";
 
 /** A document in a form. Fields and the server's errors both name their place by JSON pointer. */
 export interface DocumentForm {
@@ -12,6 +13,14 @@ export const FormContext = createContext<DocumentForm>({ document: {}, errors: {
 
 const member = (parent: unknown, key: string) => (parent as Record<string, unknown> | undefined)?.[key];
 
+const valueAt = (document: unknown, pointer: string) => pointer.split("/").slice(1).reduce(member, document);
+
+/** Returns the errors of the values that have not been edited or moved since `sent` was refused. */
+export function standingErrors(error: unknown, sent: unknown, document: unknown): DocumentForm["errors"] {
+  const errors = Object.entries(error instanceof ApiError ? error.fieldErrors : {});
+  return Object.fromEntries(errors.filter(([pointer]) => valueAt(sent, pointer) === valueAt(document, pointer)));
+}
+
 export function withValue(parent: unknown, pointer: string, value: unknown): unknown {
   const key = pointer.split("/")[1];
   if (key === undefined) return value;
@@ -22,7 +31,7 @@ export function withValue(parent: unknown, pointer: string, value: unknown): unk
 export function useValue<Value>(pointer: string) {
   const { document, errors, readOnly, set } = useContext(FormContext);
   return {
-    value: pointer.split("/").slice(1).reduce(member, document) as Value | undefined,
+    value: valueAt(document, pointer) as Value | undefined,
     error: errors[pointer],
     /** The first error of the value or of any part of it. */
     errorWithin: Object.entries(errors).find(([at]) => `${at}/`.startsWith(`${pointer}/`))?.[1],

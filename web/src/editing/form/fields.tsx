@@ -23,9 +23,11 @@ interface TextProps extends BoundProps {
   /** Makes it a text area, which grows with its content. */
   multiline?: boolean;
   placeholder?: string;
+  /** The step of a number. */
+  step?: number;
 }
 
-export function TextField({ at, type, code, multiline, placeholder, onChange, ...field }: TextProps) {
+export function TextField({ at, type, code, multiline, placeholder, step, onChange, ...field }: TextProps) {
   const { value = "", error, readOnly, set } = useValue<string | number>(at);
   const control = {
     value,
@@ -41,22 +43,28 @@ export function TextField({ at, type, code, multiline, placeholder, onChange, ..
   };
   return (
     <Field error={error} {...field}>
-      {multiline ? <TextArea {...control} /> : <Input type={type} {...control} />}
+      {multiline ? <TextArea {...control} /> : <Input type={type} step={step} {...control} />}
     </Field>
   );
 }
 
 type Option = readonly [value: string | boolean | undefined, label: string];
 
+interface SelectProps extends BoundProps {
+  options: readonly Option[];
+  /** Replaces the server's message about an empty text. */
+  missing?: string;
+}
+
 /** An absent value shows the first option. */
-export function SelectField({ at, options, onChange, ...field }: BoundProps & { options: readonly Option[] }) {
+export function SelectField({ at, options, missing, onChange, ...field }: SelectProps) {
   const { value = options[0]?.[0], error, readOnly, set } = useValue<Option[0]>(at);
   const choose = ({ target }: ChangeEvent<HTMLSelectElement>) => {
     set(options[target.selectedIndex]?.[0]);
     onChange?.(target.value);
   };
   return (
-    <Field error={error} {...field}>
+    <Field error={error && value === "" ? (missing ?? error) : error} {...field}>
       <Select value={String(value ?? "")} disabled={readOnly} onChange={choose}>
         {options.map(([each = "", label]) => (
           <option key={String(each)} value={String(each)}>

@@ -1,11 +1,11 @@
 import { useState } from "react";
-import { ApiError, hasStatus, ownDivisions, request, useAction, useSession, type Versioned } from "../../api";
+import { hasStatus, ownDivisions, request, useAction, useSession, type Versioned } from "../../api";
 import type { Session } from "../../api/generated";
 import { navigate } from "../../router";
 import { rejectFields, toast } from "../../ui";
 import { idProblem, suggestId } from "../identifiers";
 import { t } from "../texts";
-import { withValue } from "./context";
+import { standingErrors, withValue } from "./context";
 
 /** A configuration kind with its own editor. */
 export interface DocumentKind {
@@ -31,6 +31,11 @@ interface Steps<Document> {
   afterCreate?: (id: string, document: Document) => Promise<unknown>;
 }
 
+/** A user who is limited to some divisions may change only their documents. */
+export function mayEdit(kind: DocumentKind, { division }: Named, session: Session): boolean {
+  return kind.canManage(session) && (ownDivisions(session)?.includes(division ?? "") ?? true);
+}
+
 /** Edits and saves a document. One without an ETag is new. */
 export function useEditor<Document extends Named>(
   kind: DocumentKind,
@@ -44,7 +49,8 @@ export function useEditor<Document extends Named>(
     isNew ? { ...initial, data: { ...initial.data, division: initial.data.division ?? divisions?.[0] } } : initial,
   );
   const [document, setDocument] = useState<Document>(stored.data);
-  const [error, setError] = useState<unknown>();
+  const [{ error, sent }, setFailure] = useState<{ error?: unknown; sent?: Document }>({});
+  const setError = (failure: unknown) => setFailure({ error: failure, sent: document });
   const id = document.id ?? suggestId(document.name ?? "");
   const send = (method: string, options = {}) =>
     request<Document>(method, `/${kind.id}/{id}`, { path: { id }, ...options });
@@ -74,19 +80,19 @@ export function useEditor<Document extends Named>(
     }
   });
 
-  const isOwn = !divisions || divisions.includes(stored.data.division ?? "");
   return {
     kind,
     id,
     isNew,
     divisions,
     document,
+    stored: stored.data,
     title: isNew ? kind.newTitle : (stored.data.name ?? id),
     isChanged: JSON.stringify(document) !== JSON.stringify(stored.data),
-    readOnly: !(isOwn && kind.canManage(session)),
+    readOnly: !mayEdit(kind, stored.data, session),
     error,
     setError,
-    errors: error instanceof ApiError ? error.fieldErrors : {},
+    errors: standingErrors(error, sent, document),
     set: (pointer: string, value: unknown) => setDocument((last) => withValue(last, pointer, value) as Document),
     save,
     reload: () => send("GET").then(adopt, setError),

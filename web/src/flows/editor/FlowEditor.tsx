@@ -34,7 +34,10 @@ export function FlowEditor(props: OpenFlow) {
 
   const step = flow.steps.find(({ id }) => id === editor.selected);
   const testPath = panel === "tests" && editor.check.data?.tests[test ?? -1]?.path;
-  const events = panel === "simulate" && simulation.run?.turns.flatMap((turn) => turn.events);
+  // The exit of a result need not be the one that its step takes.
+  const events =
+    panel === "simulate" &&
+    simulation.run?.turns.flatMap((turn) => turn.events.filter(({ kind }) => kind !== "result"));
   const overlay = events ? runOverlay(events) : testPath ? pathOverlay(testPath, editor.exits) : {};
   const count = problems.length > 0 && <Badge tone={toneOf(problems)}>{problems.length}</Badge>;
   const tabs = editor.panels.map((id) => ({

@@ -2,7 +2,7 @@ import trashIcon from "icons/trash3.svg";
 import { request, useLoad } from "../../api";
 import { idProblem } from "../../editing";
 import { IconButton } from "../../ui";
-import { type ContractInput, FormContext } from "../form/context";
+import { type ContractInput, FormContext, intentList } from "../form/context";
 import { NameInput } from "../form/NameInput";
 import { SchemaField } from "../form/SchemaField";
 import { StepIcon } from "../graph/StepIcon";
@@ -21,7 +21,10 @@ export function StepPanel({ editor, step }: { editor: Editor; step: Step }) {
     problems: editor.problems.filter((problem) => problem.step === step.id),
     exits: editor.exits.filter((exit) => exit.step === step.id),
     variables: editor.check.data?.variables,
-    choices: editor.choices,
+    choices: {
+      ...editor.choices,
+      [intentList]: editor.choices.bots?.find(({ id }) => id === step.bot)?.intents ?? undefined,
+    },
     contract: useContract(step, schema),
     openExit: editor.setOpenExit,
   };

@@ -4,12 +4,15 @@ import { IconButton, LinkButton, Select } from "../../ui";
 import { flowsPath } from "../paths";
 import type { Choice } from "../server";
 import { t } from "../texts";
+import { intentList } from "./context";
 import { VariableInput } from "./VariableInput";
 
 const pages: Record<string, string> = {
   "decision-tables": "/automation/tables",
   "data-actions": "/automation/actions",
   workbins: "/automation/workbins",
+  bots: "/automation/bots",
+  "knowledge-bases": "/automation/knowledge",
   flows: flowsPath,
 };
 const computed = "~computed";
@@ -59,9 +62,11 @@ export function ReferenceInput({ list, choices, value, canCompute, onChange }: R
         ))}
         {canCompute && <option value={computed}>{t("fromVariable")}</option>}
       </Select>
-      <LinkButton variant="ghost" newTab to={isKnown ? `${page}/${value}` : page}>
-        {t(isKnown ? "open" : "manage")}
-      </LinkButton>
+      {list !== intentList && (
+        <LinkButton variant="ghost" newTab to={isKnown ? `${page}/${value}` : page}>
+          {t(isKnown ? "open" : "manage")}
+        </LinkButton>
+      )}
     </div>
   );
 }

@@ -21,6 +21,9 @@ const rareFields = [
   "version",
   "value",
   "keywords",
+  "slots",
+  "challenger",
+  "challengerPercent",
   "note",
 ];
 

@@ -4,7 +4,7 @@ import { labelOf } from "../../text";
 import { Button, Field, FieldGroup, Input, Select, Switch } from "../../ui";
 import { textOf, typedValue } from "../model/json";
 import { t } from "../texts";
-import { FormContext, hasType, notesAt, type ValueProps } from "./context";
+import { FormContext, hasType, intentList, notesAt, type ValueProps } from "./context";
 import { ReferenceInput } from "./ReferenceInput";
 import { VariableInput } from "./VariableInput";
 
@@ -33,7 +33,7 @@ export function ValueField({ hideLabel, ...props }: ValueProps & { hideLabel?: b
 }
 
 function Control({ schema, path, value, onChange }: ValueProps) {
-  const { "x-flow": role, "x-references": list = "" } = schema;
+  const { "x-flow": role, "x-references": list = path.at(-1) === "intent" ? intentList : "" } = schema;
   const choices = useContext(FormContext).choices?.[list];
   const text = textOf(value);
   const change = (next: string) =>

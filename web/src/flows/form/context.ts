@@ -21,6 +21,9 @@ export interface FormScope {
   openExit?: (exit: Exit) => void;
 }
 
+/** The key in `choices` of the intents of the step's bot. They are no documents, and have no page. */
+export const intentList = "~intents";
+
 export const FormContext = createContext<FormScope>({});
 
 export interface ValueProps {

@@ -1,3 +1,4 @@
+import knowledge from "icons/book.svg";
 import set from "icons/braces.svg";
 import say from "icons/chat-left-text.svg";
 import hours from "icons/clock.svg";
@@ -11,6 +12,7 @@ import updateItem from "icons/pencil-square.svg";
 import identify from "icons/person-check.svg";
 import dataAction from "icons/plug.svg";
 import other from "icons/puzzle.svg";
+import bot from "icons/robot.svg";
 import branch from "icons/signpost-split.svg";
 import survey from "icons/star.svg";
 import end from "icons/stop-circle.svg";
@@ -23,6 +25,8 @@ const icons: Record<string, string> = {
   say,
   ask,
   menu,
+  bot,
+  knowledge,
   survey,
   wait,
   branch,

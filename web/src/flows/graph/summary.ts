@@ -5,7 +5,7 @@ import { t } from "../texts";
 
 /** Returns the text of a step's card. */
 export function summaryOf(step: Step, type: StepType | undefined, choices: Choices): string {
-  if (step.text) return textOf(step.text);
+  if (step.text && !step.bot) return textOf(step.text);
   const named = Object.entries(type?.schema.properties ?? {}).flatMap(([name, { "x-references": list }]) =>
     list ? [step[name] ?? []].flat().map((id) => nameIn(choices, list, textOf(id))) : [],
   );

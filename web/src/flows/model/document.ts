@@ -44,6 +44,10 @@ export const exitKey = ({ step, path }: Pick<Exit, "step" | "path">) => `${step}
 /** An exit named `next` is a step's normal way on. If it is absent, it leads to the following step of the list. */
 export const isNext = (path: string) => path.split("/").at(-1) === "next";
 
+/** A bot step has a result in each turn. The simulator does not list these, and a scenario cannot replace them. */
+export const isBotStep = ({ steps }: FlowDocument, id: string) =>
+  steps.some((step) => step.id === id && step.type === "bot");
+
 /** Returns all exits of a flow, beginning with that of its start. */
 export function exitsOf({ steps, start }: FlowDocument, catalogue: Catalogue): Exit[] {
   const exits: Exit[] = [
@@ -58,7 +62,7 @@ export function exitsOf({ steps, start }: FlowDocument, catalogue: Catalogue): E
         exits.push({
           step: step.id,
           path: prefix + name,
-          label: textOf(fields.label ?? fields.when ?? field.title),
+          label: textOf(fields.label ?? fields.when ?? fields.intent ?? field.title),
           target: textOf(fields[name] ?? (isNext(name) ? steps[index + 1]?.id : "")),
           isOptional: !isNext(name) && !schema?.required?.includes(name),
         });

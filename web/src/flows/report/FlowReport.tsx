@@ -16,13 +16,14 @@ import {
   Select,
   Tabs,
   unitFormats,
+  usePeriod,
   WhenLoaded,
 } from "../../ui";
 import { flowsPath, reportsPath } from "../paths";
 import type { OpenFlow } from "../server";
 import { t } from "../texts";
 import { useChoices } from "../useChoices";
-import { countOf, endings, shareOf, usePeriod } from "./figures";
+import { countOf, endings, shareOf } from "./figures";
 import { Outcomes } from "./Outcomes";
 import { Paths } from "./Paths";
 import "./FlowReport.css";

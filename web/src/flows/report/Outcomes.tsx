@@ -1,9 +1,9 @@
 import type { FlowStatistics } from "../../api/generated";
 import { formatTimeAs } from "../../text";
-import { BarChart, type Column, Section, Table } from "../../ui";
+import { BarChart, type Column, numberColumn, percentColumn, percentOf, Section, Table } from "../../ui";
 import { type Choices, nameIn } from "../server";
 import { t } from "../texts";
-import { countOf, endings, numberColumn, percentColumn, percentOf } from "./figures";
+import { countOf, endings } from "./figures";
 import { TotalsTable } from "./TotalsTable";
 
 const dayMs = 86_400_000;

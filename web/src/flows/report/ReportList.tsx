@@ -1,10 +1,9 @@
 import reportIcon from "icons/graph-up.svg";
 import { api, useLoad } from "../../api";
-import { EmptyState, Page, PeriodPicker, WhenLoaded } from "../../ui";
+import { EmptyState, Page, PeriodPicker, usePeriod, WhenLoaded } from "../../ui";
 import { reportsPath } from "../paths";
 import { loadFlows } from "../server";
 import { t } from "../texts";
-import { usePeriod } from "./figures";
 import { TotalsTable } from "./TotalsTable";
 
 export function ReportList() {

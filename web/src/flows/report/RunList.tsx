@@ -90,7 +90,7 @@ export function RunList({ filter, selected, onSelect }: RunListProps) {
 function RunDetails({ run: { path, error, conversation } }: { run: FlowRun }) {
   const canOpen = useSession().permissions.includes("reports.read");
   return (
-    <div className="flows-event flows-run-details">
+    <div className="editing-event flows-run-details">
       <p>{path?.map(({ step, detail }) => (detail ? `${step} (${detail})` : step)).join(" → ")}</p>
       {error && <p>{error}</p>}
       {conversation && canOpen && (

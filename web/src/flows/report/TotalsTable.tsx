@@ -1,7 +1,7 @@
 import type { FlowTotals } from "../../api/generated";
-import { type Column, Table, unitFormats } from "../../ui";
+import { type Column, numberColumn, percentColumn, Table, unitFormats } from "../../ui";
 import { t } from "../texts";
-import { endings, numberColumn, percentColumn, shareOf } from "./figures";
+import { endings, shareOf } from "./figures";
 
 interface Row {
   id: string;

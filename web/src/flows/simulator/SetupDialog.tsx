@@ -4,6 +4,7 @@ import { Field, FormDialog, Input } from "../../ui";
 import type { Editor } from "../editor/useEditor";
 import { FormContext, type ValueProps } from "../form/context";
 import { SchemaField } from "../form/SchemaField";
+import { isBotStep } from "../model/document";
 import { fieldsOf, itemsOf, setAt, textOf } from "../model/json";
 import { t } from "../texts";
 import { ResultFields } from "./ResultFields";
@@ -59,7 +60,7 @@ export function SetupDialog({ editor, simulation, onClose }: SetupDialogProps) {
             />
           </FormContext.Provider>
           {editor.exits
-            .filter(({ path, target }) => path === "failure" && target)
+            .filter(({ step, path, target }) => path === "failure" && target && !isBotStep(editor.flow, step))
             .map(({ step }) => (
               <ResultFields
                 key={step}

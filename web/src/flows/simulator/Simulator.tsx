@@ -3,6 +3,7 @@ import testIcon from "icons/check2-square.svg";
 import setupIcon from "icons/person.svg";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../api";
+import { ChatPane } from "../../editing";
 import { useLatest } from "../../state";
 import { Banner, Button, Spinner } from "../../ui";
 import type { Editor } from "../editor/useEditor";
@@ -58,15 +59,12 @@ export function Simulator(props: SimulatorProps) {
           {t("staleRun")}
         </Banner>
       )}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chat. */}
-      <div className="flows-chat" tabIndex={0}>
-        <div className="stack">
-          {unset.length > 0 && <p className="flows-event">{t("unsetInputs", { names: unset.join(", ") })}</p>}
-          <Transcript editor={editor} turns={run?.turns ?? []} />
-          {busy ? <Spinner /> : last?.status === "result" && <AwaitedResult {...props} step={last.step} />}
-          {simulation.error !== undefined && <Failure {...props} />}
-        </div>
-      </div>
+      <ChatPane>
+        {unset.length > 0 && <p className="editing-event">{t("unsetInputs", { names: unset.join(", ") })}</p>}
+        <Transcript editor={editor} turns={run?.turns ?? []} />
+        {busy ? <Spinner /> : last?.status === "result" && <AwaitedResult {...props} step={last.step} />}
+        {simulation.error !== undefined && <Failure {...props} />}
+      </ChatPane>
       {!editor.forItems && <Composer simulation={simulation} />}
       <details className="flows-variables flows-details" open={innerWidth > innerHeight}>
         <summary>{t("variables")}</summary>

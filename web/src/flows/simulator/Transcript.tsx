@@ -1,7 +1,9 @@
 import { Fragment } from "react";
 import type { FlowEvent } from "../../api/generated";
+import { ChatBubble, ChatLog } from "../../editing";
 import { Banner } from "../../ui";
 import type { Editor } from "../editor/useEditor";
+import { isBotStep } from "../model/document";
 import { fieldsOf, itemsOf, leaves, textOf } from "../model/json";
 import { asSentence } from "../model/problems";
 import { nameIn } from "../server";
@@ -11,27 +13,27 @@ import type { Turn } from "./run";
 /** The chat as the customer sees it, with the flow's own work between the messages. */
 export function Transcript({ editor, turns }: { editor: Editor; turns: readonly Turn[] }) {
   return (
-    <div className="flows-transcript" role="log" aria-label={t("simulatedChat")}>
+    <ChatLog>
       {[...turns.entries()].map(([number, { reply, events, status }]) => (
         <Fragment key={number}>
           {typeof reply === "string" && (
-            <p className="flows-bubble" data-from="customer" dir="auto">
-              {turns[number - 1]?.sensitive ? "••••••" : reply}
-            </p>
+            <ChatBubble from="customer" concealed={!!turns[number - 1]?.sensitive}>
+              {reply}
+            </ChatBubble>
           )}
-          {typeof reply === "object" && <p className="flows-event">{t("noReply")}</p>}
+          {typeof reply === "object" && <p className="editing-event">{t("noReply")}</p>}
           {[...events.entries()].map(([position, event]) => (
             <Entry key={position} editor={editor} event={event} />
           ))}
-          {status === "timer" && <p className="flows-event">{t("waits", { count: events.at(-1)?.seconds ?? 0 })}</p>}
+          {status === "timer" && <p className="editing-event">{t("waits", { count: events.at(-1)?.seconds ?? 0 })}</p>}
         </Fragment>
       ))}
-    </div>
+    </ChatLog>
   );
 }
 
 function Entry({
-  editor: { choices, exits, forItems },
+  editor: { flow, choices, exits, forItems },
   event: { kind, step, exit, text, value },
 }: {
   editor: Editor;
@@ -39,18 +41,15 @@ function Entry({
 }) {
   switch (kind) {
     case "say":
-      return (
-        <p className="flows-bubble" dir="auto">
-          {text}
-        </p>
-      );
+      return <ChatBubble>{text}</ChatBubble>;
     case "result": {
+      if (exit === "next" && isBotStep(flow, step)) return null;
       const label =
         exit === "next"
           ? t("succeeded")
           : (exits.find((each) => each.step === step && each.path === exit)?.label ?? exit);
       return (
-        <details className="flows-event flows-details" open={forItems}>
+        <details className="editing-event flows-details" open={forItems}>
           <summary>{[step, label, text].filter(Boolean).join(" · ")}</summary>
           <Values value={value} />
         </details>
@@ -58,7 +57,7 @@ function Entry({
     }
     case "outcome":
     case "survey":
-      return <p className="flows-event">{t(`recorded.${kind}`, { name: text ?? "", value: textOf(value) })}</p>;
+      return <p className="editing-event">{t(`recorded.${kind}`, { name: text ?? "", value: textOf(value) })}</p>;
     case "transfer": {
       const { queue, priority, skills } = fieldsOf(value);
       const parts = [

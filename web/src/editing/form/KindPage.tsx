@@ -1,36 +1,50 @@
 import addIcon from "icons/plus-lg.svg";
 import type { ComponentType } from "react";
-import { request, useLoad, useSession, type Versioned } from "../api";
-import { newId } from "../editing";
-import { matchPath, usePath, useQueryParameter } from "../router";
-import { NoAccessPage } from "../shell";
-import { type Column, EmptyState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../ui";
-import { type Kind, type Listed, type Referenced, type References, readAll, readReferences } from "./documents";
-import { t } from "./texts";
-import "./worktypes.css";
+import { request, useLoad, useSession, type Versioned } from "../../api";
+import { matchPath, usePath, useQueryParameter } from "../../router";
+import { NoAccessPage } from "../../shell";
+import { type Column, EmptyState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../../ui";
+import { newId } from "../identifiers";
+import { type Listed, readAll, readLists } from "../lists";
+import { t } from "../texts";
+import type { DocumentKind } from "./useEditor";
 
-export interface EditorProps<Draft> {
+export interface ListedKind extends DocumentKind {
+  icon: string;
+  /** The title and the description of the empty list. */
+  emptyTitle: string;
+  about: string;
+}
+
+export interface EditorProps<Draft, References> {
   initial: Versioned<Draft>;
   references: References;
 }
 
-interface Props<Row, Draft> {
-  kind: Kind;
-  needs: Referenced[];
+interface Props<Row, Draft, References> {
+  kind: ListedKind;
+  /** The other kinds that the columns and the editor name. */
+  needs: (keyof References & string)[];
   columns: (references: References) => Column<Row>[];
   blank: Draft;
-  Editor: ComponentType<EditorProps<Draft>>;
+  Editor: ComponentType<EditorProps<Draft, References>>;
 }
 
-/** The list of worktypes or workbins, or the editor that the path names. */
-export function KindPage<Row extends Listed, Draft>(props: Props<Row, Draft>) {
+/** The list of a kind, or the editor that the path names. With `?copy=ID`, a new document starts as a copy. */
+export function KindPage<Row extends Listed, Draft, References>(props: Props<Row, Draft, References>) {
   const session = useSession();
   const id = matchPath("/automation/{kind}/{id}", usePath())?.id;
   if (id === newId && !props.kind.canManage(session)) return <NoAccessPage />;
   return id ? <EditorLoader key={id} id={id} {...props} /> : <List {...props} />;
 }
 
-function EditorLoader<Row, Draft>({ id, kind, needs, blank, Editor }: Props<Row, Draft> & { id: string }) {
+function EditorLoader<Row, Draft, References>({
+  id,
+  kind,
+  needs,
+  blank,
+  Editor,
+}: Props<Row, Draft, References> & { id: string }) {
   const [original] = useQueryParameter("copy");
   const read = async (signal: AbortSignal): Promise<Versioned<Draft>> => {
     const source = id === newId ? original : id;
@@ -39,7 +53,7 @@ function EditorLoader<Row, Draft>({ id, kind, needs, blank, Editor }: Props<Row,
     if (id !== newId) return stored;
     return { data: { ...stored.data, id: undefined, name: t("copyOf", { name: stored.data.name }) }, etag: undefined };
   };
-  const loaded = useLoad((signal) => Promise.all([read(signal), readReferences(needs, signal)]), [id, original]);
+  const loaded = useLoad((signal) => Promise.all([read(signal), readLists<References>(needs, signal)]), [id, original]);
   return (
     <WhenLoaded result={loaded}>
       {([initial, references]) => <Editor initial={initial} references={references} />}
@@ -47,9 +61,12 @@ function EditorLoader<Row, Draft>({ id, kind, needs, blank, Editor }: Props<Row,
   );
 }
 
-function List<Row extends Listed, Draft>({ kind, needs, columns }: Props<Row, Draft>) {
+function List<Row extends Listed, Draft, References>({ kind, needs, columns }: Props<Row, Draft, References>) {
   const [search, setSearch] = useQueryParameter("q");
-  const loaded = useLoad((signal) => Promise.all([readAll<Row>(kind.id, signal), readReferences(needs, signal)]), []);
+  const loaded = useLoad(
+    (signal) => Promise.all([readAll<Row>(kind.id, signal), readLists<References>(needs, signal)]),
+    [],
+  );
   const matches = ({ id, name, division }: Row) =>
     [id, name, division].join(" ").toLowerCase().includes(search.trim().toLowerCase());
   const create = kind.canManage(useSession()) && (
@@ -58,15 +75,20 @@ function List<Row extends Listed, Draft>({ kind, needs, columns }: Props<Row, Dr
     </LinkButton>
   );
   const table = (rows: Row[], references: References) => {
-    const empty = search ? "match" : kind.id;
     if (rows.length === 0)
-      return <EmptyState icon={kind.icon} title={t(`no.${empty}`)} description={t(`about.${empty}`)} />;
+      return (
+        <EmptyState
+          icon={kind.icon}
+          title={search ? t("noMatch") : kind.emptyTitle}
+          description={search ? t("noMatchHint") : kind.about}
+        />
+      );
     const all: Column<Row>[] = [
       { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name, wide: true },
       ...columns(references),
       {
         header: t("division"),
-        cell: (row) => row.division ?? t("all"),
+        cell: (row) => row.division ?? t("everyDivision"),
         sortBy: (row) => row.division,
         secondary: true,
       },
