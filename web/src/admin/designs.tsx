@@ -8,6 +8,7 @@ import { caseSystemDesign } from "./caseSystems/caseSystemDesign";
 import { scheduleDesign } from "./hours/scheduleDesign";
 import type { Design } from "./kinds/design";
 import { WidgetSnippet } from "./kinds/WidgetSnippet";
+import { ModelTest } from "./ModelTest";
 import { memberListDesign, queueDesign } from "./queues/queueDesign";
 import { roleDesign } from "./roles/roleDesign";
 import { Deliveries } from "./webhooks/Deliveries";
@@ -24,6 +25,7 @@ export const designs: Record<string, Design> = {
   "embedded-desktops": { Preface: ({ form: { id, stored } }) => (stored ? <EmbedAddress id={id} /> : null) },
   "group-mappings": { ListFooter: ProvisionedGroups },
   "identity-providers": { Preface: ({ form: { id, stored } }) => <ProviderSetup id={id} isSaved={!!stored} /> },
+  "model-providers": { Preface: ({ form: { id, stored } }) => (stored ? <ModelTest id={id} /> : null) },
   "oauth-clients": {
     Preface: ({ form: { id, stored } }) =>
       stored ? <ClientSecrets id={id} provisions={stored.provisioning === true} /> : null,

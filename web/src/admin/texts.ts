@@ -154,4 +154,11 @@ export const t = defineTexts({
   copyFailed: "The browser did not allow copying. The text is selected: copy it with the keyboard.",
   tryDemo: "Try it in the demo shop",
   demoNeedsSelf: "To try it there, add “self” to the allowed origins.",
+  modelConnection: "Connection",
+  modelTestAbout: "Sends a short request to each model, with the saved settings.",
+  modelTest: "Test",
+  "model.chat": "The chat model",
+  "model.embeddings": "The embedding model",
+  modelResponded: "{model} responded in {milliseconds} ms.",
+  modelFailed: "{model} failed: {error}",
 } as const);

@@ -1,6 +1,9 @@
 import { actionsSection, integrationsSection } from "../actions";
+import { botReportsSection, botsSection } from "../bots";
 import { capturePointsSection } from "../capture";
+import { copilotsSection } from "../copilots";
 import { flowReportsSection, flowsSection } from "../flows";
+import { knowledgeSection } from "../knowledge";
 import { rulesSections } from "../rules";
 import { scriptsSection } from "../scripts";
 import type { AreaSection } from "../shell";
@@ -11,6 +14,10 @@ import { worktypeSections } from "../worktypes";
 export const sections: readonly AreaSection[] = [
   flowsSection,
   flowReportsSection,
+  botsSection,
+  botReportsSection,
+  knowledgeSection,
+  copilotsSection,
   ...rulesSections,
   capturePointsSection,
   actionsSection,

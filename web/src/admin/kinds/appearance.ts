@@ -7,6 +7,7 @@ import organizationIcon from "icons/building.svg";
 import schedulesIcon from "icons/calendar-week.svg";
 import standardResponsesIcon from "icons/chat-quote.svg";
 import groupsIcon from "icons/collection.svg";
+import modelProvidersIcon from "icons/cpu.svg";
 import groupMappingsIcon from "icons/diagram-3.svg";
 import ingestionIcon from "icons/ear.svg";
 import journeysIcon from "icons/funnel.svg";
@@ -82,6 +83,7 @@ const appearances: Record<string, Appearance> = {
   },
   "event-types": { group: "system", icon: eventTypesIcon, title: t("eventTypes"), description: t("eventTypesAbout") },
   journeys: { group: "system", icon: journeysIcon },
+  "model-providers": { group: "system", icon: modelProvidersIcon },
   webhooks: { group: "system", icon: webhooksIcon },
 };
 

@@ -35,6 +35,9 @@ export const automationKinds = [
   "data-actions",
   "integrations",
   "agent-scripts",
+  "bots",
+  "knowledge-bases",
+  "copilots",
 ];
 
 /** A node of an earlier release has no catalogue, and the applications can run without channels. */

@@ -1,0 +1,2 @@
+export const botsPath = "/automation/bots";
+export const reportsPath = "/automation/bot-reports";

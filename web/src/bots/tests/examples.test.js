@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { targetAt, withExamples, withIntent } from "../model";
+
+const bot = {
+  intents: [{ id: "hours", examples: ["When is the Café open?", "Opening hours"] }, { id: "hours-2" }],
+  noneExamples: ["Tell me a joke"],
+};
+
+test("an example moves to its target, whatever its spelling", () => {
+  const moved = withExamples(bot, ["when is the cafe open", "tell me a joke!"], 1);
+  assert.deepEqual(
+    moved.intents.map(({ examples }) => examples),
+    [["Opening hours"], ["when is the cafe open", "tell me a joke!"]],
+  );
+  assert.deepEqual(moved.noneExamples, []);
+  assert.deepEqual(withExamples(bot, ["Opening hours"], "none").noneExamples, ["Tell me a joke", "Opening hours"]);
+});
+
+test("a new intent gets an unused ID", () => {
+  assert.equal(withIntent(bot, "hours").intents[2].id, "hours-3");
+});
+
+test("an error's pointer names its intent", () => {
+  assert.deepEqual(["/intents/1/slots/0/name", "/noneExamples/3", "/texts/yes"].map(targetAt), [1, "none", undefined]);
+});
