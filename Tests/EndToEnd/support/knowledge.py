@@ -25,6 +25,8 @@ FAILURE = "Sorry, I cannot help with that at the moment."
 GOODBYE = "Goodbye."
 
 REFUND_SENTENCE = "Refunds reach your account within 14 days."
+REFUND_QUESTION = "When do refunds reach my account?"
+REFUND_ANSWER = f"{REFUND_SENTENCE}\n\nSource: Returning an item"
 ARTICLES = {
     "returns": (
         "Returning an item",
@@ -175,6 +177,11 @@ class BotChat(Customer):
         """Sends a message, and returns the flow's messages up to its next question or its end."""
         number = self._post(text)[1]
         return self._replies(number, number)
+
+    def shown_to(self, agent: User) -> list[str]:
+        """Returns the texts that the agent reads, oldest first."""
+        items = agent.api.get(f"/conversations/{self.conversation}/messages", limit=500)["items"]
+        return [item["text"] for item in reversed(items)]
 
     def sessions(self, reader: User | None = None) -> list[Json]:
         """Waits until the bots' sessions have ended and have their summaries, and returns them."""
