@@ -56,7 +56,10 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "unsentUploads": 1,
     }
     assert marker in lists.pop("searchIndex")[0]["text"]
-    assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "agent"]]
+    assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "bot", "agent"]]
+    [bot], [summary] = lists.pop("botSessions"), lists.pop("summaries")
+    assert bot["tasks"][0]["slots"] == {"note": marker} and marker in bot["summary"] and marker in summary["text"]
+    assert [query["text"] for query in lists.pop("knowledgeQueries")] == [marker] * 2
     for name in ("conversationEvents", "customerEvents"):
         assert [each["properties"]["said"] for each in lists.pop(name) if each["type"] == "botSessionTurn"] == [marker]
     assert {name: len(items) for name, items in lists.items()} == counts

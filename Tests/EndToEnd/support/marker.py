@@ -1,29 +1,38 @@
 """A unique text that is sent through every feature, to find where personal data is stored."""
 
-import uuid
+import random
+import string
 
 from support.centre import Centre, Chat
 from support.exports import download, start
 from support.feed import postgres_client
 from support.flow_runs import Customer, publish_flow, step
+from support.knowledge import Knowledge, intent, slot
 from support.scripts import create_script, page
 from support.stack import Stack
 from support.waiting import until
 
 # The places of a marker before its erasure.
 STORED = (
-    ["captured_tasks", "customer_index"]
+    ["assist_examples", "assist_summaries", "bot_sessions", "bot_turns", "captured_tasks", "customer_index"]
     + ["file content"] * 3
-    + ["files", "inbound_messages", "journey_events", "notes", "script_states", "web_sessions"]
+    + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
 )
 
 
 def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     """Sends a marker through every feature, ends the chat, and returns it with the marker and the customer's path."""
-    marker = uuid.uuid4().hex
-    queue = centre.queue(name)
+    # Letters only, because some runs of digits would be masked as card numbers.
+    marker = "".join(random.choices(string.ascii_lowercase, k=32))
+    code = centre.wrap_up_code("Solved")
+    queue = centre.queue(name, wrapUpCodes=[code], afterContactWork="mandatory")
+    knowledge = Knowledge(centre)
+    bases = [knowledge.base(name, {})]
+    note = intent("note", "I want to leave a note", label="Note", slots=[slot("note", "Your note?")])
+    bot = step("bot", "bot", bot=knowledge.bot(name, intents=[note], knowledgeBases=bases), agent="agent")
+    centre.create("copilots", name, division=centre.division, queues=[queue], knowledgeBases=bases)
     question = step("pin", "ask", text="PIN?", sensitive=True, saveAs="pin", invalid="agent")
-    flow = publish_flow(centre, question, step("agent", "transfer", queue=queue), name=name, inputs=["message"])
+    flow = publish_flow(centre, question, bot, step("agent", "transfer", queue=queue), name=name, inputs=["message"])
     deployment, agent = centre.deployment(queue, name, flow=flow), centre.agent(name, queue)
     socket = centre.connect(agent)
     agent.go_on_queue()
@@ -37,7 +46,7 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     visitor = centre.visitor(deployment, attributes={"order": marker}, **details)
     visitor.api.post("/widget/messages", {"clientId": marker, "text": marker})
     run = Customer(centre, visitor.status()["conversation"])
-    run.answer(marker)
+    run.answer(marker, marker, "Note", marker)
     run.ended()
     chat = Chat(centre.accept(agent), visitor, agent, queue, deployment, socket)
     chat.send_file(f"sent-{marker}.txt", marker.encode())
@@ -50,7 +59,13 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
         turn = {"id": marker + field, "type": "botSessionTurn", field: key, "properties": {"said": marker}}
         centre.integration.post("/analysis-events/batch", {"events": [turn]})
     agent.api.put(f"{chat.path}/read-marks", {"number": 1})
+    agent.api.post(f"{chat.path}/suggestions", {"query": marker})
     agent.api.post(f"{chat.path}/end")
+    agent.api.post(f"{chat.path}/wrap-up-proposal")
+    agent.api.post(f"/segments/{centre.conversation(chat.id)['segments'][0]['id']}/wrap-up", {"code": code})
+    until(lambda: "ending" in agent.api.get(f"{chat.path}/summaries")["botSessions"][0], "the bot's summary")
+    learned = f"SELECT code FROM assist_examples WHERE conversation = '{chat.id}'"
+    until(lambda: code in postgres_client(centre.stack, "psql", "-c", learned), "the code to be learned")
     until(lambda: centre.admin.get("/customer-search", q=marker)["items"], "the customer to be indexed")
     until(lambda: agent.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the chat to be reported")
     assert chat.id.encode() in download(agent.api, start(agent.api, columns=["conversation"]))

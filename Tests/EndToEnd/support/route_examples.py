@@ -2,10 +2,12 @@
 
 import re
 import uuid
+from dataclasses import replace
 
 from support.case_system import CaseSystem
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, publish_flow, step
+from support.knowledge import ARTICLES, Knowledge
 from support.scripts import field, page
 from support.triggers import call_trigger, item_flow, runs
 from support.users import PASSWORD
@@ -15,6 +17,8 @@ from support.work import Work
 
 # These need a mail. The tests in the folder `mail` call them with the right roles, and from other divisions.
 MAIL_ROUTES = re.compile(r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|\{fileId\}/mail)")
+# These are about a chat that has ended in a queue with a copilot.
+ASSIST_ROUTES = re.compile(r"/conversations/\{id\}/(suggestions|summar|wrap-up-proposal)")
 
 
 class Examples:
@@ -33,7 +37,12 @@ class Examples:
         [self.trigger_run] = until(lambda: runs(centre, trigger=trigger), "a trigger's run")
         self.embedded = f"crm-{uuid.uuid4().hex}"
         centre.admin.put(f"/embedded-desktops/{self.embedded}", {"name": "CRM", "allowedParents": [centre.origin]})
-        self.chat = centre.chat()
+        self.knowledge = Knowledge(centre)
+        self.base = self.knowledge.base()
+        self.assisted, self.suggestion = self._assisted_chat()
+        visitor = centre.visitor(self.assisted.deployment)
+        visitor.say("Hello")
+        self.chat = replace(self.assisted, id=centre.accept(self.assisted.agent), visitor=visitor)
         self.file = self.chat.send_file("receipt.txt", b"paid")
         self.account = account.connect(self.chat.queue)
         self.consent = {"channel": account.channel, "address": account.new_customer(), "state": "optedIn"}
@@ -66,8 +75,10 @@ class Examples:
             "social-ingestion-rules": named | {"keywords": ["acme"], "topic": topic},
             "social-topics": named,
             "agent-scripts": {"name": "Example", "division": division, "pages": pages},
+            "bots": self.knowledge.bot_document(),
             "capture-points": point,
             "case-systems": self.case_system.document | {"agents": []},
+            "copilots": named | {"knowledgeBases": [self.base]},
             "data-actions": {"name": "Example", "division": division, **action},
             "embedded-desktops": {"name": "Example", "allowedParents": [centre.origin]},
             "flows": {"name": "Example", "division": division, "steps": [{"id": "done", "type": "end"}]},
@@ -75,8 +86,10 @@ class Examples:
             "identity-providers": {"name": "Example", "issuer": centre.url, "clientId": "tandem", "disabled": True},
             "integrations": integration,
             "journeys": {"name": "Example", "division": division, "nodes": [{"id": "a", "eventType": "acdStartEvent"}]},
+            "knowledge-bases": named,
             "matrix-accounts": messenger
             | {"homeserverUrl": centre.url, "userId": "@a:example.test", "accessToken": "a"},
+            "model-providers": named | {"url": receiver.url, "chatModel": "chat"},
             "open-messaging-accounts": messenger | {"url": receiver.url, "secret": receiver.secret},
             "telegram-bots": messenger | {"apiUrl": centre.url, "username": "example_bot", "token": "1:a"},
             "oauth-clients": {"name": "Example", "roles": ["integration"]},
@@ -95,6 +108,15 @@ class Examples:
             "web-deployments": {"name": "Example", "allowedOrigins": ["self"], "topics": topics, "division": division},
             "webhooks": receiver.document(),
         }
+
+    def _assisted_chat(self):
+        """Returns an ended chat that has a summary, and the id of a suggestion in it."""
+        centre, chat = self.centre, self.centre.chat("What is the baggage allowance?")
+        centre.create("copilots", "Copilot", division=centre.division, queues=[chat.queue], knowledgeBases=[self.base])
+        [suggestion] = chat.agent.api.post(f"{chat.path}/suggestions", {})["items"]
+        chat.agent.api.post(f"{chat.path}/end")
+        chat.agent.api.post(f"{chat.path}/wrap-up-proposal")
+        return chat, suggestion["id"]
 
     def can_succeed(self, operation):
         """All kinds of channel account share their routes' code, so one kind stands for them."""
@@ -119,6 +141,11 @@ class Examples:
             id = self.captured[kind]
         elif operation.path.startswith("/capture-points/{id}/"):
             id = self.centre.id("Portal")
+        elif operation.path.startswith("/knowledge-bases/{id}/"):
+            id = self.base
+            self.knowledge.article(id, "returns", *ARTICLES["returns"])
+        elif ASSIST_ROUTES.match(operation.path):
+            id = self.assisted.id
         elif kind == "channels":
             id = self.account.id
         elif operation.path.endswith(("{id}/channel", "{id}/replies")):
@@ -149,7 +176,8 @@ class Examples:
         elif kind == "widget":
             id = self.chat.deployment if "deployments" in operation.path else self.file
         secret = self._only_secret(id) if "/secrets" in operation.path else None
-        path = operation.path.format(id=id, kind=self.account.kind, fileId=self.file, secretId=secret, version="latest")
+        parts = {"fileId": self.file, "secretId": secret, "article": "returns", "suggestion": self.suggestion}
+        path = operation.path.format(id=id, kind=self.account.kind, version="latest", **parts)
         request = {"method": operation.method, "path": path}
         if operation.path == "/flows/{id}/draft":
             request["headers"] = {"If-Match": "*"}
@@ -176,6 +204,8 @@ class Examples:
             "/alerts/acknowledge": {"alerts": ["0"]},
             "/analysis-events/batch": {"events": [{"id": "1", "type": "botSessionEnd", "conversation": self.chat.id}]},
             "/app-configuration/apply": {"entries": [{"kind": "roles", "id": "missing", "delete": True}]},
+            "/bot-analyses": {"document": self.documents["bots"]},
+            "/bot-trials": {"document": self.documents["bots"], "message": "What is my balance?"},
             "/capture-points/{id}/held-tasks": {"action": "retry"},
             "/capture-points/{id}/tasks": {"name": "Example"},
             "/capture-points/{id}/test": {"task": {"name": "Example"}},
@@ -190,6 +220,8 @@ class Examples:
                 "externalId": "1",
                 "text": "Hello",
             },
+            "/knowledge-bases/{id}/articles/{article}": {"title": "Example", "text": "Hello"},
+            "/knowledge-bases/{id}/search": {"query": "baggage"},
             "/listening-views/{id}": {"name": "Example", "query": ""},
             "/mail-reviews/{id}/decision": {"approved": True},
             "/mail-signature": {"text": ""},
@@ -201,6 +233,9 @@ class Examples:
             "/conversations/{id}/script": {"page": "start"},
             "/conversations/{id}/notes": {"text": "Hello", "clientId": uuid.uuid4().hex},
             "/conversations/{id}/read-marks": {"number": 1},
+            "/conversations/{id}/suggestions": {},
+            "/conversations/{id}/suggestions/{suggestion}": {"opened": True},
+            "/conversations/{id}/summary": {"text": "Example", "reason": "", "resolution": ""},
             "/dashboards/{id}": {"name": "Example", "widgets": []},
             "/data-actions/{id}/test": {},
             "/flow-checks": {"document": self.documents["flows"]},

@@ -157,7 +157,27 @@ journeys:
     name: Bot to agent
     nodes: [{id: bot, eventType: botSessionStart}, {id: queue, eventType: acdStartEvent, outcome: escalation}]
     connectors: [{from: bot, to: queue, withinSeconds: 3600}]
+modelProviders:
+  - {id: local, name: Local, url: "http://127.0.0.1:9/v1", embeddingModel: small}
+knowledgeBases:
+  - {id: faq, name: Questions, language: no, provider: local}
+bots:
+  - id: orders
+    name: Orders
+    knowledgeBases: [faq]
+    wrapUpCodes: [sold]
+    texts: {yes: Ja, no: Nei}
+    intents:
+      - id: track
+        examples: [where is my order, 007]
+        slots: [{name: order, type: pattern, prompt: "Which order?", formats: ["ORD-######"]}]
+copilots:
+  - {id: east, name: East, queues: [east], bot: orders, suggestionRules: [{when: start, knowledgeBase: faq, article: hello}]}
 flows:
+  - id: self-service
+    name: Self-service
+    steps: [{id: bot, type: bot, bot: orders, agent: agent}, {id: agent, type: transfer, queue: east}]
+    tests: [{name: Agent, replies: [agent], expect: {queue: east}}]
   - id: welcome
     name: Welcome
     steps: [{id: 1, type: say, text: "Hello {{customer.name}}"}, {id: 2, type: transfer, queue: east}]
