@@ -39,12 +39,14 @@ private struct Chat: Understanding {
         classifier.guesses(for: text).first.map { .init(intent: $0.label, confidence: $0.confidence) }
     }
 
-    func answer(to text: String) -> String? { text.contains("luggage") ? "One bag is free." : nil }
+    func answer(to text: String) -> KnowledgeAnswer {
+        KnowledgeAnswer(text: text.contains("luggage") ? "One bag is free." : nil)
+    }
 
     @discardableResult
-    mutating func send(_ message: String?) async throws -> DialogTurn {
+    mutating func send(_ message: String?, isEarly: Bool = false) async throws -> DialogTurn {
         var request = BotRequest(bot: "travel")
-        (request.message, request.tasks) = (message, ["book", "balance"])
+        (request.message, request.tasks, request.isEarly) = (message, ["book", "balance"], isEarly)
         var turn = DialogTurn(bot, dialog: dialog, request: request, now: Self.now)
         try await turn.run(with: self)
         dialog = turn.dialog
@@ -76,6 +78,15 @@ struct DialogTests {
         #expect(try await chat.send(nil).reply.messages == resumed)
     }
 
+    @Test func onlyAnAnswerThatFollowsTheQuestionConfirms() async throws {
+        var chat = try Chat()
+        try await chat.send("book a flight from Oslo tomorrow")
+        #expect(try await chat.send("2").reply.messages == ["Fly from Oslo to Rome on 2026-12-31?"])
+        let early = try await chat.send("ok", isEarly: true)
+        #expect(early.reply.outcome == .question && early.reply.messages.isEmpty)
+        #expect(try await chat.send("1").reply.outcome == .task)
+    }
+
     @Test func twoMissesHandOver() async throws {
         var chat = try Chat()
         #expect(try await chat.send("my toaster sings opera").result == .unmatched)
@@ -90,24 +101,32 @@ struct DialogTests {
 
     @Test func anyMessageGetsAReplyOrEndsTheDialog() async throws {
         let parts = [
-            "book a flight", "balance", "to", "from", "Paris", "yes", "no", "cancel", "1234", "3 March", "?", "\u{0}", "\n",
+            "book a flight", "balance", "to", "from", "Paris", "yes", "no", "cancel", "1234", "3 March", "?", "\u{0}",
+            "\n",
             "é\u{301}", "-9223372036854775808", "$", "1,000", "in 255 days", "••••••", "{{1/0}}", "😀", "of", "½", "",
         ]
         var (random, chat) = (SeededRandom(seed: 62), try Chat())
         for _ in 0..<1_500 {
-            let text = (0..<random.pick(0...4)).compactMap { _ in parts.randomElement(using: &random) }.joined(separator: " ")
+            let text = (0..<random.pick(0...4)).compactMap { _ in parts.randomElement(using: &random) }.joined(
+                separator: " ")
             let turn = try await chat.send(text)
             #expect(turn.reply.outcome != .question || !turn.reply.messages.isEmpty, "\(text)")
-            #expect(!turn.reply.messages.joined().contains("1234") && turn.dialog.open.count <= Dialog.depthLimit, "\(text)")
-            if turn.reply.outcome == .agent { chat.dialog = Dialog(bot: "travel") }
+            #expect(
+                !turn.reply.messages.joined().contains("1234") && turn.dialog.open.count <= Dialog.depthLimit, "\(text)"
+            )
+            if turn.reply.outcome == .agent || turn.reply.outcome == .done { chat.dialog = Dialog(bot: "travel") }
         }
     }
 
     @Test(arguments: [
-        ("date", "the 3rd of March please", "2027-03-03"), ("date", "Dec 31", "2026-12-31"), ("date", "tomorrow", "2026-12-31"),
-        ("date", "last Monday", "2026-12-28"), ("date", "Friday 5 March 2027", "2027-03-05"), ("date", "30 February", nil),
-        ("date", "today or tomorrow", nil), ("amount", "about €1,250 I think", "1250"), ("amount", "12,50 euros", "12.5"),
-        ("number", "we are three", "3"), ("number", "2 or 3", nil), ("email", "it is Kim@example.org.", "kim@example.org"),
+        ("date", "the 3rd of March please", "2027-03-03"), ("date", "Dec 31", "2026-12-31"),
+        ("date", "tomorrow", "2026-12-31"),
+        ("date", "last Monday", "2026-12-28"), ("date", "Friday 5 March 2027", "2027-03-05"),
+        ("date", "30 February", nil),
+        ("date", "today or tomorrow", nil), ("amount", "about €1,250 I think", "1250"),
+        ("amount", "12,50 euros", "12.5"),
+        ("number", "we are three", "3"), ("number", "2 or 3", nil),
+        ("email", "it is Kim@example.org.", "kim@example.org"),
         ("phone", "+49 30 1234567", "+49301234567"),
     ])
     func answersAreReadByType(type: String, text: String, value: String?) throws {

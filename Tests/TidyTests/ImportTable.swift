@@ -114,7 +114,9 @@ enum ImportTable {
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts"),
-        "Flows": Row(11, feature + " Bots ConfigurationBatches DataActions FlowEngine Hummingbird Knowledge TextFiles YAMLDocuments"),
+        "Flows": Row(
+            11,
+            feature + " Bots ConfigurationBatches DataActions FlowEngine Hummingbird Knowledge TextFiles YAMLDocuments"),
         "WorkTriggers": Row(
             12, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
         "Desktop": Row(9, feature + " Messaging"),

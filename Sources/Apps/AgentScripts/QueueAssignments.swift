@@ -10,8 +10,9 @@ package enum QueueAssignments: String {
 
     package static let rule = FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: "queues")
 
-    package static func problems(of queues: [String], in division: String?, _ services: Services) async throws -> [FieldProblem]
-    {
+    package static func problems(
+        of queues: [String], in division: String?, _ services: Services
+    ) async throws -> [FieldProblem] {
         struct Queue: Decodable { let division: String? }
         let cluster = services.cluster.client(forChannel: AgentScripts.name)
         var problems: [FieldProblem] = []

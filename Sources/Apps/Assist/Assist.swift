@@ -99,9 +99,11 @@ struct AssistData: PersonalData {
         for table in ["reopenings", "segments", "examples"] {
             try await transaction.query("DELETE FROM assist_\(raw: table) \(sql: selected)")
         }
-        try await transaction.query("UPDATE assist_suggestions SET conversation = NULL, segment = NULL \(sql: selected)")
         try await transaction.query(
-            "UPDATE assist_summaries SET conversation = NULL, segment = NULL, text = '', reason = '', resolution = '' \(sql: selected)")
+            "UPDATE assist_suggestions SET conversation = NULL, segment = NULL \(sql: selected)")
+        try await transaction.query(
+            "UPDATE assist_summaries SET conversation = NULL, segment = NULL, text = '', reason = '', resolution = '' \(sql: selected)"
+        )
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -13,6 +13,7 @@ struct AgentTurn {
     let segment: Segment
     /// The segment from which the conversation was transferred to this one.
     let previous: Segment?
+    let openedAt: Date
     let cluster: TandemClient
     private let services: Services
 
@@ -24,12 +25,19 @@ struct AgentTurn {
         services = call.services
         cluster = services.cluster.client(for: reader.user)
         conversation = try await cluster.conversation(reader.conversation)
-        let handled = conversation.segments.filter { $0.connectedAt != nil && ["owner", "conference", "consult"].contains($0.role) }
-        guard let index = handled.lastIndex(where: { $0.agent == reader.user.id && $0.id == call.query["segment"] ?? $0.id }) else {
+        let handled = conversation.segments.filter {
+            $0.connectedAt != nil && ["owner", "conference", "consult"].contains($0.role)
+        }
+        guard
+            let index = handled.lastIndex(where: {
+                $0.agent == reader.user.id && $0.id == call.query["segment"] ?? $0.id
+            })
+        else {
             throw Problem.forbidden("Only an agent who has accepted the conversation can do this.")
         }
         segment = handled[index]
         let opened = try await conversation.openedAt(services)
+        openedAt = opened
         previous = handled[..<index].last { $0.endedAt ?? .distantFuture > opened }
     }
 
@@ -39,7 +47,8 @@ struct AgentTurn {
 extension Conversation {
     /// Returns when the conversation's thread was last reopened.
     func openedAt(_ services: Services) async throws -> Date {
-        try await services.database.query("SELECT time FROM assist_reopenings WHERE conversation = \(id)").first?.get("time") ?? .distantPast
+        try await services.database.query("SELECT time FROM assist_reopenings WHERE conversation = \(id)").first?.get(
+            "time") ?? .distantPast
     }
 
     /// Leaves out the earlier conversations of a thread, and what followed the segment.
@@ -82,15 +91,18 @@ struct AssistSources: Sendable {
     }
 
     /// Returns nil if the target is deleted or withdrawn, or belongs to another division.
-    func content(of target: Target, in division: String?) async throws -> Content? {
+    /// - Parameter highlighted: the version of an article whose passage the caller has.
+    func content(of target: Target, in division: String?, highlighted: Int? = nil) async throws -> Content? {
         switch target.kind {
         case .article:
             guard try await knowledge.bases.document(target.document, usableIn: division) != nil,
-                let article = try await knowledge.article(target.part, in: target.document)
+                let article = try await knowledge.article(target.part, in: target.document, highlighted: highlighted)
             else { return nil }
             return Content(title: article.title, text: article.text, article: article)
         case .response:
-            return try await responses.document(target.document, usableIn: division).map { Content(title: $0.name, text: $0.text) }
+            return try await responses.document(target.document, usableIn: division).map {
+                Content(title: $0.name, text: $0.text)
+            }
         case .script:
             let page = target.part.isEmpty ? nil : target.part
             return try await scripts.title(of: target.document, page: page, in: division).map { Content(title: $0) }

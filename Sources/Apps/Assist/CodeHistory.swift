@@ -32,24 +32,34 @@ struct CodeHistory: FeedConsumer {
 
     var jobs: [JobKind] {
         [
-            JobKind(Self.learnJob, .atLeastOnce(attempts: 10), ownSlots: 4, isInteractive: true) { try await learn($0.key) },
+            JobKind(Self.learnJob, .atLeastOnce(attempts: 10), ownSlots: 4, isInteractive: true) {
+                try await learn($0.key)
+            },
             JobKind(Self.backfillJob, .atLeastOnce(attempts: 10)) { try await backfill($0.key) },
         ]
     }
 
     /// Returns up to three allowed codes.
     /// - Parameter suggested: a language model's choice, which comes first unless the history is sure.
-    func predict(from transcript: SummaryWriter, in queue: String, among allowed: Set<String>, suggested: String?) async throws -> [String] {
-        let count: Int = try await services.database.query("SELECT count(*) FROM assist_examples WHERE queue = \(queue)")[0].get("count")
+    func predict(
+        from transcript: SummaryWriter, in queue: String, among allowed: Set<String>, suggested: String?
+    ) async throws -> [String] {
+        let count: Int = try await services.database.query(
+            "SELECT count(*) FROM assist_examples WHERE queue = \(queue)")[0].get("count")
         let key = "\(queue) \(min(count, Self.eagerLimit))"
         let classifier = try await Self.classifiers.value(for: key, now: services.now) {
             try await Self.training.value(for: key) {
-                let rows = try await services.database.query("SELECT text, code FROM assist_examples WHERE queue = \(queue) ORDER BY id")
-                return await IntentModels.train(try rows.map { .init(try $0.get("text"), label: try $0.get("code", as: String.self)) })
+                let rows = try await services.database.query(
+                    "SELECT text, code FROM assist_examples WHERE queue = \(queue) ORDER BY id")
+                return await IntentModels.train(
+                    try rows.map { .init(try $0.get("text"), label: try $0.get("code", as: String.self)) })
             }
         }
-        let guesses = classifier.guesses(for: Self.text(of: transcript)).filter { $0.confidence >= Self.leastConfidence }
-        let ordered = guesses.filter { $0.confidence >= 0.5 }.map(\.label) + [suggested].compactMap(\.self) + guesses.map(\.label)
+        let guesses = classifier.guesses(for: Self.text(of: transcript)).filter {
+            $0.confidence >= Self.leastConfidence
+        }
+        let ordered =
+            guesses.filter { $0.confidence >= 0.5 }.map(\.label) + [suggested].compactMap(\.self) + guesses.map(\.label)
         var remaining = allowed
         return Array(ordered.filter { remaining.remove($0) != nil }.prefix(3))
     }
@@ -95,14 +105,19 @@ struct CodeHistory: FeedConsumer {
 
     /// Records the codes that agents chose. A code that the queue set by default says nothing about the conversation.
     private func learn(_ id: String) async throws -> JobKind.Outcome {
-        guard let conversation = try await cluster.conversationIfPresent(id), !conversation.isErased else { return .done }
+        guard let conversation = try await cluster.conversationIfPresent(id), !conversation.isErased else {
+            return .done
+        }
         for segment in conversation.segments.suffix(10) where segment.wrapUpByDefault != true {
-            guard let code = segment.wrapUpCode, try await sources.copilot(of: segment.queue)?.copilot.predictCodes == true else { continue }
+            guard let code = segment.wrapUpCode,
+                try await sources.copilot(of: segment.queue)?.copilot.predictCodes == true
+            else { continue }
             let messages = try await conversation.messages(upTo: segment, by: cluster, services)
             let text = Self.text(of: SummaryWriter(messages, responder: "agent", name: "Agent"))
             try await services.database.transaction { transaction in
                 guard (try? await ErasedConversations.refuse(id, in: transaction)) != nil else { return }
-                try await transaction.query("UPDATE assist_summaries SET chosen = \(code) WHERE segment = \(segment.id)")
+                try await transaction.query(
+                    "UPDATE assist_summaries SET chosen = \(code) WHERE segment = \(segment.id)")
                 guard !text.isEmpty else { return }
                 try await transaction.query(
                     """
@@ -122,6 +137,8 @@ struct CodeHistory: FeedConsumer {
     /// The customer's words come first, so that a cut loses the agent's.
     private static func text(of transcript: SummaryWriter) -> String {
         let lines = transcript.lines.filter(\.isCustomer) + transcript.lines.filter { !$0.isCustomer }
-        return String(lines.flatMap { Words.of($0.text) }.filter { !Words.filler.contains($0) }.joined(separator: " ").prefix(textLimit))
+        return String(
+            lines.flatMap { Words.of($0.text) }.filter { !Words.filler.contains($0) }.joined(separator: " ").prefix(
+                textLimit))
     }
 }

@@ -8,7 +8,8 @@ import Knowledge
 struct Copilot: ConfigurationKind {
     static let info = KindInfo(
         path: "copilots", title: "Copilots", singular: "copilot",
-        description: "Suggest articles, responses and scripts to agents, and prepare their wrap-up.", read: .readCopilots,
+        description: "Suggest articles, responses and scripts to agents, and prepare their wrap-up.",
+        read: .readCopilots,
         write: .editCopilots)
     static let rules = [
         "name": FieldRule(.text(1...200)), "division": FieldRule(.identifier), "enabled": FieldRule(standard: true),
@@ -17,13 +18,16 @@ struct Copilot: ConfigurationKind {
             .identifier, note: "Searched with each message of the customer.", standard: [], count: 0...5, unique: "",
             references: "knowledge-bases"),
         "language": FieldRule(Stemmer.language, note: "Default: that of each knowledge base."),
-        "threshold": FieldRule(.number(0...1, step: nil), note: "The lowest score of a suggested article.", standard: 0.5),
+        "threshold": FieldRule(
+            .number(0...1, step: nil), note: "The lowest score of a suggested article.", standard: 0.5),
         "maximumSuggestions": FieldRule(.integer(1...20), note: "Shown at once.", standard: 5),
         "bot": FieldRule(.identifier, note: "Recognizes the intents that rules name.", references: "bots"),
         "suggestionRules": FieldRule(title: "Rules", standard: [], count: 0...100),
         "summary": FieldRule(note: "Writes a summary for the wrap-up.", standard: true),
-        "predictCodes": FieldRule(title: "Predict wrap-up codes", note: "Learned from the queue's history.", standard: true),
-        "provider": FieldRule(.identifier, title: "Model provider", note: "Writes better summaries.", references: "model-providers"),
+        "predictCodes": FieldRule(
+            title: "Predict wrap-up codes", note: "Learned from the queue's history.", standard: true),
+        "provider": FieldRule(
+            .identifier, title: "Model provider", note: "Writes better summaries.", references: "model-providers"),
     ]
 
     let name: String
@@ -53,12 +57,15 @@ struct Copilot: ConfigurationKind {
         problems += try await sources.bots.bots.problems(ofReference: bot, at: "/bot", in: division)
         problems += try await sources.knowledge.providers.problems(ofReference: provider, at: "/provider", in: division)
         for (index, id) in knowledgeBases.enumerated() {
-            problems += try await sources.knowledge.bases.problems(ofReference: id, at: "/knowledgeBases/\(index)", in: division)
+            problems += try await sources.knowledge.bases.problems(
+                ofReference: id, at: "/knowledgeBases/\(index)", in: division)
         }
         return problems
     }
 
-    static func didChange(_ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction) async throws {
+    static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {
         try await QueueAssignments.copilot.assign(new?.queues ?? [], to: id, in: transaction)
         for queue in Set(new?.learningQueues ?? []).subtracting(old?.learningQueues ?? []) {
             try await services.jobs.schedule(CodeHistory.backfillJob, key: queue, at: services.now, in: transaction)
@@ -101,8 +108,14 @@ struct CopilotRule: APIModel {
 
     func mistakes(in copilot: Copilot) -> [FieldProblem] {
         let checks: [(isMet: Bool, pointer: String, detail: String)] = [
-            ([article, response, script].compactMap(\.self).count == 1, "", "needs exactly one of article, response and script"),
-            ((article == nil) == (knowledgeBase == nil), "/knowledgeBase", "is needed for an article, and only for one"),
+            (
+                [article, response, script].compactMap(\.self).count == 1, "",
+                "needs exactly one of article, response and script"
+            ),
+            (
+                (article == nil) == (knowledgeBase == nil), "/knowledgeBase",
+                "is needed for an article, and only for one"
+            ),
             (page == nil || script != nil, "/page", "needs a script"),
             ((when == .intent) == (intent != nil), "/intent", "is needed for a rule on an intent, and only for one"),
             (when != .intent || copilot.bot != nil, "/when", "needs the copilot's bot, to recognize intents"),

@@ -40,9 +40,12 @@ struct CopilotReports: Sendable {
         let access = Access.permission(.readCopilots)
         return [
             Route(
-                .get, "/copilots/{id}/statistics", "Count a copilot's suggestions, summaries and predictions", access: access,
+                .get, "/copilots/{id}/statistics", "Count a copilot's suggestions, summaries and predictions",
+                access: access,
                 query: QueryPeriod.fields, handler: statistics),
-            Route(.get, "/copilots/{id}/broken-rules", "List the rules that cannot fire", access: access, handler: brokenRules),
+            Route(
+                .get, "/copilots/{id}/broken-rules", "List the rules that cannot fire", access: access,
+                handler: brokenRules),
         ]
     }
 
@@ -55,7 +58,9 @@ struct CopilotReports: Sendable {
             if try await sources.content(of: target, in: copilot.division) == nil {
                 let name = [target.document, target.part].filter { !$0.isEmpty }.joined(separator: "/")
                 let states = target.kind == .article ? "is deleted, is not published," : "is deleted"
-                broken.append(BrokenRule(rule: index, detail: "The \(target.kind) \(name) \(states) or belongs to another division."))
+                broken.append(
+                    BrokenRule(
+                        rule: index, detail: "The \(target.kind) \(name) \(states) or belongs to another division."))
             } else if let intent = rule.intent, !intents.contains(intent) {
                 broken.append(BrokenRule(rule: index, detail: "The bot has no intent \(intent)."))
             }

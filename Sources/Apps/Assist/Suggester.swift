@@ -23,6 +23,8 @@ struct Suggester {
     let sources: AssistSources
     let copilot: Copilot
     let turn: AgentTurn
+    /// For all calls of models in one request.
+    let deadline = ContinuousClock.now + .seconds(5)
 
     /// Returns the findings for what has happened after the message `seen`, the most relevant first.
     /// - Parameter seen: nil at the segment's first request.
@@ -30,32 +32,41 @@ struct Suggester {
         var findings: [Finding] = []
         if seen == nil {
             findings += try await apply(turn.previous == nil ? .start : .transfer)
-            let intents = try await sources.bots.sessions.sessions(of: turn.conversation.id).last?.intents ?? []
-            for intent in intents where turn.previous == nil { findings += try await apply(.intent, intent: intent) }
+            let session = try await sources.bots.sessions.sessions(of: turn.conversation.id).last
+            if let session, turn.previous == nil, session.startedAt >= turn.openedAt {
+                for intent in session.intents.reversed() { findings += try await apply(.intent, intent: intent) }
+            }
         }
         if turn.conversation.messageCount ?? 0 > seen ?? 0, turn.segment.state == "connected" {
-            let all = if let seen { try await turn.cluster.messages(in: turn.conversation.id, after: seen) } else { try await turn.messages() }
+            let all =
+                if let seen { try await turn.cluster.messages(in: turn.conversation.id, after: seen) } else {
+                    try await turn.messages()
+                }
             let requests = all.filter {
-                $0.from == "customer" && $0.choice == nil && !Phrases.isSmallTalk($0.text) && !Phrases.requestsAgent($0.text)
+                $0.from == "customer" && $0.choice == nil && !Phrases.isSmallTalk($0.text)
+                    && !Phrases.requestsAgent($0.text)
             }
             for message in requests.suffix(Self.messageLimit) { findings = try await read(message) + findings }
         }
         if turn.conversation.state == "ended" { findings = try await apply(.end) + findings }
-        return findings
+        // A rule fires only once, so matches must not push it out.
+        return findings.filter { $0.cause != .message } + findings.filter { $0.cause == .message }
     }
 
     /// Searches for an agent's own query, with half the threshold because the agent judges the result.
     func findings(for query: String) async throws -> [Finding] {
-        let cause = "search \(turn.segment.id) \(Words.key(of: query).prefix(100))"
-        return try await search(query, threshold: copilot.threshold / 2, limit: copilot.maximumSuggestions, by: .agentSearch, cause: cause)
+        let cause = "search \(turn.segment.id) \(Words.key(of: Masking.masked(query)).prefix(100))"
+        return try await search(
+            query, threshold: copilot.threshold / 2, limit: copilot.maximumSuggestions, by: .agentSearch, cause: cause)
     }
 
     private func read(_ message: Message) async throws -> [Finding] {
         async let matches = search(
-            message.text, threshold: copilot.threshold, limit: Self.matchesForMessage, by: .assist, cause: "message \(message.number)")
-        guard copilot.suggestionRules.contains(where: { $0.when == .intent }),
-            let bot = try await sources.bots.bots.document(copilot.bot, usableIn: copilot.division),
-            let intent = try await sources.bots.intent(of: message.text, by: bot)
+            message.text, threshold: copilot.threshold, limit: Self.matchesForMessage, by: .assist,
+            cause: "message \(message.number)")
+        guard copilot.suggestionRules.contains(where: { $0.when == .intent }), let bot = copilot.bot,
+            let intent = try await sources.bots.intent(
+                of: message.text, by: bot, division: copilot.division, notAfter: deadline)
         else { return try await matches }
         return try await apply(.intent, intent: intent) + matches
     }
@@ -65,12 +76,15 @@ struct Suggester {
     ) async throws -> [Finding] {
         guard !copilot.knowledgeBases.isEmpty else { return [] }
         var search = KnowledgeLibrary.Search(text, in: copilot.knowledgeBases, division: copilot.division)
-        (search.language, search.threshold, search.limit) = (copilot.language, threshold, limit)
+        (search.language, search.threshold, search.limit, search.deadline) = (
+            copilot.language, threshold, limit, deadline
+        )
         let matches = try await sources.knowledge.search(search)
         // Most messages are details, such as a name or a number, and no gap in the knowledge.
         let isQuery = text.contains("?") || Words.roots(of: text).count { !$0.contains(where: \.isNumber) } > 2
         if !matches.isEmpty || isQuery || application == .agentSearch {
-            let origin = QueryLog.Origin(conversation: turn.conversation.id, division: turn.conversation.division, cause: cause)
+            let origin = QueryLog.Origin(
+                conversation: turn.conversation.id, division: turn.conversation.division, cause: cause)
             try await sources.knowledge.log.record(search, answer: matches.first, by: application, origin: origin)
         }
         return matches.map {
@@ -82,9 +96,11 @@ struct Suggester {
 
     private func apply(_ event: CopilotRule.Event, intent: String? = nil) async throws -> [Finding] {
         var findings: [Finding] = []
-        for rule in copilot.suggestionRules where rule.when == event && rule.intent == intent && rule.queue ?? turn.segment.queue == turn.segment.queue {
+        for rule in copilot.suggestionRules
+        where rule.when == event && rule.intent == intent && rule.queue ?? turn.segment.queue == turn.segment.queue {
             guard try await sources.content(of: rule.target, in: copilot.division) != nil else { continue }
-            findings.append(Finding(target: rule.target, cause: Cause(rawValue: event.rawValue) ?? .start, intent: intent))
+            findings.append(
+                Finding(target: rule.target, cause: Cause(rawValue: event.rawValue) ?? .start, intent: intent))
         }
         return findings
     }

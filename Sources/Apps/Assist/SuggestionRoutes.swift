@@ -23,7 +23,8 @@ struct SuggestionRoutes: Sendable {
 
     private struct SuggestionFeedback: APIModel {
         static let rules = [
-            "opened": FieldRule(note: "For a script, this also opens it.", standard: false), "copied": FieldRule(standard: false),
+            "opened": FieldRule(note: "For a script, this also opens it.", standard: false),
+            "copied": FieldRule(standard: false),
         ]
         let opened: Bool
         let copied: Bool
@@ -35,15 +36,25 @@ struct SuggestionRoutes: Sendable {
     var routes: [Route] {
         let (path, agent) = ("/conversations/{id}/suggestions", Access<ConversationReader>.conversation(.useDesktop))
         return [
-            Route(.post, path, "Read the customer's new messages, and list the suggestions", access: agent, handler: suggest),
-            Route(.patch, "\(path)/{suggestion}", "Record that a suggestion was opened, copied or rated", access: agent, handler: rate),
+            Route(
+                .post, path, "Read the customer's new messages, and list the suggestions", access: agent,
+                handler: suggest),
+            Route(
+                .patch, "\(path)/{suggestion}", "Record that a suggestion was opened, copied or rated", access: agent,
+                handler: rate),
         ]
     }
 
-    @Sendable private func suggest(_ call: Call, _ reader: ConversationReader, _ request: SuggestionRequest) async throws -> Suggestions {
+    @Sendable private func suggest(
+        _ call: Call, _ reader: ConversationReader, _ request: SuggestionRequest
+    ) async throws -> Suggestions {
         let turn = try await AgentTurn(reader, call)
-        guard !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue) else { return Suggestions() }
-        let (store, suggester) = (SuggestionStore(sources: sources, turn: turn), Suggester(sources: sources, copilot: own.copilot, turn: turn))
+        guard !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue) else {
+            return Suggestions()
+        }
+        let (store, suggester) = (
+            SuggestionStore(sources: sources, turn: turn), Suggester(sources: sources, copilot: own.copilot, turn: turn)
+        )
         var result = Suggestions(isEnabled: true, canSearch: !own.copilot.knowledgeBases.isEmpty)
         if let query = request.query {
             let findings = try await suggester.findings(for: query)
@@ -58,9 +69,13 @@ struct SuggestionRoutes: Sendable {
         return result
     }
 
-    @Sendable private func rate(_ call: Call, _ reader: ConversationReader, _ feedback: SuggestionFeedback) async throws -> Suggestion {
+    @Sendable private func rate(
+        _ call: Call, _ reader: ConversationReader, _ feedback: SuggestionFeedback
+    ) async throws -> Suggestion {
         let turn = try await AgentTurn(reader, call)
-        guard let own = try await sources.copilot(of: turn.segment.queue) else { throw Problem.notFound("copilot for this queue") }
+        guard let own = try await sources.copilot(of: turn.segment.queue) else {
+            throw Problem.notFound("copilot for this queue")
+        }
         return try await SuggestionStore(sources: sources, turn: turn).update(
             call["suggestion"], opened: feedback.opened, copied: feedback.copied, vote: feedback.vote, of: own.copilot)
     }

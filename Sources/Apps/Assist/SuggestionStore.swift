@@ -42,7 +42,8 @@ struct SuggestionStore {
 
     /// Returns the number of the last message that was read; nil before the segment's first request.
     func seen() async throws -> Int? {
-        try await database.query("SELECT seen FROM assist_segments WHERE segment = \(turn.segment.id)").first?.get("seen")
+        try await database.query("SELECT seen FROM assist_segments WHERE segment = \(turn.segment.id)").first?.get(
+            "seen")
     }
 
     /// Puts the findings before the earlier suggestions.
@@ -61,7 +62,8 @@ struct SuggestionStore {
             }
             guard !distinct.isEmpty else { return }
             let round: Int = try await transaction.query(
-                "SELECT coalesce(max(round), 0) + 1 AS round FROM assist_suggestions WHERE segment = \(segment.id)")[0].get("round")
+                "SELECT coalesce(max(round), 0) + 1 AS round FROM assist_suggestions WHERE segment = \(segment.id)")[0]
+                .get("round")
             for (position, finding) in distinct.enumerated() {
                 let (target, match) = (finding.target, finding.match)
                 try await transaction.query(
@@ -81,7 +83,8 @@ struct SuggestionStore {
     /// Returns the newest suggestions whose targets still exist.
     func current(of copilot: Copilot) async throws -> [Suggestion] {
         let rows = try await database.query(
-            "SELECT * FROM assist_suggestions WHERE segment = \(turn.segment.id) ORDER BY round DESC, position LIMIT \(2 * copilot.maximumSuggestions)")
+            "SELECT * FROM assist_suggestions WHERE segment = \(turn.segment.id) ORDER BY round DESC, position LIMIT \(2 * copilot.maximumSuggestions)"
+        )
         var suggestions: [Suggestion] = []
         for row in rows where suggestions.count < copilot.maximumSuggestions {
             if let suggestion = try await suggestion(row, of: copilot) { suggestions.append(suggestion) }
@@ -90,13 +93,20 @@ struct SuggestionStore {
     }
 
     /// Records an agent's use of a suggestion. Opening a script shows it in the conversation.
-    func update(_ id: String, opened: Bool, copied: Bool, vote: Suggestion.Vote?, of copilot: Copilot) async throws -> Suggestion {
+    func update(
+        _ id: String, opened: Bool, copied: Bool, vote: Suggestion.Vote?, of copilot: Copilot
+    ) async throws -> Suggestion {
         let selected: SQL = "segment = \(turn.segment.id) AND id = \(Int(id))"
         let row: Row? = try await database.transaction { transaction in
-            guard let old = try await transaction.query("SELECT * FROM assist_suggestions WHERE \(sql: selected) FOR UPDATE").first else { return nil }
+            guard
+                let old = try await transaction.query(
+                    "SELECT * FROM assist_suggestions WHERE \(sql: selected) FOR UPDATE"
+                ).first
+            else { return nil }
             let target = try Self.target(old)
             if let vote, target.kind == .article {
-                try await sources.knowledge.vote(for: target.part, in: target.document, from: old.get("vote"), to: vote.value, in: transaction)
+                try await sources.knowledge.vote(
+                    for: target.part, in: target.document, from: old.get("vote"), to: vote.value, in: transaction)
             }
             return try await transaction.query(
                 """
@@ -105,27 +115,38 @@ struct SuggestionStore {
                 WHERE \(sql: selected) RETURNING *
                 """)[0]
         }
-        guard let row, let suggestion = try await suggestion(row, of: copilot) else { throw Problem.notFound("such suggestion") }
+        guard let row, let suggestion = try await suggestion(row, of: copilot) else {
+            throw Problem.notFound("such suggestion")
+        }
         if opened, suggestion.kind == .script {
-            try await sources.scripts.launch(suggestion.document, page: suggestion.part, in: turn.conversation, by: turn.segment.agent)
+            try await sources.scripts.launch(
+                suggestion.document, page: suggestion.part, in: turn.conversation, by: turn.segment.agent)
         }
         return suggestion
     }
 
     private func suggestion(_ row: Row, of copilot: Copilot) async throws -> Suggestion? {
         let (target, vote) = (try Self.target(row), try row.get("vote", as: Int.self))
-        guard let content = try await sources.content(of: target, in: copilot.division) else { return nil }
+        let version: Int? = try row.optional("article_version")
+        guard let content = try await sources.content(of: target, in: copilot.division, highlighted: version) else {
+            return nil
+        }
         // A passage of an older version may no longer be true.
-        let isCurrent = try row.optional("article_version") == content.article?.version
+        let isCurrent = version == content.article?.version
         return Suggestion(
-            id: try row.get("id"), kind: target.kind, document: target.document, part: target.part.isEmpty ? nil : target.part,
+            id: try row.get("id"), kind: target.kind, document: target.document,
+            part: target.part.isEmpty ? nil : target.part,
             cause: Suggester.Cause(rawValue: try row.get("cause")) ?? .message, intent: try row.optional("intent"),
-            title: content.title, text: content.text, passage: isCurrent ? try row.optional("passage") : content.article?.passage,
+            title: content.title, text: content.text,
+            passage: isCurrent ? try row.optional("passage") : content.article?.passage,
             excerpt: isCurrent ? try row.optional("excerpt") : content.article?.excerpt, url: content.article?.url,
-            isOpened: try row.get("is_opened"), isCopied: try row.get("is_copied"), vote: vote > 0 ? .up : vote < 0 ? .down : .none)
+            isOpened: try row.get("is_opened"), isCopied: try row.get("is_copied"),
+            vote: vote > 0 ? .up : vote < 0 ? .down : .none)
     }
 
     private static func target(_ row: Row) throws -> Target {
-        Target(kind: Target.Kind(rawValue: try row.get("kind")) ?? .article, document: try row.get("document"), part: try row.get("part"))
+        Target(
+            kind: Target.Kind(rawValue: try row.get("kind")) ?? .article, document: try row.get("document"),
+            part: try row.get("part"))
     }
 }

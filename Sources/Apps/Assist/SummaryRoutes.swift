@@ -43,7 +43,10 @@ struct SummaryRoutes: Sendable {
     }
 
     private struct SummaryEdit: APIModel {
-        static let rules = ["text": FieldRule(.text(0...4_000)), "reason": FieldRule(.text(0...500)), "resolution": FieldRule(.text(0...500))]
+        static let rules = [
+            "text": FieldRule(.text(0...4_000)), "reason": FieldRule(.text(0...500)),
+            "resolution": FieldRule(.text(0...500)),
+        ]
         let text: String
         let reason: String
         let resolution: String
@@ -59,22 +62,32 @@ struct SummaryRoutes: Sendable {
     var routes: [Route] {
         let (path, agent) = ("/conversations/{id}", Access<ConversationReader>.conversation(.useDesktop))
         return [
-            Route(.get, "\(path)/summaries", "Read the bots' sessions and the agents' summaries", access: .conversation(nil), handler: list),
-            Route(.post, "\(path)/wrap-up-proposal", "Write your summary once, and predict wrap-up codes", access: agent, query: AgentTurn.query, handler: propose),
-            Route(.put, "\(path)/summary", "Edit your summary", access: agent, query: AgentTurn.query, input: .json(SummaryEdit.schema), handler: edit),
+            Route(
+                .get, "\(path)/summaries", "Read the bots' sessions and the agents' summaries",
+                access: .conversation(nil), handler: list),
+            Route(
+                .post, "\(path)/wrap-up-proposal", "Write your summary once, and predict wrap-up codes", access: agent,
+                query: AgentTurn.query, handler: propose),
+            Route(
+                .put, "\(path)/summary", "Edit your summary", access: agent, query: AgentTurn.query,
+                input: .json(SummaryEdit.schema), handler: edit),
         ]
     }
 
     @Sendable private func list(_ call: Call, _ reader: ConversationReader) async throws -> ConversationSummaries {
         let rows = try await call.services.database.query(
-            "SELECT * FROM assist_summaries WHERE conversation = \(reader.conversation) AND has_text ORDER BY id DESC LIMIT 100")
+            "SELECT * FROM assist_summaries WHERE conversation = \(reader.conversation) AND has_text ORDER BY id DESC LIMIT 100"
+        )
         return ConversationSummaries(
-            botSessions: try await sources.bots.sessions.sessions(of: reader.conversation), summaries: try rows.reversed().map(SegmentSummary.init))
+            botSessions: try await sources.bots.sessions.sessions(of: reader.conversation),
+            summaries: try rows.reversed().map(SegmentSummary.init))
     }
 
     @Sendable private func propose(_ call: Call, _ reader: ConversationReader) async throws -> WrapUpProposal {
         let (turn, database) = (try await AgentTurn(reader, call), call.services.database)
-        guard turn.segment.state != "connected" else { throw Problem.conflict("Your part in the conversation has not ended yet.") }
+        guard turn.segment.state != "connected" else {
+            throw Problem.conflict("Your part in the conversation has not ended yet.")
+        }
         let allowed: CodeChoices = try await turn.cluster.get(["conversations", reader.conversation, "wrap-up-codes"])
         let codes = Dictionary(allowed.items.map { ($0.id, $0.name) }) { first, _ in first }
         var row = try await database.query("SELECT * FROM assist_summaries WHERE segment = \(turn.segment.id)").first
@@ -86,17 +99,21 @@ struct SummaryRoutes: Sendable {
         }
         guard let row else { return WrapUpProposal() }
         return WrapUpProposal(
-            summary: try row.get("has_text") ? SegmentSummary(row) : nil, codes: try row.json("predicted", as: [String].self).filter { codes[$0] != nil })
+            summary: try row.get("has_text") ? SegmentSummary(row) : nil,
+            codes: try row.json("predicted", as: [String].self).filter { codes[$0] != nil })
     }
 
-    private func write(_ turn: AgentTurn, of own: (id: String, copilot: Copilot), codes: [String: String]) async throws -> Row {
+    private func write(
+        _ turn: AgentTurn, of own: (id: String, copilot: Copilot), codes: [String: String]
+    ) async throws -> Row {
         let (services, copilot) = (sources.services, own.copilot)
         let writer = SummaryWriter(try await turn.messages(), responder: "agent", name: "Agent")
         let provider = try await sources.knowledge.providers.document(copilot.provider, usableIn: copilot.division)
         let written = await writer.write(with: provider.map { ModelClient($0, services) }, codes: codes)
         var predicted: [String] = []
         if copilot.predictCodes {
-            predicted = try await CodeHistory(sources: sources).predict(from: writer, in: turn.segment.queue, among: Set(codes.keys), suggested: written.code)
+            predicted = try await CodeHistory(sources: sources).predict(
+                from: writer, in: turn.segment.queue, among: Set(codes.keys), suggested: written.code)
         }
         let summary = copilot.summary ? written.summary : Summary(text: "", reason: "", resolution: "")
         return try await services.database.transaction { transaction in
@@ -116,7 +133,8 @@ struct SummaryRoutes: Sendable {
     @Sendable private func edit(_ call: Call, _ reader: ConversationReader) async throws -> SegmentSummary {
         let edit = try await SummaryEdit(json: call.json())
         let turn = try await AgentTurn(reader, call)
-        let texts: SQL = "(\(Masking.masked(edit.text)), \(Masking.masked(edit.reason)), \(Masking.masked(edit.resolution)))"
+        let texts: SQL =
+            "(\(Masking.masked(edit.text)), \(Masking.masked(edit.reason)), \(Masking.masked(edit.resolution)))"
         let rows = try await call.services.database.query(
             """
             UPDATE assist_summaries SET is_edited = is_edited OR (text, reason, resolution) <> \(sql: texts), (text, reason, resolution) = \(sql: texts)

@@ -14,7 +14,8 @@ package struct Bot: ConfigurationKind {
 
     package static let info = KindInfo(
         path: "bots", title: "Bots", singular: "bot",
-        description: "Recognize requests, collect details and answer from articles, as a step of a flow.", read: .readBots,
+        description: "Recognize requests, collect details and answer from articles, as a step of a flow.",
+        read: .readBots,
         write: .editBots)
     package static let refusesDeletionInUse = true
     package static let byteLimit = 2 << 20
@@ -23,16 +24,20 @@ package struct Bot: ConfigurationKind {
         "name": FieldRule(.text(1...200)), "division": FieldRule(.identifier),
         "language": FieldRule(Stemmer.language, note: "Of its articles.", standard: "en"),
         "intents": FieldRule(standard: [], count: 0...200, unique: "id"),
-        "noneExamples": FieldRule(BotIntent.sentence, note: "Sentences that mean none of the intents.", standard: [], count: 0...2_000),
-        "threshold": FieldRule(share, note: "The lowest confidence of an intent, and score of an article.", standard: 0.6),
+        "noneExamples": FieldRule(
+            BotIntent.sentence, note: "Sentences that mean none of the intents.", standard: [], count: 0...2_000),
+        "threshold": FieldRule(
+            share, note: "The lowest confidence of an intent, and score of an article.", standard: 0.6),
         "retries": FieldRule(.integer(0...5), note: "How often to ask again before handing over.", standard: 1),
-        "recognition": FieldRule(note: "A language model reads descriptions, and falls back on the examples.", standard: "examples"),
+        "recognition": FieldRule(
+            note: "A language model reads descriptions, and falls back on the examples.", standard: "examples"),
         "provider": FieldRule(.identifier, title: "Model provider", references: "model-providers"),
         "engineUrl": FieldRule(.text(1...2_000), title: "Engine URL"),
         "engineToken": FieldRule(.text(1...4_000), note: "Sent as a bearer token.", isSecret: true),
         "engineTimeoutSeconds": FieldRule(.integer(1...10), standard: 3),
         "knowledgeBases": FieldRule(.identifier, standard: [], count: 0...5, unique: "", references: "knowledge-bases"),
-        "answerMode": FieldRule(note: "Quote an article, or let the language model write from articles.", standard: "highlight"),
+        "answerMode": FieldRule(
+            note: "Quote an article, or let the language model write from articles.", standard: "highlight"),
         "summary": FieldRule(note: "Writes a summary at the end of each session.", standard: true),
         "wrapUpCodes": FieldRule(
             .identifier, title: "Wrap-up codes", note: "The codes that a session can get. The first is the default.",
@@ -80,7 +85,8 @@ struct BotIntent: APIModel {
         "description": FieldRule(sentence, note: "Tells a language model, and agents, what the intent means."),
         "examples": FieldRule(sentence, standard: [], count: 0...1_000),
         "slots": FieldRule(note: "Asked for in this order.", standard: [], count: 0...20, unique: "name"),
-        "confirmation": FieldRule(BotTexts.text, note: "A yes-or-no question once the slots are filled. It can use {{slot}}."),
+        "confirmation": FieldRule(
+            BotTexts.text, note: "A yes-or-no question once the slots are filled. It can use {{slot}}."),
         "reply": FieldRule(BotTexts.text, note: "With neither a reply nor a path in the flow, the bot hands over."),
         "wrapUpCode": FieldRule(.identifier, note: "One of the bot's codes."),
     ]
@@ -115,8 +121,10 @@ struct BotSlot: APIModel {
         "description": FieldRule(BotIntent.sentence, note: "For a language model."),
         "values": FieldRule(note: "For a list.", standard: [], count: 0...1_000, unique: "value"),
         "formats": FieldRule(
-            .text(1...64), note: "For a pattern, as ORD-######: # is a digit, @ a letter, * either.", standard: [], count: 0...20),
-        "cues": FieldRule(.text(1...40), note: "Words that come before the value, such as from.", standard: [], count: 0...10),
+            .text(1...64), note: "For a pattern, as ORD-######: # is a digit, @ a letter, * either.", standard: [],
+            count: 0...20),
+        "cues": FieldRule(
+            .text(1...40), note: "Words that come before the value, such as from.", standard: [], count: 0...10),
         "sensitive": FieldRule(note: "Masks the value everywhere. Only data actions get it.", standard: false),
     ]
 
@@ -137,8 +145,9 @@ struct BotTexts: APIModel {
         "question": "How can I help you?", "anythingElse": "Is there anything else I can help with?",
         "notUnderstood": "Sorry, I did not understand that. Could you put it another way?",
         "unknown": "Sorry, I do not know the answer to that. Could you put it another way?",
-        "invalid": "Sorry, I could not use that answer.", "resume": "Now back to your earlier request.",
-        "cancelled": "All right, I have cancelled that.", "handOver": "I will pass you on to a colleague.",
+        "nearMiss": "Did you mean one of these?", "invalid": "Sorry, I could not use that answer.",
+        "resume": "Now back to your earlier request.",
+        "cancelled": "All right, I will not go ahead with that.", "handOver": "I will pass you on to a colleague.",
         "failure": "Sorry, I cannot help with that at the moment.", "source": "Source:", "yes": "Yes", "no": "No",
     ].mapValues { FieldRule(text, standard: .text($0)) }
 
@@ -146,6 +155,7 @@ struct BotTexts: APIModel {
     let anythingElse: String
     let notUnderstood: String
     let unknown: String
+    let nearMiss: String
     let invalid: String
     let resume: String
     let cancelled: String

@@ -15,18 +15,32 @@ struct BotCheck {
     private(set) var problems: [FieldProblem] = []
 
     init(_ bot: Bot) {
-        expect(bot.recognition != .engine || bot.engineUrl != nil, "/engineUrl", "is required for recognition by an engine")
-        expect(bot.engineToken?.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) != false, "/engineToken", "must be ASCII, without spaces")
-        expect(bot.intents.map(\.examples.count).reduce(0, +) <= Self.exampleLimit, "/intents", "must have at most \(Self.exampleLimit) examples")
-        expect(bot.sensitiveFormats.count <= Self.formatLimit, "/intents", "must have at most \(Self.formatLimit) sensitive formats")
-        expect(bot.texts.yes.count <= 80 && bot.texts.no.count <= 80, "/texts", "must have at most 80 characters for yes and for no")
+        expect(
+            bot.recognition != .engine || bot.engineUrl != nil, "/engineUrl", "is required for recognition by an engine"
+        )
+        expect(
+            bot.engineToken?.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) != false, "/engineToken",
+            "must be ASCII, without spaces")
+        expect(
+            bot.intents.map(\.examples.count).reduce(0, +) <= Self.exampleLimit, "/intents",
+            "must have at most \(Self.exampleLimit) examples")
+        expect(
+            bot.sensitiveFormats.count <= Self.formatLimit, "/intents",
+            "must have at most \(Self.formatLimit) sensitive formats")
+        expect(
+            bot.texts.yes.count <= 80 && bot.texts.no.count <= 80, "/texts",
+            "must have at most 80 characters for yes and for no")
         var owners: [String: String] = [:]
         for example in bot.noneExamples { owners[Words.key(of: example)] = "the sentences that mean no intent" }
         let sensitive = Set(bot.slots.filter(\.sensitive).map(\.name))
         for (index, intent) in bot.intents.enumerated() {
             let (path, own) = ("/intents/\(index)", "the intent \(intent.id)")
-            expect(bot.recognition != .examples || !intent.examples.isEmpty, "\(path)/examples", "needs at least one sentence")
-            expect(intent.wrapUpCode.map(bot.wrapUpCodes.contains) ?? true, "\(path)/wrapUpCode", "is not one of the bot's wrap-up codes")
+            expect(
+                bot.recognition != .examples || !intent.examples.isEmpty, "\(path)/examples",
+                "needs at least one sentence")
+            expect(
+                intent.wrapUpCode.map(bot.wrapUpCodes.contains) ?? true, "\(path)/wrapUpCode",
+                "is not one of the bot's wrap-up codes")
             for (number, example) in intent.examples.enumerated() {
                 let owner = owners.updateValue(own, forKey: Words.key(of: example)) ?? own
                 expect(owner == own, "\(path)/examples/\(number)", "is also in \(owner)")
@@ -37,28 +51,34 @@ struct BotCheck {
                 let path = "\(path)/slots/\(number)"
                 check(slot, at: path)
                 check(slot.prompt, at: "\(path)/prompt", slots: intent.slots[..<number])
-                expect(slot.sensitive == sensitive.contains(slot.name), "\(path)/sensitive", "must be true, as in the other slots of this name")
+                expect(
+                    slot.sensitive == sensitive.contains(slot.name), "\(path)/sensitive",
+                    "must be true, as in the other slots of this name")
             }
         }
     }
 
     static func problems(ofReferencesIn bot: Bot, _ services: Services) async throws -> [FieldProblem] {
         let library = KnowledgeLibrary(services)
-        var problems = try await library.providers.problems(ofReference: bot.provider, at: "/provider", in: bot.division)
+        var problems = try await library.providers.problems(
+            ofReference: bot.provider, at: "/provider", in: bot.division)
         if problems.isEmpty, bot.recognition == .languageModel || bot.answerMode == .generate,
             try await library.providers.document(bot.provider, usableIn: bot.division)?.chatModel == nil
         {
             problems.append(FieldProblem("/provider", "must have a chat model, to recognize intents or write answers"))
         }
         for (index, id) in bot.knowledgeBases.enumerated() {
-            problems += try await library.bases.problems(ofReference: id, at: "/knowledgeBases/\(index)", in: bot.division)
+            problems += try await library.bases.problems(
+                ofReference: id, at: "/knowledgeBases/\(index)", in: bot.division)
         }
         let cluster = services.cluster.client(forChannel: Bots.name)
         for (index, id) in bot.wrapUpCodes.enumerated() {
             let code: Empty? = try await cluster.referencedDocument("wrap-up-codes", id)
             if code == nil { problems.append(FieldProblem("/wrapUpCodes/\(index)", "does not exist")) }
         }
-        if let problem = bot.engineUrl.flatMap(services.outbound.policy.problem) { problems.append(FieldProblem("/engineUrl", problem)) }
+        if let problem = bot.engineUrl.flatMap(services.outbound.policy.problem) {
+            problems.append(FieldProblem("/engineUrl", problem))
+        }
         return problems
     }
 
@@ -70,8 +90,11 @@ struct BotCheck {
         expect(
             CELExpression.isVariableName(slot.name) && !Self.reservedNames.contains(slot.name), "\(path)/name",
             "must be letters, digits and _, not start with a digit, and not be intent, reason or a reserved word")
-        expect((slot.type == .list) != slot.values.isEmpty, "\(path)/values", "are needed for a list, and only for a list")
-        expect((slot.type == .pattern) != slot.formats.isEmpty, "\(path)/formats", "are needed for a pattern, and only for a pattern")
+        expect(
+            (slot.type == .list) != slot.values.isEmpty, "\(path)/values", "are needed for a list, and only for a list")
+        expect(
+            (slot.type == .pattern) != slot.formats.isEmpty, "\(path)/formats",
+            "are needed for a pattern, and only for a pattern")
         for (index, format) in slot.formats.enumerated() {
             let isRegularExpression = format.contains { "\\[]{}^$".contains($0) }
             expect(

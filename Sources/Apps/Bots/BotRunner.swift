@@ -47,14 +47,17 @@ package struct BotRunner: Sendable {
         let intent = bot[intent: turn.task?.intent]
         let slots: JSONValue = turn.task.flatMap { intent?.values(of: $0) } ?? [:]
         var result = FlowResult(
-            value: slots.setting("intent", to: intent.map { .text($0.id) }).setting("reason", to: turn.reason.map { .text($0.rawValue) }))
+            value: slots.setting("intent", to: intent.map { .text($0.id) }).setting(
+                "reason", to: turn.reason.map { .text($0.rawValue) }))
         result.sensitiveFields = bot.slots.filter(\.sensitive).map(\.name)
         (result.bot, result.detail) = (turn.reply, failure)
         result.bot?.dialog = String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self)
         return result
     }
 
-    func run(_ bot: Bot, dialog: Dialog, request: BotRequest, caller: BotCaller?) async throws -> (DialogTurn, failure: String?) {
+    func run(
+        _ bot: Bot, dialog: Dialog, request: BotRequest, caller: BotCaller?
+    ) async throws -> (DialogTurn, failure: String?) {
         var turn = DialogTurn(bot, dialog: dialog, request: request, now: services.now)
         do {
             try await turn.run(with: BotUnderstanding(bot, runner: self, caller: caller, known: request.slots))
@@ -66,9 +69,14 @@ package struct BotRunner: Sendable {
     }
 
     /// Returns the intent that a bot recognizes in a message; nil also if its engine fails.
-    package func intent(of text: String, by bot: Bot) async throws -> String? {
-        let masked = Masking.masked(Words.cleaned(text, limit: 2_000), formats: bot.sensitiveFormats)
-        let guess = try? await BotUnderstanding(bot, runner: self).intent(of: masked, in: Dialog(bot: ""))
+    package func intent(
+        of text: String, by id: String, division: String?, notAfter limit: ContinuousClock.Instant
+    ) async throws -> String? {
+        guard let bot = try await bots.document(id, usableIn: division) else { return nil }
+        let masked = Masking.masked(
+            Phrases.request(in: Words.cleaned(text, limit: 2_000)), formats: bot.sensitiveFormats)
+        let guess = try? await BotUnderstanding(bot, runner: self, notAfter: limit).intent(
+            of: masked, in: Dialog(bot: id))
         return guess.flatMap { $0.confidence ?? 1 >= bot.threshold ? $0.intent : nil }
     }
 
@@ -83,7 +91,8 @@ package struct BotRunner: Sendable {
         guard let bot = try await bots.document(id, usableIn: division) else { return nil }
         var target = FlowTarget(division: bot.division)
         target.intents = bot.intentIDs
-        target.outputs = BotCheck.reservedNames.map { .init($0) } + bot.slots.map { .init($0.name, isSensitive: $0.sensitive) }
+        target.outputs =
+            BotCheck.reservedNames.map { .init($0) } + bot.slots.map { .init($0.name, isSensitive: $0.sensitive) }
         return target
     }
 }

@@ -44,7 +44,8 @@ package enum Bots: Feature {
         let runner = BotRunner(services)
         let closer = SessionCloser(runner: runner)
         registry.add(runner.bots)
-        registry.routes += AuthoringRoutes(runner: runner).routes + [ProposalRoute(runner: runner).route, BotStatistics.route]
+        registry.routes +=
+            AuthoringRoutes(runner: runner).routes + [ProposalRoute(runner: runner).route, BotStatistics.route]
         registry.jobs.append(closer.job)
         registry.feedConsumers.append(closer)
     }

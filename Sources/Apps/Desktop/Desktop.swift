@@ -32,6 +32,7 @@ package enum Desktop: Feature {
 
 extension Permission {
     static let useNotes = Permission("conversations.notes", roles: [.admin, .supervisor, .agent], isEmbeddable: true)
-    static let readResponses = Permission("responses.read", roles: [.admin, .supervisor, .agent, .rulesAuthor], isEmbeddable: true)
+    static let readResponses = Permission(
+        "responses.read", roles: [.admin, .supervisor, .agent, .rulesAuthor], isEmbeddable: true)
     static let manageResponses = Permission("responses.manage", roles: [.admin, .supervisor])
 }

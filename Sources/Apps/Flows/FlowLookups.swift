@@ -59,7 +59,8 @@ package struct FlowLookups: Sendable {
         (search.threshold, search.limit) = (request.threshold, 1)
         let match = try await bots.knowledge.search(search).first
         if let caller { try await bots.knowledge.log.record(search, answer: match, by: .flow, origin: caller.origin) }
-        return try match.map { FlowResult(value: try $0.json().picking(Self.articleFields)) } ?? FlowResult(exit: "noMatch")
+        return try match.map { FlowResult(value: try $0.json().picking(Self.articleFields)) }
+            ?? FlowResult(exit: "noMatch")
     }
 
     private func hours(of line: String, at time: Date?, _ cluster: TandemClient) async throws -> FlowResult {

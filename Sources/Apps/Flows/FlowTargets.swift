@@ -41,8 +41,10 @@ struct FlowTargets {
             case .flows: targets[reference] = try await flow(reference, in: program)
             case .tables: targets[reference] = try await table(reference)
             case .actions: targets[reference] = try await action(reference.id, from: program.flow.division)
-            case .bots: targets[reference] = try await review.lookups.bots.target(reference.id, from: program.flow.division)
-            case .knowledgeBases: targets[reference] = try await knowledgeBase(reference.id, from: program.flow.division)
+            case .bots:
+                targets[reference] = try await review.lookups.bots.target(reference.id, from: program.flow.division)
+            case .knowledgeBases:
+                targets[reference] = try await knowledgeBase(reference.id, from: program.flow.division)
             case .queues, .skills, .serviceLines, .workbins:
                 guard let document = try await document(reference.name) else { continue }
                 var target = FlowTarget(division: document["division"]?.text)

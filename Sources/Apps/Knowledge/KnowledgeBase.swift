@@ -25,19 +25,25 @@ package struct KnowledgeBase: ConfigurationKind {
     package let division: String?
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
-        try await ConfigurationStore<ModelProvider>(services).problems(ofReference: provider, at: "/provider", in: division)
+        try await ConfigurationStore<ModelProvider>(services).problems(
+            ofReference: provider, at: "/provider", in: division)
     }
 
     package static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else {
-            guard try await transaction.query("SELECT FROM knowledge_articles WHERE base = \(id) AND published_version IS NOT NULL LIMIT 1").isEmpty
+            guard
+                try await transaction.query(
+                    "SELECT FROM knowledge_articles WHERE base = \(id) AND published_version IS NOT NULL LIMIT 1"
+                ).isEmpty
             else { throw Problem.conflict("The knowledge base has published articles. Withdraw or delete them first.") }
             try await transaction.query("DELETE FROM knowledge_revisions WHERE base = \(id)")
             return
         }
         try await transaction.query("INSERT INTO knowledge_revisions (base) VALUES (\(id)) ON CONFLICT DO NOTHING")
-        if new.provider != nil { try await services.jobs.schedule(EmbeddingJob.name, key: id, at: services.now, in: transaction) }
+        if new.provider != nil {
+            try await services.jobs.schedule(EmbeddingJob.name, key: id, at: services.now, in: transaction)
+        }
     }
 }

@@ -13,10 +13,14 @@ package struct KnowledgeLibrary: Sendable {
         package var language: String?
         package var threshold = 0.0
         package var limit = 5
+        /// For the embedding of the query, besides its provider's timeout.
+        package var deadline: ContinuousClock.Instant?
 
         /// - Parameter division: bases of other divisions are left out.
         package init(_ text: String, in bases: [String], division: String?) {
-            (self.text, self.bases, self.division) = (Masking.masked(Words.cleaned(text, limit: 2_000)), bases, division)
+            (self.text, self.bases, self.division) = (
+                Masking.masked(Words.cleaned(text, limit: 2_000)), bases, division
+            )
         }
     }
 
@@ -41,23 +45,26 @@ package struct KnowledgeLibrary: Sendable {
     }
 
     /// Returns the best matches first.
-    /// - Parameter model: lends its deadline to the query's embedding, if a base has the same embedding model.
-    package func search(_ search: Search, model: ModelClient? = nil) async throws -> [ArticleMatch] {
+    package func search(_ search: Search) async throws -> [ArticleMatch] {
         var ranked: [(match: ArticleMatch, rank: Double, weights: [String: Double], stemmer: Stemmer)] = []
-        var embeddings: [String: Embedding?] = [:]
+        var (embeddings, deadline): ([String: Embedding?], _) = ([:], search.deadline)
         for id in search.bases {
             guard let base = try await bases.document(id, usableIn: search.division) else { continue }
             let provider = try await providers.document(base.provider, usableIn: base.division)
             let (language, space) = (search.language ?? base.language, provider?.embeddingSpace)
             if let provider, let space, embeddings[space] == nil {
-                let client = model.flatMap { $0.provider.embeddingSpace == space ? $0 : nil } ?? ModelClient(provider, services)
+                let client = ModelClient(provider, services, notAfter: deadline)
+                deadline = client.deadline
                 embeddings[space] = .some(try? await client.embed([search.text]).first.map(Embedding.init))
             }
             let stemmer = Stemmer(language)
-            let terms = try await stemmer.terms(of: [search.text], in: services.database)[0]
             let index = try await IndexCache.index(of: id, language: language, space: space, services)
-            let hits = index.search(terms, embedding: space.flatMap { embeddings[$0] ?? nil }, limit: Self.candidateLimit)
-                .filter { $0.score >= search.threshold }
+            let terms = index.corrected(
+                try await stemmer.terms(of: [Phrases.request(in: search.text)], in: services.database)[0])
+            let hits = index.search(
+                terms, embedding: space.flatMap { embeddings[$0] ?? nil }, limit: Self.candidateLimit
+            )
+            .filter { $0.score >= search.threshold }
             let weights = Dictionary(uniqueKeysWithValues: terms.map { ($0, index.weight(of: $0)) })
             let rows = try await rows(of: hits.map(\.id), in: id)
             for hit in hits {
@@ -76,15 +83,18 @@ package struct KnowledgeLibrary: Sendable {
         return matches
     }
 
-    /// Returns an article if it is published. Its passage is its first sentence.
-    package func article(_ id: String, in base: String) async throws -> ArticleMatch? {
+    /// Returns an article if it is published.
+    /// - Parameter highlighted: a version whose passage the caller has. Of any other, the passage is the first sentence.
+    package func article(_ id: String, in base: String, highlighted: Int? = nil) async throws -> ArticleMatch? {
         var article = try await rows(of: [id], in: base)[id].map { try ArticleMatch($0, score: 1) }
-        await article?.highlight([:]) { _ in [] }
+        if article?.version != highlighted { await article?.highlight([:]) { _ in [] } }
         return article
     }
 
     /// Replaces one person's vote. A vote is 1, -1, or 0 for none.
-    package func vote(for article: String, in base: String, from old: Int, to new: Int, in transaction: Transaction) async throws {
+    package func vote(
+        for article: String, in base: String, from old: Int, to new: Int, in transaction: Transaction
+    ) async throws {
         func change(_ vote: Int) -> Int { (new == vote ? 1 : 0) - (old == vote ? 1 : 0) }
         try await transaction.query(
             """

@@ -47,7 +47,8 @@ package struct QueryLog: PersonalData {
 
     package func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query(
-            "UPDATE knowledge_queries SET conversation = NULL, text = NULL, key = NULL WHERE conversation = ANY(\(conversations))")
+            "UPDATE knowledge_queries SET conversation = NULL, cause = NULL, text = NULL, key = NULL WHERE conversation = ANY(\(conversations))"
+        )
     }
 
     package func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

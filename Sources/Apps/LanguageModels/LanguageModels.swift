@@ -40,7 +40,9 @@ package enum LanguageModels: Feature {
         }
         var result = ModelProviderTest()
         if provider.chatModel != nil {
-            result.chat = await time { _ = try await $0.complete(rules: "Reply with one word.", input: "Hello", tokens: 8) }
+            result.chat = await time {
+                _ = try await $0.complete(rules: "Reply with one word.", input: "Hello", tokens: 8)
+            }
         }
         if provider.embeddingModel != nil { result.embeddings = await time { _ = try await $0.embed(["Hello"]) } }
         return result

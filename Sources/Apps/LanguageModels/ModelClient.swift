@@ -16,20 +16,25 @@ package struct ModelClient: Sendable {
 
     package let provider: ModelProvider
     private let outbound: OutboundClient
-    private let deadline: ContinuousClock.Instant
+    package private(set) var deadline: ContinuousClock.Instant
     private var failures: FailureLog?
 
     package init(_ provider: ModelProvider, outbound: OutboundClient, seconds: Int) {
         (self.provider, self.outbound, deadline) = (provider, outbound, .now + .seconds(seconds))
     }
 
-    /// - Parameter seconds: replaces the provider's timeout, for work that no person waits for.
-    package init(_ provider: ModelProvider, _ services: Services, seconds: Int? = nil) {
+    /// - Parameters:
+    ///   - seconds: replaces the provider's timeout, for work that no person waits for.
+    ///   - limit: the deadline of the larger request.
+    package init(
+        _ provider: ModelProvider, _ services: Services, seconds: Int? = nil,
+        notAfter limit: ContinuousClock.Instant? = nil
+    ) {
         self.init(provider, outbound: services.outbound, seconds: seconds ?? provider.timeoutSeconds)
-        failures = services.failures
+        (failures, deadline) = (services.failures, min(deadline, limit ?? deadline))
     }
 
-    package var timeLeft: Duration { deadline - .now }
+    private var timeLeft: Duration { deadline - .now }
 
     /// Returns the model's text.
     /// - Parameters:
@@ -61,7 +66,9 @@ package struct ModelClient: Sendable {
 
     /// Returns a vector of length one for each text.
     package func embed(_ texts: [String]) async throws -> [[Float]] {
-        guard let model = provider.embeddingModel else { throw Failure(description: "The provider has no embedding model.") }
+        guard let model = provider.embeddingModel else {
+            throw Failure(description: "The provider has no embedding model.")
+        }
         var vectors: [[Float]] = []
         while vectors.count < texts.count {
             let batch: [JSONValue] = texts[vectors.count...].prefix(Self.batchSize).map {
@@ -74,8 +81,11 @@ package struct ModelClient: Sendable {
             for item in items.sorted(by: { $0["index"]?.integer ?? 0 < $1["index"]?.integer ?? 0 }) {
                 let vector: [Float] = (item["embedding"]?.list ?? []).map { Float($0.number ?? .nan) }
                 let length = vector.reduce(0) { $0 + $1 * $1 }.squareRoot()
-                guard length.isNormal, vector.count <= Self.dimensionLimit, vector.count == (vectors.first ?? vector).count
-                else { throw failure("An embedding is not a list of up to \(Self.dimensionLimit) numbers like the others.") }
+                guard length.isNormal, vector.count <= Self.dimensionLimit,
+                    vector.count == (vectors.first ?? vector).count
+                else {
+                    throw failure("An embedding is not a list of up to \(Self.dimensionLimit) numbers like the others.")
+                }
                 vectors.append(vector.map { $0 / length })
             }
         }

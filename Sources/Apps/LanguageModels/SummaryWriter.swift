@@ -56,6 +56,7 @@ package struct SummaryWriter: Sendable {
         let summary = Summary(
             text: text, reason: checked("reason", limit: 500) ?? extracted.reason,
             resolution: checked("resolution", limit: 500) ?? extracted.resolution)
-        return Result(summary: summary, isFromModel: true, code: reply["code"]?.text.flatMap { codes[$0] == nil ? nil : $0 })
+        return Result(
+            summary: summary, isFromModel: true, code: reply["code"]?.text.flatMap { codes[$0] == nil ? nil : $0 })
     }
 }

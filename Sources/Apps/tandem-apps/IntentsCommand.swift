@@ -22,7 +22,9 @@ struct IntentsCommand: AsyncParsableCommand {
         @Option(help: ArgumentHelp("Other sentences, with the same columns.", valueName: "csv"))
         var test: String
 
-        @Option(help: ArgumentHelp("The base of an OpenAI-compatible interface, as http://127.0.0.1:8090/v1.", valueName: "url"))
+        @Option(
+            help: ArgumentHelp(
+                "The base of an OpenAI-compatible interface, as http://127.0.0.1:8090/v1.", valueName: "url"))
         var embeddings: String?
 
         @Option(help: "The name of the embedding model.")
@@ -38,7 +40,8 @@ struct IntentsCommand: AsyncParsableCommand {
                 let policy = AddressPolicy(allowing: ["0.0.0.0/0", "::/0"])
                 if let problem = policy.problem(ofURL: embeddings) { throw CommandFailure("--embeddings \(problem).") }
                 let client = ModelClient(
-                    ModelProvider(url: embeddings, embeddingModel: model), outbound: OutboundClient(policy: policy), seconds: 3_600)
+                    ModelProvider(url: embeddings, embeddingModel: model), outbound: OutboundClient(policy: policy),
+                    seconds: 3_600)
                 let vectors = try await client.embed((examples + tests).map(\.text))
                 for index in examples.indices { examples[index].embedding = vectors[index] }
                 for index in tests.indices { tests[index].embedding = vectors[examples.count + index] }
@@ -46,12 +49,15 @@ struct IntentsCommand: AsyncParsableCommand {
             let began = ContinuousClock.now
             let classifier = TextClassifier(examples)
             let seconds = ((.now - began) / .milliseconds(1)).rounded() / 1_000
-            let evaluation = IntentEvaluation(tests.map { ($0, classifier.guesses(for: $0.text, embedding: $0.embedding)[0]) })
+            let evaluation = IntentEvaluation(
+                tests.map { ($0, classifier.guesses(for: $0.text, embedding: $0.embedding)[0]) })
             print(try evaluation.json().setting("trainingSeconds", to: .number(seconds)).encodedText)
         }
 
         private static func read(_ path: String) throws -> [TextClassifier.Example] {
-            guard let handle = FileHandle(forReadingAtPath: path) else { throw CommandFailure("\(path): \(String(cString: strerror(errno)))") }
+            guard let handle = FileHandle(forReadingAtPath: path) else {
+                throw CommandFailure("\(path): \(String(cString: strerror(errno)))")
+            }
             let data = (try? handle.read(upToCount: limits.bytes + 1)) ?? Data()
             do throws(TextFileError) {
                 let rows = try CSVTable(bytes: Array(data), required: ["text", "category"], limits: limits).rows

@@ -125,6 +125,8 @@ export type AnalysisPropertyList = { items: AnalysisProperty[]; nextCursor?: str
 
 export type ApplicationBackup = { id: string; keyFingerprint: string; time: string; versions: Record<string, number> };
 
+export type ApplicationQueries = { application: "bot" | "flow" | "assist" | "agentSearch" | "api"; counts: QueryCounts };
+
 export type ApplicationRestore = {
   error?: string | null;
   keyFingerprint: string;
@@ -162,6 +164,49 @@ export type ApplyResult = {
   outcome: "created" | "changed" | "deleted" | "unchanged" | "refused";
   warnings?: ApplyFinding[] | null;
 };
+
+export type Article = {
+  content?: ArticleInput | null;
+  id: string;
+  language: string;
+  publishedVersion?: number | null;
+  state: "draft" | "published" | "withdrawn";
+  title: string;
+  updatedAt: string;
+  updatedBy: string;
+  version: number;
+  votesDown: number;
+  votesUp: number;
+};
+
+export type ArticleImport = { created: number; unchanged: number; updated: number };
+
+export type ArticleInput = {
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  phrasings?: string[] | null;
+  state?: "draft" | "published" | "withdrawn" | null;
+  text: string;
+  title: string;
+  url?: string | null;
+};
+
+export type ArticleList = { items: Article[]; nextCursor?: string | null };
+
+export type ArticleMatch = {
+  article: string;
+  excerpt: string;
+  knowledgeBase: string;
+  passage: string;
+  score: number;
+  text: string;
+  title: string;
+  url?: string | null;
+  version: number;
+};
+
+export type ArticleMatchList = { items: ArticleMatch[]; nextCursor?: string | null };
+
+export type ArticleUse = { article: string; count: number; title?: string | null };
 
 export type AssignedWork = {
   conversation: string;
@@ -289,6 +334,145 @@ export type BlueskyAccountInput = {
 };
 
 export type BlueskyAccountList = { items: BlueskyAccount[]; nextCursor?: string | null };
+
+export type Bot = {
+  answerMode?: "highlight" | "generate" | null;
+  division?: string | null;
+  engineTimeoutSeconds?: number | null;
+  engineUrl?: string | null;
+  id: string;
+  intents?: BotIntent[] | null;
+  knowledgeBases?: string[] | null;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  name: string;
+  noneExamples?: string[] | null;
+  provider?: string | null;
+  recognition?: "examples" | "languageModel" | "engine" | null;
+  retries?: number | null;
+  summary?: boolean | null;
+  texts?: BotTexts | null;
+  threshold?: number | null;
+  wrapUpCodes?: string[] | null;
+};
+
+export type BotAnalysisInput = { document: unknown; id?: string | null };
+
+export type BotInput = {
+  answerMode?: "highlight" | "generate" | null;
+  division?: string | null;
+  engineTimeoutSeconds?: number | null;
+  engineToken?: string | null;
+  engineUrl?: string | null;
+  id?: string | null;
+  intents?: BotIntent[] | null;
+  knowledgeBases?: string[] | null;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  name: string;
+  noneExamples?: string[] | null;
+  provider?: string | null;
+  recognition?: "examples" | "languageModel" | "engine" | null;
+  retries?: number | null;
+  summary?: boolean | null;
+  texts?: BotTexts | null;
+  threshold?: number | null;
+  wrapUpCodes?: string[] | null;
+};
+
+export type BotIntent = {
+  confirmation?: string | null;
+  description?: string | null;
+  examples?: string[] | null;
+  id: string;
+  label?: string | null;
+  reply?: string | null;
+  slots?: BotSlot[] | null;
+  wrapUpCode?: string | null;
+};
+
+export type BotIntentCounts = { completed: number; intent: string; started: number };
+
+export type BotList = { items: Bot[]; nextCursor?: string | null };
+
+export type BotSession = {
+  bot: string;
+  ending?: "completed" | "abandoned" | "handedOver" | null;
+  flow: string;
+  reason?: "requested" | "notUnderstood" | "intent" | "failure" | null;
+  startedAt: string;
+  summary?: string | null;
+  tasks: BotTask[];
+  wrapUpCode?: string | null;
+};
+
+export type BotSlot = {
+  cues?: string[] | null;
+  description?: string | null;
+  formats?: string[] | null;
+  name: string;
+  prompt: string;
+  sensitive?: boolean | null;
+  type?: "text" | "number" | "amount" | "date" | "list" | "pattern" | "email" | "phone" | "yesNo" | null;
+  values?: BotSlotValue[] | null;
+};
+
+export type BotSlotValue = { synonyms?: string[] | null; value: string };
+
+export type BotStatistics = {
+  abandoned: number;
+  bot: string;
+  completed: number;
+  containmentPercent?: number | null;
+  handedOver: number;
+  intents: BotIntentCounts[];
+  messages: Record<string, number>;
+  reasons: Record<string, number>;
+  running: number;
+  sessions: number;
+  wrapUpCodes: Record<string, number>;
+};
+
+export type BotStatisticsList = { items: BotStatistics[]; nextCursor?: string | null };
+
+export type BotTask = {
+  confidence?: number | null;
+  description?: string | null;
+  intent: string;
+  isComplete: boolean;
+  slots: Record<string, string>;
+};
+
+export type BotTexts = {
+  anythingElse?: string | null;
+  cancelled?: string | null;
+  failure?: string | null;
+  handOver?: string | null;
+  invalid?: string | null;
+  nearMiss?: string | null;
+  no?: string | null;
+  notUnderstood?: string | null;
+  question?: string | null;
+  resume?: string | null;
+  source?: string | null;
+  unknown?: string | null;
+  yes?: string | null;
+};
+
+export type BotTrial = {
+  choices: string[];
+  failure?: string | null;
+  guess?: BotTask | null;
+  messages: string[];
+  outcome: "question" | "task" | "done" | "agent" | "failure";
+  sensitive: boolean;
+  state: string;
+  task?: BotTask | null;
+};
+
+export type BotTrialInput = { document: unknown; id?: string | null; message?: string | null; state?: string | null };
+
+export type BrokenRule = { detail: string; rule: number };
+
+export type BrokenRuleList = { items: BrokenRule[]; nextCursor?: string | null };
 
 export type Callback = {
   attempts: CallbackAttempt[];
@@ -882,6 +1066,65 @@ export type ConversationNames = {
 };
 
 export type ConversationPage = { asOf: string; items: Conversation[]; nextCursor?: string | null };
+
+export type ConversationSummaries = { botSessions: BotSession[]; summaries: SegmentSummary[] };
+
+export type Copilot = {
+  bot?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  id: string;
+  knowledgeBases?: string[] | null;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  maximumSuggestions?: number | null;
+  name: string;
+  predictCodes?: boolean | null;
+  provider?: string | null;
+  queues?: string[] | null;
+  suggestionRules?: CopilotRule[] | null;
+  summary?: boolean | null;
+  threshold?: number | null;
+};
+
+export type CopilotInput = {
+  bot?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  id?: string | null;
+  knowledgeBases?: string[] | null;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  maximumSuggestions?: number | null;
+  name: string;
+  predictCodes?: boolean | null;
+  provider?: string | null;
+  queues?: string[] | null;
+  suggestionRules?: CopilotRule[] | null;
+  summary?: boolean | null;
+  threshold?: number | null;
+};
+
+export type CopilotList = { items: Copilot[]; nextCursor?: string | null };
+
+export type CopilotRule = {
+  article?: string | null;
+  intent?: string | null;
+  knowledgeBase?: string | null;
+  page?: string | null;
+  queue?: string | null;
+  response?: string | null;
+  script?: string | null;
+  when: "start" | "transfer" | "end" | "intent";
+};
+
+export type CopilotStatistics = {
+  accepted: number;
+  accuracyPercent?: number | null;
+  edited: number;
+  editedPercent?: number | null;
+  predictions: number;
+  suggestions: SuggestionCounts[];
+  summaries: number;
+};
 
 export type CreatedJoinToken = { expiresAt: string; id: string; node?: string | null; token: string };
 
@@ -1572,6 +1815,8 @@ export type FoundCustomer = {
   segment?: string | null;
 };
 
+export type FrequentQuery = { count: number; text: string };
+
 export type GoogleBusinessLocation = {
   accountId: string;
   apiUrl?: string | null;
@@ -1773,6 +2018,28 @@ export type IntegrationInput = {
 
 export type IntegrationList = { items: Integration[]; nextCursor?: string | null };
 
+export type IntentConfusion = { count: number; expected: string; predicted: string; sentences: string[] };
+
+export type IntentEvaluation = {
+  accuracy: number;
+  calibrationError: number;
+  confused: IntentConfusion[];
+  intents: IntentRecall[];
+  sentences: number;
+};
+
+export type IntentProposal = {
+  count: number;
+  id: string;
+  keywords: string[];
+  sentences: ProposedSentence[];
+  similarIntent?: string | null;
+};
+
+export type IntentProposalList = { items: IntentProposal[]; nextCursor?: string | null };
+
+export type IntentRecall = { correct: number; examples: number; intent: string };
+
 export type Interaction = {
   consult?: "alerting" | "talking" | "held" | null;
   direction: string;
@@ -1954,6 +2221,40 @@ export type KeywordRule = {
 export type KindDescriptor = { id: string; schema: unknown; secrets: string[]; singleton: boolean; singular: string };
 
 export type KindDescriptorList = { items: KindDescriptor[] };
+
+export type KnowledgeBase = {
+  division?: string | null;
+  id: string;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  name: string;
+  provider?: string | null;
+};
+
+export type KnowledgeBaseInput = {
+  division?: string | null;
+  id?: string | null;
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  name: string;
+  provider?: string | null;
+};
+
+export type KnowledgeBaseList = { items: KnowledgeBase[]; nextCursor?: string | null };
+
+export type KnowledgeReport = {
+  applications: ApplicationQueries[];
+  topAnswered: FrequentQuery[];
+  topArticles: ArticleUse[];
+  topUnanswered: FrequentQuery[];
+  totals: QueryCounts;
+};
+
+export type KnowledgeSearch = {
+  language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi" | null;
+  limit?: number | null;
+  query: string;
+  record?: boolean | null;
+  threshold?: number | null;
+};
 
 export type LastAgentStage = { waitSeconds?: number | null };
 
@@ -2387,6 +2688,33 @@ export type MessageTemplate = { language: string; name: string; parameters: stri
 
 export type MessageTemplateList = { items: MessageTemplate[]; nextCursor?: string | null };
 
+export type ModelProvider = {
+  chatModel?: string | null;
+  division?: string | null;
+  embeddingModel?: string | null;
+  id: string;
+  name: string;
+  timeoutSeconds?: number | null;
+  url: string;
+};
+
+export type ModelProviderInput = {
+  apiKey?: string | null;
+  chatModel?: string | null;
+  division?: string | null;
+  embeddingModel?: string | null;
+  id?: string | null;
+  name: string;
+  timeoutSeconds?: number | null;
+  url: string;
+};
+
+export type ModelProviderList = { items: ModelProvider[]; nextCursor?: string | null };
+
+export type ModelProviderTest = { chat?: ModelTest | null; embeddings?: ModelTest | null };
+
+export type ModelTest = { error?: string | null; milliseconds: number };
+
 export type MoveInput = { reason?: string | null; workbin: string };
 
 export type NewChannelConsent = { address: string; channel: string; state: "optedIn" | "optedOut" };
@@ -2717,11 +3045,20 @@ export type Problem = {
   typeUri?: string | null;
 };
 
+export type ProposedSentence = { count: number; text: string };
+
 export type ProviderTest = { error?: string | null };
 
 export type ProvisionedGroup = { externalId?: string | null; id: string; members: number; name: string };
 
 export type ProvisionedGroupList = { items: ProvisionedGroup[]; nextCursor?: string | null };
+
+export type QueryCounts = {
+  answered: number;
+  answeredPercent?: number | null;
+  queries: number;
+  unansweredPercent?: number | null;
+};
 
 export type Queue = {
   afterContactWork?: "none" | "optional" | "mandatory" | "agentRequested" | AfterContactWork | null;
@@ -3350,6 +3687,7 @@ export type ScriptState = {
   calls: ScriptCall[];
   contact?: string | null;
   fields: Record<string, string>;
+  launchedIn?: string | null;
   script?: string | null;
   trail: string[];
 };
@@ -3404,6 +3742,17 @@ export type Segment = {
   wrapUpByDefault?: boolean | null;
   wrapUpCode?: string | null;
   wrapUpCodes?: string[] | null;
+};
+
+export type SegmentSummary = {
+  agent: string;
+  createdAt: string;
+  isEdited: boolean;
+  isFromModel: boolean;
+  reason: string;
+  resolution: string;
+  segment: string;
+  text: string;
 };
 
 export type SentReply = { number: number; options: ReplyOptions };
@@ -3702,6 +4051,40 @@ export type StoredFile = { contentType: string; id: string; name: string; size: 
 export type StreamTicket = { expiresAt: string; ticket: string };
 
 export type StreamTicketInput = { topics: string };
+
+export type Suggestion = {
+  cause: "message" | "search" | "start" | "transfer" | "end" | "intent";
+  document: string;
+  excerpt?: string | null;
+  id: string;
+  intent?: string | null;
+  isCopied: boolean;
+  isOpened: boolean;
+  kind: "article" | "response" | "script";
+  part?: string | null;
+  passage?: string | null;
+  text: string;
+  title: string;
+  url?: string | null;
+  vote: "up" | "down" | "none";
+};
+
+export type SuggestionCounts = {
+  copied: number;
+  kind: "article" | "response" | "script";
+  opened: number;
+  presented: number;
+  votesDown: number;
+  votesUp: number;
+};
+
+export type SuggestionFeedback = { copied?: boolean | null; opened?: boolean | null; vote?: "up" | "down" | "none" | null };
+
+export type SuggestionRequest = { query?: string | null };
+
+export type Suggestions = { canSearch: boolean; found?: number | null; isEnabled: boolean; items: Suggestion[] };
+
+export type SummaryEdit = { reason: string; resolution: string; text: string };
 
 export type TableCheck = {
   complete: boolean;
@@ -4662,6 +5045,8 @@ export type WrapUpCodePage = { asOf: string; items: WrapUpCode[]; nextCursor?: s
 
 export type WrapUpInput = { code: string; notes?: string | null };
 
+export type WrapUpProposal = { codes: string[]; summary?: SegmentSummary | null };
+
 export type WrittenKeysInput = { lastErasure: number };
 
 export type XAccount = {
@@ -4771,6 +5156,19 @@ export type Routes = {
       response: BlueskyAccountList;
     };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: BlueskyAccount };
+    "/bot-statistics": {
+      request: { query?: { bot?: string; flow?: string; from?: string; language?: string; to?: string } };
+      response: BotStatisticsList;
+    };
+    "/bots": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: BotList;
+    };
+    "/bots/{id}": { request: { path: { id: string } }; response: Bot };
+    "/bots/{id}/proposals": {
+      request: { path: { id: string }; query?: { queue?: string } };
+      response: IntentProposalList;
+    };
     "/callbacks": {
       request: {
         query?: { cursor?: string; from?: string; limit?: number; owner?: string; sort?: "id" };
@@ -4945,11 +5343,22 @@ export type Routes = {
     "/conversations/{id}/notes": { request: { path: { id: string } }; response: NoteList };
     "/conversations/{id}/participant-data": { request: { path: { id: string } }; response: ParticipantData };
     "/conversations/{id}/read-marks": { request: { path: { id: string } }; response: ReadMarks };
+    "/conversations/{id}/summaries": { request: { path: { id: string } }; response: ConversationSummaries };
     "/conversations/{id}/transfer-targets": {
       request: { path: { id: string }; query?: { limit?: number; q?: string } };
       response: TransferTargets;
     };
     "/conversations/{id}/wrap-up-codes": { request: { path: { id: string } }; response: WrapUpChoices };
+    "/copilots": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CopilotList;
+    };
+    "/copilots/{id}": { request: { path: { id: string } }; response: Copilot };
+    "/copilots/{id}/broken-rules": { request: { path: { id: string } }; response: BrokenRuleList };
+    "/copilots/{id}/statistics": {
+      request: { path: { id: string }; query?: { from?: string; to?: string } };
+      response: CopilotStatistics;
+    };
     "/customer-matches": {
       request: { query?: { conversation?: string; identifier?: string; ids?: string } };
       response: VisibleCustomers;
@@ -5123,6 +5532,33 @@ export type Routes = {
     };
     "/journeys/{id}": { request: { path: { id: string } }; response: Journey };
     "/journeys/{id}/calculation": { request: { path: { id: string } }; response: JourneyCalculation };
+    "/knowledge-bases": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: KnowledgeBaseList;
+    };
+    "/knowledge-bases/{id}": { request: { path: { id: string } }; response: KnowledgeBase };
+    "/knowledge-bases/{id}/articles": {
+      request: {
+        path: { id: string };
+        query?: {
+          cursor?: string;
+          language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi";
+          limit?: number;
+          q?: string;
+          state?: "draft" | "published" | "withdrawn";
+        };
+      };
+      response: ArticleList;
+    };
+    "/knowledge-bases/{id}/articles/{article}": {
+      request: { path: { article: string; id: string }; query?: { version?: number } };
+      response: Article;
+    };
+    "/knowledge-bases/{id}/articles/{article}/versions": { request: { path: { article: string; id: string } }; response: ArticleList };
+    "/knowledge-bases/{id}/report": {
+      request: { path: { id: string }; query?: { from?: string; to?: string } };
+      response: KnowledgeReport;
+    };
     "/listening-views": {
       request: { query?: { cursor?: string; limit?: number } };
       response: ListeningViewEntryList;
@@ -5152,6 +5588,11 @@ export type Routes = {
       response: MatrixAccountList;
     };
     "/matrix-accounts/{id}": { request: { path: { id: string } }; response: MatrixAccount };
+    "/model-providers": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ModelProviderList;
+    };
+    "/model-providers/{id}": { request: { path: { id: string } }; response: ModelProvider };
     "/oauth-clients": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: OAuthClientList;
@@ -5469,6 +5910,8 @@ export type Routes = {
       request: { path: { id: string }; query: { batch: number; table: string }; body: Blob };
       response: undefined;
     };
+    "/bot-analyses": { request: { body: BotAnalysisInput }; response: IntentEvaluation };
+    "/bot-trials": { request: { body: BotTrialInput }; response: BotTrial };
     "/callbacks": { request: { body: CallbackInput }; response: Conversation };
     "/callbacks/{id}/attempts": { request: { path: { id: string }; body: CallbackAttemptInput }; response: Conversation };
     "/capture-imports/{id}/stop": { request: { path: { id: string } }; response: CaptureImport };
@@ -5654,10 +6097,15 @@ export type Routes = {
       response: Conversation;
     };
     "/conversations/{id}/script": { request: { path: { id: string }; body: ScriptStep }; response: ScriptView };
+    "/conversations/{id}/suggestions": { request: { path: { id: string }; body: SuggestionRequest }; response: Suggestions };
     "/conversations/{id}/transfer": { request: { path: { id: string }; body: TransferInput }; response: Conversation };
     "/conversations/{id}/unpark": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
       response: Conversation;
+    };
+    "/conversations/{id}/wrap-up-proposal": {
+      request: { path: { id: string }; query?: { segment?: string } };
+      response: WrapUpProposal;
     };
     "/customers": { request: { body: CustomerInput }; response: Customer };
     "/customers/resolve": { request: { body: Contact }; response: ResolvedCustomer };
@@ -5697,7 +6145,21 @@ export type Routes = {
     "/inbound-messages": { request: { body: InboundMessage }; response: InboundResult };
     "/journey-events/batch": { request: { body: Blob }; response: Blob };
     "/journeys/{id}/calculation": { request: { path: { id: string } }; response: JourneyCalculation };
+    "/knowledge-bases/{id}/imports": {
+      request: {
+        path: { id: string };
+        query: {
+          language?: "ar" | "ca" | "cs" | "da" | "de" | "el" | "en" | "es" | "fi" | "fr" | "he" | "hi" | "hu" | "id" | "it" | "ko" | "nl" | "no" | "pl" | "pt" | "ro" | "ru" | "sv" | "tr" | "uk" | "vi";
+          name: string;
+          state?: "draft" | "published" | "withdrawn";
+        };
+        body: Blob;
+      };
+      response: ArticleImport;
+    };
+    "/knowledge-bases/{id}/search": { request: { path: { id: string }; body: KnowledgeSearch }; response: ArticleMatchList };
     "/mail-reviews/{id}/decision": { request: { path: { id: string }; body: MailReviewDecision }; response: MailReview };
+    "/model-providers/{id}/test": { request: { path: { id: string } }; response: ModelProviderTest };
     "/oauth-clients/{id}/secrets": { request: { path: { id: string }; body: NewClientSecret }; response: ClientSecret };
     "/offers/{id}/accept": { request: { path: { id: string }; body?: EmptyInput }; response: AcceptedOffer };
     "/offers/{id}/decline": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
@@ -5764,6 +6226,7 @@ export type Routes = {
     "/application-restores/{id}": { request: { path: { id: string }; body: RestoreInput }; response: ApplicationRestore };
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
+    "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
     "/capture-points/{id}": { request: { path: { id: string }; body: CapturePointInput }; response: CapturePoint };
     "/case-systems/{id}": { request: { path: { id: string }; body: CaseSystemInput }; response: CaseSystem };
     "/case-systems/{id}/presence": { request: { path: { id: string }; body: MappedPresenceInput }; response: MappedPresence };
@@ -5771,6 +6234,11 @@ export type Routes = {
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
     "/conversations/{id}/mail-draft": { request: { path: { id: string }; body: NewMailDraft }; response: undefined };
     "/conversations/{id}/read-marks": { request: { path: { id: string }; body: ReadMarkInput }; response: ReadMarks };
+    "/conversations/{id}/summary": {
+      request: { path: { id: string }; query?: { segment?: string }; body: SummaryEdit };
+      response: SegmentSummary;
+    };
+    "/copilots/{id}": { request: { path: { id: string }; body: CopilotInput }; response: Copilot };
     "/customers/{id}/legal-hold": { request: { path: { id: string }; body: LegalHoldInput }; response: LegalHold };
     "/dashboards/{id}": { request: { path: { id: string }; body: Dashboard }; response: DashboardEntry };
     "/data-actions/{id}": { request: { path: { id: string }; body: DataActionInput }; response: DataAction };
@@ -5811,6 +6279,11 @@ export type Routes = {
     };
     "/integrations/{id}": { request: { path: { id: string }; body: IntegrationInput }; response: Integration };
     "/journeys/{id}": { request: { path: { id: string }; body: JourneyInput }; response: Journey };
+    "/knowledge-bases/{id}": { request: { path: { id: string }; body: KnowledgeBaseInput }; response: KnowledgeBase };
+    "/knowledge-bases/{id}/articles/{article}": {
+      request: { path: { article: string; id: string }; body: ArticleInput };
+      response: Article;
+    };
     "/listening-views/{id}": { request: { path: { id: string }; body: ListeningView }; response: ListeningViewEntry };
     "/mail-signature": { request: { body: MailSignature }; response: MailSignature };
     "/mailboxes/{id}": { request: { path: { id: string }; body: MailboxInput }; response: Mailbox };
@@ -5819,6 +6292,7 @@ export type Routes = {
       response: MastodonAccount;
     };
     "/matrix-accounts/{id}": { request: { path: { id: string }; body: MatrixAccountInput }; response: MatrixAccount };
+    "/model-providers/{id}": { request: { path: { id: string }; body: ModelProviderInput }; response: ModelProvider };
     "/oauth-clients/{id}": { request: { path: { id: string }; body: OAuthClientInput }; response: OAuthClient };
     "/open-messaging-accounts/{id}": {
       request: { path: { id: string }; body: OpenMessagingAccountInput };
@@ -5888,6 +6362,10 @@ export type Routes = {
       response: RoutingRequest;
     };
     "/conversations/{id}": { request: { path: { id: string }; body: ConversationChange }; response: Conversation };
+    "/conversations/{id}/suggestions/{suggestion}": {
+      request: { path: { id: string; suggestion: string }; body: SuggestionFeedback };
+      response: Suggestion;
+    };
     "/customers/{id}": { request: { path: { id: string }; body: CustomerInput }; response: Customer };
     "/workitems/{id}": { request: { path: { id: string }; body: WorkItemChange }; response: WorkItem };
   };
@@ -5896,12 +6374,14 @@ export type Routes = {
     "/agents/{id}": { request: { path: { id: string } }; response: undefined };
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
+    "/bots/{id}": { request: { path: { id: string } }; response: undefined };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
     "/capture-points/{id}": { request: { path: { id: string } }; response: undefined };
     "/case-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
     "/consents/{id}": { request: { path: { id: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
+    "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}": { request: { path: { id: string } }; response: Erasure };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: undefined };
     "/dashboards/{id}": { request: { path: { id: string } }; response: undefined };
@@ -5922,10 +6402,13 @@ export type Routes = {
     "/instagram-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/integrations/{id}": { request: { path: { id: string } }; response: undefined };
     "/journeys/{id}": { request: { path: { id: string } }; response: undefined };
+    "/knowledge-bases/{id}": { request: { path: { id: string } }; response: undefined };
+    "/knowledge-bases/{id}/articles/{article}": { request: { path: { article: string; id: string } }; response: undefined };
     "/listening-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/mailboxes/{id}": { request: { path: { id: string } }; response: undefined };
     "/mastodon-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/matrix-accounts/{id}": { request: { path: { id: string } }; response: undefined };
+    "/model-providers/{id}": { request: { path: { id: string } }; response: undefined };
     "/oauth-clients/{id}": { request: { path: { id: string } }; response: undefined };
     "/oauth-clients/{id}/secrets/{secretId}": { request: { path: { id: string; secretId: string } }; response: undefined };
     "/open-messaging-accounts/{id}": { request: { path: { id: string } }; response: undefined };

@@ -39,7 +39,9 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
     }
 
     /// Checks a reference from a document of this division.
-    package func problems(ofReference id: String?, at pointer: String, in division: String?) async throws -> [FieldProblem] {
+    package func problems(
+        ofReference id: String?, at pointer: String, in division: String?
+    ) async throws -> [FieldProblem] {
         guard let id, try await document(id, usableIn: division) == nil else { return [] }
         return [FieldProblem(pointer, "names no \(Kind.info.singular) that is shared or in the same division")]
     }

@@ -26,7 +26,8 @@ struct AuthoringRoutes: Sendable {
 
     private static let stateSchema = Schema.text(1...1_000_000)
     private static let document: [Schema.Field] = [
-        .optional("id", .identifier, "The saved bot, whose engine token applies."), .required("document", .anything, "A BotInput."),
+        .optional("id", .identifier, "The saved bot, whose engine token applies."),
+        .required("document", .anything, "A BotInput."),
     ]
     private static let analysisInput = Schema.named("BotAnalysisInput", .object(document))
     private static let trialFields: [Schema.Field] = [
@@ -56,11 +57,13 @@ struct AuthoringRoutes: Sendable {
         let mistakes = schema.problems(of: body)
         guard mistakes.isEmpty else { throw Problem.invalid(mistakes) }
         do {
-            var bot = try Bot(json: body["document"].map { $0.members == nil ? $0 : $0.setting("id", to: nil) } ?? .null)
+            var bot = try Bot(
+                json: body["document"].map { $0.members == nil ? $0 : $0.setting("id", to: nil) } ?? .null)
             try runner.bots.requireOwnership(of: bot.division, by: user)
             let problems = try await bot.problems(checkedWith: call.services)
             guard problems.isEmpty else { throw Problem.invalid(problems) }
-            if let id = body["id"]?.text, let saved = try await runner.bots.document(id), saved.division == bot.division,
+            if let id = body["id"]?.text, let saved = try await runner.bots.document(id),
+                saved.division == bot.division,
                 saved.secretDestination == bot.secretDestination
             {
                 bot.engineToken = bot.engineToken ?? saved.engineToken
@@ -75,12 +78,15 @@ struct AuthoringRoutes: Sendable {
         let (bot, body) = try await read(call, Self.trialInput, user)
         let (secrets, owner) = (call.services.secrets, "bot trial/\(user.id)")
         let dialog: Dialog? = try body["state"]?.text.map { sealed in
-            guard let text = secrets.open(sealed, for: owner) else { throw Problem.invalid("/state", "is not from a trial that you started") }
+            guard let text = secrets.open(sealed, for: owner) else {
+                throw Problem.invalid("/state", "is not from a trial that you started")
+            }
             return try TandemJSON.decode(from: Array(text.utf8))
         }
         var request = BotRequest(bot: "")
         (request.message, request.tasks) = (body["message"]?.text, bot.intents.filter { $0.reply == nil }.map(\.id))
-        let (turn, failure) = try await runner.run(bot, dialog: dialog ?? Dialog(bot: ""), request: request, caller: nil)
+        let (turn, failure) = try await runner.run(
+            bot, dialog: dialog ?? Dialog(bot: "trial \(user.id)"), request: request, caller: nil)
         return BotTrial(
             messages: turn.reply.messages, choices: turn.reply.choices, outcome: turn.reply.outcome.rawValue,
             sensitive: turn.reply.expectsSensitiveMessage, guess: turn.guess.map { .init($0, of: bot) },
@@ -95,9 +101,13 @@ struct AuthoringRoutes: Sendable {
         if let provider = try await runner.knowledge.providers.document(bot.provider, usableIn: bot.division),
             provider.embeddingSpace != nil
         {
-            examples = (try? await IntentModels.embedded(examples, by: provider, seconds: 10, call.services)) ?? examples
+            examples =
+                (try? await IntentModels.embedded(examples, by: provider, seconds: 10, call.services)) ?? examples
         }
         let guesses = await IntentModels.train(examples, validatesAll: true).validation
-        return IntentEvaluation(examples.indices.compactMap { index in examples[index].label == nil ? nil : guesses[index].map { (examples[index], $0) } })
+        return IntentEvaluation(
+            examples.indices.compactMap { index in
+                examples[index].label == nil ? nil : guesses[index].map { (examples[index], $0) }
+            })
     }
 }

@@ -19,7 +19,8 @@ package struct IntentEvaluation: APIModel {
 
     package static let rules = [
         "accuracy": FieldRule(note: "The share of sentences whose likeliest intent is right."),
-        "calibrationError": FieldRule(note: "The mean gap between confidence and accuracy, over ten bins of confidence."),
+        "calibrationError": FieldRule(
+            note: "The mean gap between confidence and accuracy, over ten bins of confidence."),
         "confused": FieldRule(note: "The 20 most frequent pairs."),
     ]
 
@@ -39,10 +40,13 @@ package struct IntentEvaluation: APIModel {
         }
         calibrationError = share(gaps.map(abs).reduce(0, +))
         let pairs: [IntentConfusion] = Dictionary(grouping: wrong) { [$0.example.label ?? "", $0.guess.label] }.map {
-            IntentConfusion(expected: $0[0], predicted: $0[1], count: $1.count, sentences: $1.prefix(5).map(\.example.text))
+            IntentConfusion(
+                expected: $0[0], predicted: $0[1], count: $1.count, sentences: $1.prefix(5).map(\.example.text))
         }
-        confused = Array(pairs.sorted { ($1.count, $0.expected, $0.predicted) < ($0.count, $1.expected, $1.predicted) }.prefix(20))
-        intents = Dictionary(grouping: results) { $0.example.label ?? "" }.sorted { $0.key < $1.key }.map { intent, own in
+        confused = Array(
+            pairs.sorted { ($1.count, $0.expected, $0.predicted) < ($0.count, $1.expected, $1.predicted) }.prefix(20))
+        intents = Dictionary(grouping: results) { $0.example.label ?? "" }.sorted { $0.key < $1.key }.map {
+            intent, own in
             IntentRecall(intent: intent, examples: own.count, correct: own.count { $0.guess.label == intent })
         }
     }

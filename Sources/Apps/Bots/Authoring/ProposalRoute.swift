@@ -31,7 +31,8 @@ struct ProposalRoute: Sendable {
 
     var route: Route {
         let queue = Schema.Field.optional(
-            "queue", .identifier, "Uses the opening requests of this queue's ended conversations, in place of unmatched messages.")
+            "queue", .identifier,
+            "Uses the opening requests of this queue's ended conversations, in place of unmatched messages.")
         return Route(
             .get, "/bots/{id}/proposals", "Group unmatched messages or old transcripts into proposed intents",
             access: .permission(.editBots), query: [queue], handler: propose)
@@ -39,21 +40,31 @@ struct ProposalRoute: Sendable {
 
     @Sendable private func propose(_ call: Call, _ user: Principal) async throws -> ItemList<IntentProposal> {
         let bot = try await runner.bots.document(call["id"], for: user)
-        let texts = if let queue = call.query["queue"] { try await requests(in: queue, user) } else { try await unmatched(call["id"], user) }
+        let texts =
+            if let queue = call.query["queue"] { try await requests(in: queue, user) } else {
+                try await unmatched(call["id"], user)
+            }
         let known = Set(bot.examples.map { Words.key(of: $0.text) })
         let masked = texts.map { Masking.masked($0, formats: bot.sensitiveFormats) }
-        let distinct: [IntentProposal.ProposedSentence] = Dictionary(grouping: masked, by: Words.key).filter { !known.contains($0.key) }
-            .map { .init(text: $0.value[0], count: $0.value.count) }.sorted { ($1.count, $0.text) < ($0.count, $1.text) }
-        let groups = SentenceClusters.of(distinct.map(\.text)).map { (cluster: $0, count: $0.members.map { distinct[$0].count }.reduce(0, +)) }
+        let distinct: [IntentProposal.ProposedSentence] = Dictionary(grouping: masked, by: Words.key).filter {
+            !known.contains($0.key)
+        }
+        .map { .init(text: $0.value[0], count: $0.value.count) }.sorted { ($1.count, $0.text) < ($0.count, $1.text) }
+        let groups = SentenceClusters.of(distinct.map(\.text)).map {
+            (cluster: $0, count: $0.members.map { distinct[$0].count }.reduce(0, +))
+        }
         var proposals: [IntentProposal] = []
         for (cluster, count) in groups.sorted(by: { $0.count > $1.count }).prefix(Self.groupLimit) {
             let sentences = cluster.members.prefix(Self.sentenceLimit).map { distinct[$0] }
-            let guess = try await IntentModels.guesses(for: sentences[0].text, bot: bot, model: nil, call.services).first
+            let guess = try await IntentModels.guesses(
+                for: sentences[0].text, bot: bot, id: call["id"], model: nil, call.services
+            ).first
             let id = cluster.keywords.prefix(2).joined(separator: "-")
             proposals.append(
                 IntentProposal(
                     id: id.isIdentifier ? id : "intent", keywords: cluster.keywords, count: count,
-                    similarIntent: guess.flatMap { $0.confidence >= Self.similarConfidence ? $0.label : nil }, sentences: sentences))
+                    similarIntent: guess.flatMap { $0.confidence >= Self.similarConfidence ? $0.label : nil },
+                    sentences: sentences))
         }
         return ItemList(proposals)
     }
@@ -75,9 +86,12 @@ struct ProposalRoute: Sendable {
             ["conversations"], query: ["queue": queue, "state": "ended", "limit": "\(Self.transcriptLimit)"])
         var requests: [String] = []
         for conversation in page.items where conversation.messageCount ?? 0 > 0 && !conversation.isErased {
-            let lines = try await cluster.messages(in: conversation.id, limit: 100).filter { $0.from == "customer" }.prefix(3)
+            let lines = try await cluster.messages(in: conversation.id, limit: 100).filter { $0.from == "customer" }
+                .prefix(3)
             let summary = Summary(
-                extractingFrom: lines.map { .init(isCustomer: true, text: Masking.masked(Words.cleaned($0.text, limit: 2_000))) }, responder: "")
+                extractingFrom: lines.map {
+                    .init(isCustomer: true, text: Masking.masked(Words.cleaned($0.text, limit: 2_000)))
+                }, responder: "")
             if !summary.reason.isEmpty { requests.append(summary.reason) }
         }
         return requests

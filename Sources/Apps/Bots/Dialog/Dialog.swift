@@ -25,6 +25,8 @@ struct Dialog: Codable, Sendable {
     /// The completed and cancelled tasks, oldest first.
     var past: [Task] = []
     var question = Question.open
+    /// The quick replies of that question, which channels without buttons number.
+    var choices: [String] = []
     /// The consecutive messages that the bot could not use.
     var misses = 0
     /// Whether the bot has served a request.

@@ -8,8 +8,14 @@ import TextAnalysis
 protocol Understanding: Sendable {
     /// Returns the likeliest intent, however low its confidence. The slots' values are not checked yet.
     func intent(of text: String, in dialog: Dialog) async throws -> Dialog.Task?
-    /// Returns an answer with its source, or nil.
-    func answer(to text: String) async throws -> String?
+    func answer(to text: String) async throws -> KnowledgeAnswer
+}
+
+struct KnowledgeAnswer {
+    /// With its source. Nil if no article has the answer.
+    var text: String?
+    /// The titles of articles that nearly matched.
+    var near: [String] = []
 }
 
 /// One turn of a bot. Its result depends only on the arguments and on what the ``Understanding`` returns.
@@ -28,6 +34,9 @@ struct DialogTurn {
     /// An intent interrupts a task only with this confidence.
     private static let digressionThreshold = 0.75
     private static let choiceLimit = 10
+    private static let choiceLength = 80
+    /// An intent or an article with this share of the threshold is offered as a choice.
+    static let nearShare = 0.55
 
     let bot: Bot
     private let request: BotRequest
@@ -41,6 +50,7 @@ struct DialogTurn {
     /// The likeliest intent, even below the threshold.
     private(set) var guess: Dialog.Task?
     private var text = ""
+    private var nearTitles: [String] = []
 
     init(_ bot: Bot, dialog: Dialog, request: BotRequest, now: Date) {
         (self.bot, self.dialog, self.request, self.now) = (bot, dialog, request, now)
@@ -49,7 +59,11 @@ struct DialogTurn {
     }
 
     /// The task that the flow is to carry out, or the one that an agent takes over.
-    var task: Dialog.Task? { reply.outcome == .task ? dialog.past.last : dialog.open.last ?? dialog.past.last }
+    var task: Dialog.Task? {
+        reply.outcome == .task || reason == .intent ? dialog.past.last : dialog.open.last ?? dialog.past.last
+    }
+
+    private var formats: [String] { Array(Set(bot.sensitiveFormats + request.formats)) }
 
     private var awaitedSlot: BotSlot? {
         guard case .slot(let name) = dialog.question else { return nil }
@@ -58,8 +72,13 @@ struct DialogTurn {
 
     mutating func run(with understanding: some Understanding) async throws {
         text = Words.cleaned(request.message ?? request.unprompted ?? "", limit: Self.messageLimit)
+        if let number = Int(text), dialog.choices.indices.contains(number &- 1), !dialog.choices.contains(text),
+            request.message != nil
+        {
+            text = dialog.choices[number - 1]
+        }
         let isConcealed = request.message != nil && awaitedSlot?.sensitive == true
-        masked = isConcealed ? Masking.placeholder : Masking.masked(text, formats: bot.sensitiveFormats)
+        masked = isConcealed ? Masking.placeholder : Masking.masked(text, formats: formats)
         if Phrases.requestsAgent(text) {
             result = .phrase
             handOver(.requested)
@@ -83,36 +102,61 @@ struct DialogTurn {
 
     private mutating func respond(_ understanding: some Understanding) async throws {
         result = .phrase
-        let isYes = Phrases.isYes(text) || Words.key(of: text) == Words.key(of: bot.texts.yes)
-        let isNo = Phrases.isNo(text) || Words.key(of: text) == Words.key(of: bot.texts.no)
-        if dialog.open.isEmpty {
-            if isNo || Phrases.isParting(text), !isYes, dialog.hasServed || dialog.question == .anythingElse {
-                return reply.outcome = .done
-            }
+        guard let task = dialog.open.last, let intent = bot[intent: task.intent] else {
+            let isYes = Phrases.isYes(text) || says(bot.texts.yes)
             if Phrases.isGreeting(text) || (isYes && dialog.question == .anythingElse) { return askOpenly() }
-        } else if Phrases.isCancellation(text) || (isNo && dialog.question == .confirmation) {
-            close(isComplete: false)
-            reply.messages.append(bot.texts.cancelled)
-            return resume()
-        } else if isYes, dialog.question == .confirmation {
-            return complete()
+            if Phrases.isParting(text) || says(bot.texts.no) { return reply.outcome = .done }
+            if try await !serve(understanding) { miss() }
+            return
         }
-        var found: [String: String] = [:]
-        if let slot = awaitedSlot, let intent = bot[intent: dialog.open.last?.intent] {
-            let answer = slot.type == .yesNo && isYes != isNo ? (isYes ? "yes" : "no") : text
-            found = reader(of: answer, isConcealed: slot.sensitive).values(for: intent, asked: slot)
-            let isBrief = Words.of(text).count <= 3 && !text.contains("?")
+        let slot = awaitedSlot
+        let agrees: Bool? = says(bot.texts.yes) ? true : says(bot.texts.no) ? false : Phrases.agrees(text)
+        // "Cancel it", at the question whether to cancel an order, could mean either.
+        if Phrases.isCancellation(text), slot != nil || !Words.of(text).contains("cancel") { return cancel() }
+        if slot != nil, slot?.type != .yesNo, Phrases.isAtALoss(text) { return handOver(.notUnderstood) }
+        var found = values(for: intent, task, asked: slot, agrees: agrees)
+        let isBrief = Words.of(text).count <= 3 && !text.contains("?")
+        if let slot {
             if found[slot.name] != nil, slot.sensitive || isBrief { return fill(found) }
-        } else if dialog.question == .confirmation, let intent = bot[intent: dialog.open.last?.intent] {
+        } else if found.contains(where: { task.slots[$0.key] != $0.value }) {
             // A correction, as in "no, to Rome".
-            found = reader(of: text).values(for: intent, asked: nil)
-            if !found.isEmpty { return fill(found) }
+            return fill(found)
+        } else if let agrees, !request.isEarly {
+            return agrees ? complete() : cancel()
         }
-        let mayBeQuestion = found.isEmpty || text.contains("?")
-        if awaitedSlot?.sensitive != true, try await serve(understanding, searches: mayBeQuestion) { return }
-        if let guess, guess.intent == dialog.open.last?.intent { found.merge(checked(guess)) { own, _ in own } }
-        let isUseful = found.contains { dialog.open.last?.slots[$0.key] != $0.value }
-        if isUseful { fill(found) } else { miss() }
+        let isQuestion = text.contains("?") || (found.isEmpty && Words.roots(of: masked).count > 2)
+        if slot?.sensitive != true, !isBrief || slot == nil || found.isEmpty,
+            try await serve(understanding, searches: isQuestion)
+        {
+            return
+        }
+        if let guess, guess.intent == task.intent { found.merge(checked(guess)) { own, _ in own } }
+        if found.contains(where: { task.slots[$0.key] != $0.value }) { fill(found) } else { miss() }
+    }
+
+    private func says(_ choice: String) -> Bool { Words.key(of: text) == Words.key(of: choice) }
+
+    private func values(
+        for intent: BotIntent, _ task: Dialog.Task, asked slot: BotSlot?, agrees: Bool?
+    ) -> [String: String] {
+        let filled = slot == nil ? [] : Set(task.slots.keys)
+        var found = reader(of: text, isConcealed: slot?.sensitive == true).values(
+            for: intent, asked: slot, filled: filled)
+        guard let slot else { return found }
+        if slot.type == .yesNo { found[slot.name] = agrees.map { "\($0)" } }
+        if request.isEarly, slot.type == .text || slot.type == .yesNo {
+            found[slot.name] = nil
+        } else if found[slot.name] == nil, [.number, .amount, .date, .pattern].contains(slot.type) {
+            // The answer can happen to have the format of a sensitive slot, as an amount has that of a PIN.
+            found[slot.name] = SlotReader(text, masked: Masking.masked(text), now: now).answer(for: slot)
+        }
+        return found
+    }
+
+    private mutating func cancel() {
+        close(isComplete: false)
+        reply.messages.append(bot.texts.cancelled)
+        resume()
     }
 
     /// Starts the task that the message asks for, or answers its question. Returns false if it can do neither.
@@ -120,15 +164,18 @@ struct DialogTurn {
         let labelled = bot.intents.first { $0.label.map(Words.key) == Words.key(of: text) }
         guard labelled != nil || !Words.of(masked).isEmpty else { return false }
         guess = labelled.map { Dialog.Task(intent: $0.id, confidence: 1) }
-        if guess == nil { guess = try await understanding.intent(of: masked, in: dialog) }
+        if guess == nil { guess = try await understanding.intent(of: Phrases.request(in: masked), in: dialog) }
         let threshold = dialog.open.isEmpty ? bot.threshold : max(bot.threshold, Self.digressionThreshold)
         if let guess, let intent = bot[intent: guess.intent], guess.confidence ?? 1 >= threshold {
             guard guess.intent != dialog.open.last?.intent else { return false }
             start(intent, from: guess)
             return true
         }
-        guard searches, !Phrases.isSmallTalk(masked), let answer = try await understanding.answer(to: masked) else { return false }
-        reply.messages.append(answer)
+        guard searches, !Phrases.isSmallTalk(masked) else { return false }
+        let answer = try await understanding.answer(to: masked)
+        nearTitles = answer.near
+        guard let text = answer.text else { return false }
+        reply.messages.append(text)
         (result, dialog.misses, dialog.hasServed) = (.answer, 0, true)
         resume()
         return true
@@ -146,7 +193,7 @@ struct DialogTurn {
     }
 
     private func reader(of text: String, isConcealed: Bool = false) -> SlotReader {
-        SlotReader(text, masked: isConcealed ? "" : Masking.masked(text, formats: bot.sensitiveFormats), now: now)
+        SlotReader(text, masked: isConcealed ? "" : Masking.masked(text, formats: formats), now: now)
     }
 
     /// Returns those values from a flow, an engine or a model that fit their slots.
@@ -182,9 +229,9 @@ struct DialogTurn {
     private mutating func complete() {
         guard let task = dialog.open.last, let intent = bot[intent: task.intent] else { return }
         let hasPath = request.tasks.contains(intent.id)
+        close(isComplete: true)
         guard hasPath || intent.reply != nil else { return handOver(.intent) }
         if let text = intent.reply { reply.messages.append(filled(text, task)) }
-        close(isComplete: true)
         if hasPath { reply.outcome = .task } else { resume() }
     }
 
@@ -208,6 +255,11 @@ struct DialogTurn {
     }
 
     private mutating func miss() {
+        guard !request.isEarly else {
+            // The customer has not seen the open question yet, so it stays open.
+            (result, reply.expectsSensitiveMessage) = (nil, awaitedSlot?.sensitive == true)
+            return
+        }
         dialog.misses += 1
         result = dialog.open.isEmpty ? .unmatched : .invalid
         guard dialog.misses <= bot.retries else { return handOver(.notUnderstood) }
@@ -215,7 +267,14 @@ struct DialogTurn {
             reply.messages.append(bot.texts.invalid)
             return advance()
         }
-        askOpenly(bot.knowledgeBases.isEmpty || Phrases.isSmallTalk(masked) ? bot.texts.notUnderstood : bot.texts.unknown)
+        let apology =
+            bot.knowledgeBases.isEmpty || Phrases.isSmallTalk(masked) ? bot.texts.notUnderstood : bot.texts.unknown
+        let intent = guess?.confidence ?? 0 >= bot.threshold * Self.nearShare ? bot[intent: guess?.intent] : nil
+        var seen: Set<String> = []
+        let near = ([intent?.label ?? intent?.examples.first].compactMap(\.self) + nearTitles).filter {
+            $0.unicodeScalars.count <= Self.choiceLength && seen.insert($0).inserted
+        }
+        if near.isEmpty { askOpenly(apology) } else { ask(.open, bot.texts.nearMiss, choices: near) }
     }
 
     private mutating func askOpenly(_ text: String? = nil) {
@@ -225,7 +284,7 @@ struct DialogTurn {
 
     private mutating func ask(_ question: Dialog.Question, _ text: String, choices: [String]) {
         reply.messages.append(text)
-        (dialog.question, reply.choices) = (question, choices)
+        (dialog.question, dialog.choices, reply.choices) = (question, choices, choices)
     }
 
     private mutating func handOver(_ reason: Reason) {

@@ -14,8 +14,11 @@ struct SlotReader {
 
     private static let tokenLimit = 200
     private static let textLimit = 500
-    private static let numberWords = "zero one two three four five six seven eight nine ten eleven twelve".split(separator: " ")
-    private static let currencies: Set = ["eur", "euro", "euros", "usd", "dollar", "dollars", "gbp", "pound", "pounds", "chf"]
+    private static let numberWords = "zero one two three four five six seven eight nine ten eleven twelve".split(
+        separator: " ")
+    private static let currencies: Set = [
+        "eur", "euro", "euros", "usd", "dollar", "dollars", "gbp", "pound", "pounds", "chf",
+    ]
 
     private let original: String
     private let masked: String
@@ -35,28 +38,38 @@ struct SlotReader {
 
     /// Reads the message as the answer to a slot's question.
     func answer(for slot: BotSlot) -> String? {
-        if slot.sensitive, masked != original { return SlotReader(original, masked: original, now: now).answer(for: slot) }
+        if slot.sensitive, masked != original {
+            return SlotReader(original, masked: original, now: now).answer(for: slot)
+        }
         let whole = AnswerType(rawValue: slot.type.rawValue)?.value(of: masked).map(TextTemplate.text)
-        if slot.type == .text { return whole.flatMap { $0.count <= Self.textLimit && !Words.of($0).isEmpty ? $0 : nil } }
+        if slot.type == .text {
+            return whole.flatMap { $0.count <= Self.textLimit && !Words.of($0).isEmpty ? $0 : nil }
+        }
         let found = candidates(for: slot, isAsked: true)
         let cued = found.filter { isCued($0, for: slot) }
-        if let only = Self.only(cued.isEmpty ? found : cued) ?? whole { return only }
-        // Channels without buttons number the choices.
-        guard let number = Int(masked), slot.values.indices.contains(number &- 1), slot.values.count <= 10 else { return nil }
-        return slot.values[number - 1].value
+        return Self.only(cued.isEmpty ? found : cued) ?? whole
+            ?? (slot.formats.count == 1 ? completed(slot.formats[0]) : nil)
+    }
+
+    /// Reads a code without its fixed start, as 23881 for FW-#####.
+    private func completed(_ format: String) -> String? {
+        let text = Array(format.prefix { !"#@*".contains($0) } + masked)
+        return TextFormat(format).matches(in: text).first { $0.range == text.indices }?.value
     }
 
     /// Returns the values that the message gives beyond doubt: after a cue, or as the only one of their type.
-    func values(for intent: BotIntent, asked: BotSlot?) -> [String: String] {
+    /// - Parameter filled: the slots that only a value after a cue replaces.
+    func values(for intent: BotIntent, asked: BotSlot?, filled: Set<String> = []) -> [String: String] {
         var (values, used): ([String: String], [Range<Int>]) = ([:], [])
         // Specific types come first, so that the day of a date is not also read as a number.
         let order: [BotSlot.Kind] = [.pattern, .email, .phone, .date, .amount, .list, .number, .text]
         for slot in order.flatMap({ type in intent.slots.filter { $0.type == type } }) {
-            let found = candidates(for: slot, isAsked: false).filter { one in !used.contains { $0.overlaps(one.tokens) } }
+            let found = candidates(for: slot, isAsked: false).filter { one in !used.contains { $0.overlaps(one.tokens) }
+            }
             let cued = found.filter { isCued($0, for: slot) }
             let isAlone = intent.slots.count { $0.type == slot.type } == 1 && slot.type != .text
-            let mayBeAnswer = asked != nil && asked?.name != slot.name && tokens.count <= 3
-            let chosen = !cued.isEmpty ? cued : isAlone && !mayBeAnswer ? found : []
+            let mayBeAnswer = asked != nil && asked?.name != slot.name && (tokens.count == 1 || asked?.type == .text)
+            let chosen = !cued.isEmpty ? cued : isAlone && !mayBeAnswer && !filled.contains(slot.name) ? found : []
             guard let value = Self.only(chosen) else { continue }
             values[slot.name] = value
             used += chosen.map(\.tokens)
@@ -98,17 +111,22 @@ struct SlotReader {
     }
 
     private static func number(_ token: String) -> String? {
-        numberWords.firstIndex(of: token.lowercased()[...]).map { "\($0)" } ?? AnswerType.number.value(of: token).map(TextTemplate.text)
+        numberWords.firstIndex(of: token.lowercased()[...]).map { "\($0)" }
+            ?? AnswerType.number.value(of: token).map(TextTemplate.text)
     }
 
     /// Unless the bot has asked for it, an amount needs a currency.
     private func amount(at index: Int, isAsked: Bool) -> String? {
         var bare = tokens[index].filter { !$0.isCurrencySymbol }
         let neighbours = tokens[max(index - 1, 0)...].prefix(index == 0 ? 2 : 3)
-        let hasCurrency = neighbours.contains { Self.currencies.contains($0.lowercased()) || $0.first?.isCurrencySymbol == true && $0.count == 1 }
+        let hasCurrency = neighbours.contains {
+            Self.currencies.contains($0.lowercased()) || $0.first?.isCurrencySymbol == true && $0.count == 1
+        }
         guard isAsked || hasCurrency || bare != tokens[index], bare.first != "-" else { return nil }
         // Money has no third decimal, so this mark groups thousands.
-        if bare.count > 4, bare.count < 8, ".,".contains(bare.dropLast(3).suffix(1)), bare.first != "0" { bare.removeAll { ".,".contains($0) } }
+        if bare.count > 4, bare.count < 8, ".,".contains(bare.dropLast(3).suffix(1)), bare.first != "0" {
+            bare.removeAll { ".,".contains($0) }
+        }
         return Self.number(bare)
     }
 
@@ -116,7 +134,9 @@ struct SlotReader {
     private func phoneNumbers() -> [Candidate] {
         tokens.indices.filter { tokens[$0].hasPrefix("+") || tokens[$0].hasPrefix("00") }.compactMap { start in
             let parts = tokens[start...].prefix(8).prefix { !$0.contains(where: \.isLetter) }
-            return AnswerType.phone.value(of: parts.joined(separator: " "))?.text.map { Candidate(tokens: parts.indices, value: $0) }
+            return AnswerType.phone.value(of: parts.joined(separator: " "))?.text.map {
+                Candidate(tokens: parts.indices, value: $0)
+            }
         }
     }
 

@@ -13,7 +13,10 @@ struct BotStatistics: APIModel {
     static let rules = [
         "containmentPercent": FieldRule(note: "Of the sessions that have ended, those without a hand-over."),
         "reasons": FieldRule(note: "Hand-overs by reason. With flow, the flow itself chose to transfer."),
-        "messages": FieldRule(note: "The customers' messages by what the bot made of them: intent, answer, slot, phrase, invalid or unmatched."),
+        "messages": FieldRule(
+            note:
+                "The customers' messages by what the bot made of them: intent, answer, slot, phrase, invalid or unmatched."
+        ),
     ]
 
     static let route = Route(

@@ -30,7 +30,8 @@ struct SessionCloser: FeedConsumer {
         let rows = try await transaction.query(
             "SELECT DISTINCT conversation FROM bot_sessions WHERE ending IS NULL AND conversation = ANY(\(released))")
         for row in rows {
-            try await services.jobs.schedule(Self.jobName, key: row.get("conversation"), at: services.now, in: transaction)
+            try await services.jobs.schedule(
+                Self.jobName, key: row.get("conversation"), at: services.now, in: transaction)
         }
         if !rows.isEmpty { try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction) }
     }
@@ -45,7 +46,10 @@ struct SessionCloser: FeedConsumer {
         let lease = try conversation?.lease?.number == row.get("lease", as: Int.self) ? conversation?.lease : nil
         guard lease?.state != "active" else { return .again(at: services.now + Self.recheck) }
         var ending: BotSession.Ending = session.reason == nil ? .completed : .handedOver
-        if let lease { ending = lease.state != "ended" ? .handedOver : conversation?.endReason == "completed" ? .completed : .abandoned }
+        if let lease {
+            ending =
+                lease.state != "ended" ? .handedOver : conversation?.endReason == "completed" ? .completed : .abandoned
+        }
         // A customer who falls silent in the middle of a task has given up, even if the flow then ends in order.
         if ending == .completed, try row.get("is_waiting") { ending = .abandoned }
 
@@ -58,15 +62,20 @@ struct SessionCloser: FeedConsumer {
                     $0.time > session.startedAt - 60 && $0.time <= lease?.releasedAt ?? .distantFuture
                 }
                 let provider = try await runner.knowledge.providers.document(bot.provider, usableIn: bot.division)
-                let routine = [bot.texts.handOver, bot.texts.resume, bot.texts.notUnderstood, bot.texts.unknown, bot.texts.invalid]
-                let writer = SummaryWriter(messages.filter { !routine.contains($0.text) }, responder: "system", name: "Bot")
+                let routine = [
+                    bot.texts.handOver, bot.texts.resume, bot.texts.notUnderstood, bot.texts.unknown, bot.texts.invalid,
+                    bot.texts.cancelled,
+                ]
+                let writer = SummaryWriter(
+                    messages.filter { !routine.contains($0.text) }, responder: "system", name: "Bot")
                 let written = await writer.write(
                     with: provider.map { ModelClient($0, services) },
                     codes: Dictionary(uniqueKeysWithValues: bot.wrapUpCodes.map { ($0, $0) }))
                 (summary, suggested) = (written.summary.text, written.code)
             }
             let ofIntent = session.tasks.compactMap { bot[intent: $0.intent]?.wrapUpCode }.last
-            code = [ofIntent, suggested].compactMap(\.self).first(where: bot.wrapUpCodes.contains) ?? bot.wrapUpCodes.first
+            code =
+                [ofIntent, suggested].compactMap(\.self).first(where: bot.wrapUpCodes.contains) ?? bot.wrapUpCodes.first
         }
         try await services.database.query(
             """

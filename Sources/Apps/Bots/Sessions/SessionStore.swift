@@ -23,7 +23,8 @@ package struct BotSession: APIModel {
             let own = bot[intent: task.intent]
             (intent, description, confidence) = (task.intent, own?.label ?? own?.description, task.confidence)
             let shown = Set((own?.slots ?? []).filter { !$0.sensitive }.map(\.name))
-            slots = Dictionary(uniqueKeysWithValues: task.slots.map { ($0, shown.contains($0) ? $1 : Masking.placeholder) })
+            slots = Dictionary(
+                uniqueKeysWithValues: task.slots.map { ($0, shown.contains($0) ? $1 : Masking.placeholder) })
             isComplete = task.isComplete
         }
     }
@@ -36,7 +37,7 @@ package struct BotSession: APIModel {
 
     let bot: String
     let flow: String
-    let startedAt: Date
+    package let startedAt: Date
     let tasks: [BotTask]
     let ending: Ending?
     let reason: String?
@@ -44,14 +45,20 @@ package struct BotSession: APIModel {
     let wrapUpCode: String?
 
     /// Tells desktops that a conversation has a new or changed summary.
-    package static func signal(for conversation: String) -> Signal { Signal("assist", on: Hub.topic(conversation: conversation)) }
+    package static func signal(for conversation: String) -> Signal {
+        Signal("assist", on: Hub.topic(conversation: conversation))
+    }
 
     package var intents: [String] { tasks.map(\.intent) }
 
     init(_ row: Row) throws {
-        (bot, flow, startedAt, tasks) = (try row.get("bot"), try row.get("flow"), try row.get("started_at"), try row.json("tasks"))
+        (bot, flow, startedAt, tasks) = (
+            try row.get("bot"), try row.get("flow"), try row.get("started_at"), try row.json("tasks")
+        )
         ending = try row.optional("ending").flatMap(Ending.init)
-        (reason, summary, wrapUpCode) = (try row.optional("reason"), try row.optional("summary"), try row.optional("code"))
+        (reason, summary, wrapUpCode) = (
+            try row.optional("reason"), try row.optional("summary"), try row.optional("code")
+        )
     }
 }
 
@@ -63,16 +70,21 @@ package struct SessionStore: Sendable {
 
     /// Returns a conversation's latest sessions, oldest first.
     package func sessions(of conversation: String) async throws -> [BotSession] {
-        try await services.database.query("SELECT * FROM bot_sessions WHERE conversation = \(conversation) ORDER BY id DESC LIMIT 20")
-            .map(BotSession.init).reversed()
+        try await services.database.query(
+            "SELECT * FROM bot_sessions WHERE conversation = \(conversation) ORDER BY id DESC LIMIT 20"
+        )
+        .map(BotSession.init).reversed()
     }
 
     /// Starts a session, unless it exists, and returns its bot. Two bots take turns in exact proportion.
     func open(for request: BotRequest, _ caller: BotCaller, bots: ConfigurationStore<Bot>) async throws -> String {
-        let (first, second) = (try await bots.document(request.bot), try await bots.document(request.challenger ?? request.bot))
+        let (first, second) = (
+            try await bots.document(request.bot), try await bots.document(request.challenger ?? request.bot)
+        )
         return try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(caller.conversation.id, in: transaction)
-            let existing = try await transaction.query("SELECT bot FROM bot_sessions WHERE \(sql: key(request, caller))")
+            let existing = try await transaction.query(
+                "SELECT bot FROM bot_sessions WHERE \(sql: key(request, caller))")
             if let row = existing.first { return try row.get("bot") }
             var (id, language) = (request.bot, first?.language)
             if let challenger = request.challenger, let second {
@@ -92,7 +104,8 @@ package struct SessionStore: Sendable {
                 """)
             // The timer closes the session if its lease was released before this commit.
             try await services.jobs.schedule(
-                SessionCloser.jobName, key: caller.conversation.id, at: services.now + SessionCloser.recheck, in: transaction)
+                SessionCloser.jobName, key: caller.conversation.id, at: services.now + SessionCloser.recheck,
+                in: transaction)
             return id
         }
     }

@@ -38,10 +38,15 @@ struct BotUnderstanding: Understanding {
     private let known: [String: String]
 
     /// - Parameter known: the slots that the flow already has.
-    init(_ bot: Bot, runner: BotRunner, caller: BotCaller? = nil, known: [String: String] = [:]) async throws {
+    init(
+        _ bot: Bot, runner: BotRunner, caller: BotCaller? = nil, known: [String: String] = [:],
+        notAfter limit: ContinuousClock.Instant? = nil
+    ) async throws {
         (self.bot, library, services, self.known) = (bot, runner.knowledge, runner.services, known)
         (origin, session) = (caller?.origin, caller?.conversation.id ?? "trial")
-        model = try await library.providers.document(bot.provider, usableIn: bot.division).map { ModelClient($0, runner.services) }
+        model = try await library.providers.document(bot.provider, usableIn: bot.division).map {
+            ModelClient($0, runner.services, notAfter: limit)
+        }
     }
 
     func intent(of text: String, in dialog: Dialog) async throws -> Dialog.Task? {
@@ -50,20 +55,26 @@ struct BotUnderstanding: Understanding {
         if bot.recognition == .languageModel, let reply = await askModel(text) {
             guard let named = reply["intent"] else { return nil }
             if let intent = bot[intent: named.text] {
-                let quoted = Self.slots(in: reply).filter { Words.key(of: text).contains(Words.key(of: $0.value)) }
+                let quoted = Self.slots(in: reply).filter {
+                    " \(Words.key(of: text)) ".contains(" \(Words.key(of: $0.value)) ")
+                }
                 return Dialog.Task(intent: intent.id, slots: quoted)
             }
         }
-        return try await IntentModels.guesses(for: text, bot: bot, model: model, services).first.map {
+        return try await IntentModels.guesses(for: text, bot: bot, id: dialog.bot, model: model, services).first.map {
             Dialog.Task(intent: $0.label, confidence: $0.confidence)
         }
     }
 
-    func answer(to text: String) async throws -> String? {
-        guard !bot.knowledgeBases.isEmpty else { return nil }
+    func answer(to text: String) async throws -> KnowledgeAnswer {
+        guard !bot.knowledgeBases.isEmpty else { return KnowledgeAnswer() }
         var search = KnowledgeLibrary.Search(text, in: bot.knowledgeBases, division: bot.division)
-        (search.language, search.threshold, search.limit) = (bot.language, bot.threshold, Self.sourceLimit)
-        let matches = try await library.search(search, model: model)
+        (search.language, search.threshold, search.limit) = (
+            bot.language, bot.threshold * DialogTurn.nearShare, Self.sourceLimit
+        )
+        search.deadline = model?.deadline
+        let found = try await library.search(search)
+        let matches = found.filter { $0.score >= bot.threshold }
         var answer = matches.first.map { (text: $0.excerpt, sources: [$0]) }
         if bot.answerMode == .generate, answer != nil, let written = await write(search: text, from: matches) {
             let sources = Self.sources(of: written, among: matches)
@@ -74,10 +85,11 @@ struct BotUnderstanding: Understanding {
             }
         }
         if let origin { try await library.log.record(search, answer: answer?.sources.first, by: .bot, origin: origin) }
-        return answer.map { text, sources in
-            let names = sources.map { source in source.title + (source.url.map { " (\($0))" } ?? "") }
-            return "\(text)\n\n\(bot.texts.source) \(names.joined(separator: ", "))"
+        guard let (text, sources) = answer else {
+            return KnowledgeAnswer(near: matches.isEmpty ? found.prefix(2).map(\.title) : [])
         }
+        let names = sources.map { source in source.title + (source.url.map { " (\($0))" } ?? "") }
+        return KnowledgeAnswer(text: "\(text)\n\n\(bot.texts.source) \(names.joined(separator: ", "))")
     }
 
     /// Returns the one article, or else all of them, that say what the text says; nil if even all of them do not.
@@ -99,8 +111,11 @@ struct BotUnderstanding: Understanding {
 
     private func askModel(_ text: String) async -> JSONValue? {
         let intents = bot.intents.map { intent in
-            let slots = intent.slots.filter { !$0.sensitive }.map { "\n  slot \($0.name): \($0.description ?? $0.prompt)" }
-            return "\(intent.id): \(intent.description ?? intent.examples.prefix(3).joined(separator: "; "))\(slots.joined())"
+            let slots = intent.slots.filter { !$0.sensitive }.map {
+                "\n  slot \($0.name): \($0.description ?? $0.prompt)"
+            }
+            return
+                "\(intent.id): \(intent.description ?? intent.examples.prefix(3).joined(separator: "; "))\(slots.joined())"
         }
         let input = "Intents:\n\(intents.joined(separator: "\n"))\n\nMessage: \(text)"
         let reply = try? await model?.object(rules: Self.intentRules, input: input, tokens: 200)
@@ -109,7 +124,9 @@ struct BotUnderstanding: Understanding {
 
     private func askEngine(_ text: String, _ dialog: Dialog) async throws -> Dialog.Task? {
         let hidden = Set(bot.slots.filter(\.sensitive).map(\.name))
-        let slots = (dialog.past + dialog.open).reduce(known) { $0.merging($1.slots) { $1 } }.filter { !hidden.contains($0.key) }
+        let slots = (dialog.past + dialog.open).reduce(known) { $0.merging($1.slots) { $1 } }.filter {
+            !hidden.contains($0.key)
+        }
         let body = JSONValue.fields([
             "text": .text(text), "language": .text(bot.language), "session": .text(session),
             "intents": .list(bot.intentIDs.map(JSONValue.text)), "intent": dialog.open.last.map { .text($0.intent) },
@@ -124,9 +141,15 @@ struct BotUnderstanding: Understanding {
         } catch let failure as OutboundClient.Failure {
             throw EngineFailure(detail: "The request to the bot's engine failed: \(failure).")
         }
-        guard response.status == 200 else { throw EngineFailure(detail: "The bot's engine responded with status \(response.status).") }
-        guard let reply = try? JSONParser.parse(response.body), reply.members != nil, (0...1).contains(reply["confidence"]?.number ?? 1)
-        else { throw EngineFailure(detail: "The response of the bot's engine is not a JSON object with a confidence from 0 to 1.") }
+        guard response.status == 200 else {
+            throw EngineFailure(detail: "The bot's engine responded with status \(response.status).")
+        }
+        guard let reply = try? JSONParser.parse(response.body), reply.members != nil,
+            (0...1).contains(reply["confidence"]?.number ?? 1)
+        else {
+            throw EngineFailure(
+                detail: "The response of the bot's engine is not a JSON object with a confidence from 0 to 1.")
+        }
         return bot[intent: reply["intent"]?.text].map {
             Dialog.Task(intent: $0.id, confidence: reply["confidence"]?.number, slots: Self.slots(in: reply))
         }

@@ -4,45 +4,64 @@ import Foundation
 import LanguageModels
 import TextAnalysis
 
-/// Trains classifiers on first use, and caches them by their examples.
+/// Trains classifiers on first use, and caches the latest of each bot.
 package enum IntentModels {
-    private static let trained = ExpiringCache<Int, TextClassifier>(lifetime: 86_400, capacity: 100)
+    private static let trained = ExpiringCache<String, (examples: Int, classifier: TextClassifier)>(
+        lifetime: 86_400, capacity: 200)
     /// Embeddings by model and sentence, so that an edit fetches only the new ones.
     private static let embeddings = ExpiringCache<String, [Float]>(lifetime: 86_400, capacity: 25_000)
-    /// A provider that failed is left alone for this long.
-    private static let failed = ExpiringCache<Int, Bool>(lifetime: 30, capacity: 100)
+    /// If embedding the examples fails, the next attempt waits this long.
+    private static let started = ExpiringCache<Int, Bool>(lifetime: 30, capacity: 100)
     private static let work = SharedWork<Int, TextClassifier>()
-    /// Training takes up to seconds, and must not hold a thread that serves requests.
-    private static let queue = DispatchQueue(label: "training", qos: .utility)
+    /// Training takes up to seconds, and must hold neither a thread that serves requests nor a customer's turn.
+    private static let (liveQueue, otherQueue) = (
+        DispatchQueue(label: "bot training"), DispatchQueue(label: "other training")
+    )
     private static let embeddingSeconds = 300
 
-    package static func train(_ examples: [TextClassifier.Example], validatesAll: Bool = false) async -> TextClassifier {
+    /// - Parameter isLive: whether a customer waits for it.
+    package static func train(
+        _ examples: [TextClassifier.Example], validatesAll: Bool = false, isLive: Bool = false
+    ) async -> TextClassifier {
         await withCheckedContinuation { continuation in
-            queue.async { continuation.resume(returning: TextClassifier(examples, validatesAll: validatesAll)) }
+            (isLive ? liveQueue : otherQueue).async {
+                continuation.resume(returning: TextClassifier(examples, validatesAll: validatesAll))
+            }
         }
     }
 
     /// Returns all intents, the likeliest first. Embeddings are used once their classifier is trained.
-    static func guesses(for text: String, bot: Bot, model: ModelClient?, _ services: Services) async throws -> [TextClassifier.Guess] {
-        let examples = bot.examples
+    /// - Parameter id: the bot's id. That of an unsaved bot has a space.
+    static func guesses(
+        for text: String, bot: Bot, id: String, model: ModelClient?, _ services: Services
+    ) async throws -> [TextClassifier.Guess] {
         var hasher = Hasher()
-        for example in examples { hasher.combine([example.text, example.label]) }
+        hasher.combine(bot.intentIDs)
+        hasher.combine(bot.intents.map(\.examples) + [bot.noneExamples])
         let key = hasher.finalize()
+        func cached(_ slot: String, _ key: Int) -> TextClassifier? {
+            trained.value(for: slot, now: services.now).flatMap { $0.examples == key ? $0.classifier : nil }
+        }
         if let model, let space = model.provider.embeddingSpace {
-            let denseKey = key ^ space.hashValue
-            if let classifier = trained.value(for: denseKey, now: services.now) {
-                if let vector = try? await model.embed([text]).first { return classifier.guesses(for: text, embedding: vector) }
-            } else if failed.value(for: denseKey, now: services.now) == nil {
-                work.task(for: denseKey) {
-                    failed.set(true, for: denseKey, now: services.now)
-                    let classifier = await train(try await embedded(examples, by: model.provider, seconds: embeddingSeconds, services))
-                    trained.set(classifier, for: denseKey, now: services.now)
+            let (slot, denseKey) = ("\(id)/embedded", key ^ space.hashValue)
+            if let classifier = cached(slot, denseKey) {
+                if let vector = try? await model.embed([text]).first {
+                    return classifier.guesses(for: text, embedding: vector)
+                }
+            } else if started.value(for: denseKey ^ id.hashValue, now: services.now) == nil {
+                started.set(true, for: denseKey ^ id.hashValue, now: services.now)
+                work.task(for: denseKey ^ id.hashValue) {
+                    let classifier = await train(
+                        try await embedded(bot.examples, by: model.provider, seconds: embeddingSeconds, services))
+                    trained.set((denseKey, classifier), for: slot, now: services.now)
                     return classifier
                 }
             }
         }
-        return try await trained.value(for: key, now: services.now) { try await work.value(for: key) { await train(examples) } }
-            .guesses(for: text)
+        if let classifier = cached(id, key) { return classifier.guesses(for: text) }
+        let classifier = try await work.value(for: key) { await train(bot.examples, isLive: !id.contains(" ")) }
+        trained.set((key, classifier), for: id, now: services.now)
+        return classifier.guesses(for: text)
     }
 
     static func embedded(
@@ -50,9 +69,12 @@ package enum IntentModels {
     ) async throws -> [TextClassifier.Example] {
         func key(_ text: String) -> String { "\(provider.embeddingSpace ?? "") \(text)" }
         var examples = examples
-        for index in examples.indices { examples[index].embedding = embeddings.value(for: key(examples[index].text), now: services.now) }
+        for index in examples.indices {
+            examples[index].embedding = embeddings.value(for: key(examples[index].text), now: services.now)
+        }
         let missing = examples.indices.filter { examples[$0].embedding == nil }
-        let vectors = try await ModelClient(provider, services, seconds: seconds).embed(missing.map { examples[$0].text })
+        let vectors = try await ModelClient(provider, services, seconds: seconds).embed(
+            missing.map { examples[$0].text })
         for (index, vector) in zip(missing, vectors) {
             examples[index].embedding = vector
             embeddings.set(vector, for: key(examples[index].text), now: services.now)
@@ -62,10 +84,16 @@ package enum IntentModels {
 }
 
 extension Bot {
-    /// The bot's own sentences, then the background sentences.
+    /// The bot's own sentences, then the background sentences whose subject they do not have.
     var examples: [TextClassifier.Example] {
         let own: [TextClassifier.Example] =
-            intents.flatMap { intent in intent.examples.map { .init($0, label: intent.id) } } + noneExamples.map { .init($0, label: nil) }
-        return own + TextClassifier.Example.background
+            intents.flatMap { intent in intent.examples.map { .init($0, label: intent.id) } }
+            + noneExamples.map { .init($0, label: nil) }
+        let subjects = Set(intents.flatMap(\.examples).flatMap(Words.roots))
+        return own
+            + TextClassifier.Example.background.filter { sentence in
+                let roots = Words.roots(of: sentence.text)
+                return roots.isEmpty || !subjects.isSuperset(of: roots)
+            }
     }
 }

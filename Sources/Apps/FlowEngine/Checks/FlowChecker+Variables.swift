@@ -65,7 +65,9 @@ extension FlowChecker {
 
     private func outputs(of step: Step) -> [FlowTarget.Field]? {
         guard let subject = step.subject, targets[subject]?.outputs != nil else { return nil }
-        return step.references.filter { $0.reference.kind == subject.kind }.flatMap { targets[$0.reference]?.outputs ?? [] }
+        return step.references.filter { $0.reference.kind == subject.kind }.flatMap {
+            targets[$0.reference]?.outputs ?? []
+        }
     }
 
     private var variables: [String: Variable] {

@@ -3,8 +3,10 @@ import JSONDocuments
 /// All types of step.
 package enum StepCatalogue {
     static let kinds: [any StepKind.Type] = [
-        SayStep.self, AskStep.self, MenuStep.self, BotStep.self, SurveyStep.self, WaitStep.self, BranchStep.self, HoursStep.self,
-        DecisionTableStep.self, CallFlowStep.self, SetStep.self, DataActionStep.self, KnowledgeStep.self, IdentifyStep.self,
+        SayStep.self, AskStep.self, MenuStep.self, BotStep.self, SurveyStep.self, WaitStep.self, BranchStep.self,
+        HoursStep.self,
+        DecisionTableStep.self, CallFlowStep.self, SetStep.self, DataActionStep.self, KnowledgeStep.self,
+        IdentifyStep.self,
         OutcomeStep.self, TransferStep.self, CallbackStep.self, UpdateItemStep.self, EndStep.self,
     ]
 

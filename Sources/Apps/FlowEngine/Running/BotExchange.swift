@@ -20,6 +20,10 @@ package struct BotRequest: Codable, Sendable {
     package var message: String?
     /// Messages that the customer wrote before the bot asked.
     package var unprompted: String?
+    /// Whether the message was sent before the bot's latest question.
+    package var isEarly = false
+    /// The sensitive formats of all bots of the flow.
+    package var formats: [String] = []
 
     package init(bot: String) { self.bot = bot }
 }

@@ -27,8 +27,10 @@ enum BotStep: StepKind {
         .values("slots", "Known slots", "Values that the bot need not ask for, by the slot's name."),
         .saveAs("The variable for the intent and its slots."),
         StepField("challenger", "Second bot", .identifier, "A bot to compare with the first.", references: .bots),
-        StepField("challengerPercent", "Its share (%)", .integer(0...100), "The sessions of the second bot.", standard: 50),
-        StepField("timeoutSeconds", "Timeout (seconds)", .integer(1...43_200), "The time for each answer.", standard: 300),
+        StepField(
+            "challengerPercent", "Its share (%)", .integer(0...100), "The sessions of the second bot.", standard: 50),
+        StepField(
+            "timeoutSeconds", "Timeout (seconds)", .integer(1...43_200), "The time for each answer.", standard: 300),
         .next, StepField.exit("agent", "Agent", "The step if the customer needs a person.").required,
         .exit("failure", "Failure", "The step if the bot or its engine fails.", fallback: "agent"),
         .exit("timeout", "Timeout", "The step if no answer arrives in time.", fallback: "next"),
@@ -82,7 +84,9 @@ enum BotStep: StepKind {
 
     private static func request(_ step: Step, message: String?, _ turn: inout Turn) throws -> Transition {
         var request = BotRequest(bot: step.fields.string("bot"))
-        (request.challenger, request.challengerPercent) = (step.fields["challenger"]?.text, step.fields.int("challengerPercent") ?? 0)
+        (request.challenger, request.challengerPercent) = (
+            step.fields["challenger"]?.text, step.fields.int("challengerPercent") ?? 0
+        )
         (request.flow, request.step, request.tasks) = (turn.state.place.flow, step.id, intents(of: step))
         (request.dialog, request.message) = (turn.state.frame.dialogs[step.id]?.text, message)
         if request.dialog == nil { request.question = try turn.text("text", of: step) }
@@ -96,7 +100,11 @@ enum BotStep: StepKind {
 extension Turn {
     /// Returns to the bot if the customer asks for an agent at a question on a task's path.
     mutating func divertToBot(_ input: FlowInput) -> Transition? {
-        guard let bot = state.frame.taskOf, case .message(let text) = input, Phrases.requestsAgent(text) else { return nil }
+        guard let bot = state.frame.taskOf, case .message(let text) = input, Phrases.requestsAgent(text) else {
+            return nil
+        }
+        let options = program.step(at: state.place)?.fields.items("options") ?? []
+        guard MenuStep.choice(Question.folded(text), among: options) == nil else { return nil }
         actions.append(.left(state.place, exit: "agent"))
         (state.frame.place.step, state.attempts, diverted) = (bot, 0, text)
         return .enter

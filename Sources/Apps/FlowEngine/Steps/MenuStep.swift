@@ -49,7 +49,7 @@ enum MenuStep: StepKind {
         Question(step: step, choices: step.fields.items("options").map { $0.string("label") })
     }
 
-    private static func choice(_ answer: String, among options: [JSONValue]) -> Int? {
+    static func choice(_ answer: String, among options: [JSONValue]) -> Int? {
         if let index = options.firstIndex(where: { Question.folded($0.string("label")) == answer }) { return index }
         if let number = Int(answer), number >= 1, number <= options.count { return number - 1 }
         let sentence = words(answer)

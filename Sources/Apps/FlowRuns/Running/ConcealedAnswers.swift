@@ -23,7 +23,9 @@ struct ConcealedAnswers {
                 ORDER BY lease DESC LIMIT 1) run ON true
             """)[0]
         if try known.optional("is_concealed", as: Bool.self) != nil { return try replacement(in: known) }
-        guard let isAsked: Bool = try known.optional("is_concealing") else { return isSensitive ? Masking.placeholder : nil }
+        guard let isAsked: Bool = try known.optional("is_concealing") else {
+            return isSensitive ? Masking.placeholder : nil
+        }
         var shown: String?
         if !isAsked, !isSensitive, try known.optional("masks", as: String.self) != nil {
             let masked = Masking.masked(text, formats: try known.json("masks"))

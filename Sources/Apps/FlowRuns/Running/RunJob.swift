@@ -126,6 +126,7 @@ struct RunJob {
                 let earlier = try await readAnswers(isForBot: true).map(\.text)
                 request.unprompted = earlier.isEmpty ? nil : earlier.joined(separator: "\n")
             }
+            (request.formats, request.isEarly) = (progress.formats ?? [], progress.isEarly == true)
             try await look(.bot(request))
         case .identify(let body):
             let client = scoped
@@ -206,7 +207,9 @@ struct RunJob {
                 continue
             }
             let isHidden = message.text == Masking.placeholder
-            let isRevealed = isHidden ? progress.flow.expectsSensitiveMessage : isForBot && message.text.contains(Masking.placeholder)
+            let isRevealed =
+                isHidden
+                ? progress.flow.expectsSensitiveMessage : isForBot && message.text.contains(Masking.placeholder)
             if isRevealed, let text = try await concealed.text(of: message.number) {
                 answers.append((message.number, text))
             } else if !isHidden || isForBot {

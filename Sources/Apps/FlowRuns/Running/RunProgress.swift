@@ -22,6 +22,8 @@ struct RunProgress: Codable {
     var isConcealing = false
     /// The formats of the sensitive slots of the flow's bots; nil without a bot.
     var formats: [String]?
+    /// Whether the messages that a bot is to get were all sent before its latest question.
+    private(set) var isEarly: Bool?
     /// The number of the flow's newest message.
     var prompt = 0
     /// The number of the message that first asked the open question.
@@ -43,7 +45,7 @@ struct RunProgress: Codable {
 
     /// The formats to mask in a message that a bot may get, as JSON. A question of another step gets its answer unmasked.
     var masks: String? {
-        guard let formats, flow.status != .message || flow.isWithBot else { return nil }
+        guard let formats, prompt == 0 || flow.status != .message || flow.isWithBot else { return nil }
         return JSONValue.list(formats.map(JSONValue.text)).encodedText
     }
 
@@ -55,6 +57,7 @@ struct RunProgress: Codable {
     /// - Returns: whether the flow took a step.
     mutating func answer(with answers: [(number: Int, text: String)], of program: FlowProgram, now: Date) -> Bool {
         if flow.isWithBot, !answers.isEmpty {
+            isEarly = answers.allSatisfy { $0.number < prompt }
             step(.message(answers.map(\.text).joined(separator: "\n")), of: program, now: now)
             return true
         }
@@ -77,7 +80,11 @@ struct RunProgress: Codable {
     /// Starts to wait, once the prompt is posted.
     mutating func wait(until time: Date) {
         deadline = time
-        if question == nil { (question, consumed) = (prompt, flow.isWithBot ? consumed : max(consumed, prompt)) }
+        if flow.isWithBot {
+            question = prompt
+        } else if question == nil {
+            (question, consumed) = (prompt, max(consumed, prompt))
+        }
     }
 
     /// Drops the pending effects and sends the conversation to its fallback queue.
@@ -100,7 +107,7 @@ struct RunProgress: Codable {
             switch action {
             case .entered(let place):
                 path.enter(place, at: now)
-                question = nil
+                (question, isEarly) = (nil, nil)
             case .left(let place, let exit): path.leave(place, by: exit)
             case .outcome(let name, let isSuccess): path.update { ($0.name, $0.success) = (name, isSuccess) }
             case .survey(let name, let score): path.update { ($0.name, $0.score) = (name, score) }

@@ -39,7 +39,8 @@ struct RunStore: Sendable {
                 """)[0].get("id")
             guard stored == id else { return stored }
             try await transaction.query(
-                "INSERT INTO flow_run_states (id, sealed, masks) VALUES (\(id), \(try seal(progress, id)), \(progress.masks))")
+                "INSERT INTO flow_run_states (id, sealed, masks) VALUES (\(id), \(try seal(progress, id)), \(progress.masks))"
+            )
             try await write(progress.path, of: id, in: transaction)
             try await services.jobs.schedule(RunJob.name, key: id, at: due, in: transaction)
             return id

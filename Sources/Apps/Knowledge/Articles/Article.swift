@@ -34,7 +34,9 @@ struct ArticleInput: APIModel, Equatable {
 
     func problems() -> [FieldProblem] {
         let blank = [("/title", title), ("/text", text)].filter { $0.1.allSatisfy(\.isWhitespace) }
-        let isLink = url.map { ($0.hasPrefix("https://") || $0.hasPrefix("http://")) && !$0.contains(where: \.isWhitespace) }
+        let isLink = url.map {
+            ($0.hasPrefix("https://") || $0.hasPrefix("http://")) && !$0.contains(where: \.isWhitespace)
+        }
         return blank.map { FieldProblem($0.0, "must not be blank") }
             + (isLink == false ? [FieldProblem("/url", "must be an http or https URL")] : [])
     }
@@ -63,7 +65,9 @@ struct Article: APIModel {
     var content: ArticleInput?
 
     init(_ row: Row) throws {
-        (id, version, publishedVersion) = (try row.get("id"), try row.get("version"), try row.optional("published_version"))
+        (id, version, publishedVersion) = (
+            try row.get("id"), try row.get("version"), try row.optional("published_version")
+        )
         (title, language) = (try row.get("title"), try row.get("language"))
         state = ArticleInput.State(rawValue: try row.get("state")) ?? .draft
         (updatedBy, updatedAt) = (try row.get("author"), try row.get("time"))

@@ -71,7 +71,8 @@ struct ArticleFile {
     private mutating func readPage(_ markdown: String, title: String, stem: String) {
         var lines = markdown.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         var fields: [String: String] = [:]
-        if lines.first == "---", let end = lines.dropFirst().firstIndex(of: "---") {
+        let rules = lines.indices.prefix(50).filter { lines[$0].trimmingCharacters(in: .whitespaces) == "---" }
+        if rules.first == 0, let end = rules.dropFirst().first {
             for sides in lines[1..<end].map({ $0.split(separator: ":", maxSplits: 1) }) where sides.count == 2 {
                 fields[sides[0].lowercased()] = sides[1].trimmingCharacters(in: CharacterSet(charactersIn: " \t\"'"))
             }
@@ -102,7 +103,9 @@ struct ArticleFile {
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }.map(JSONValue.text)
         let json = JSONValue.object(fields.map { .init($0, .text($1)) }).setting("phrasings", to: .list(phrasings))
         var mistakes = Schema.identifier.problems(of: .text(id)).map { "id \($0.detail)" }
-        if let first = lines.updateValue(line ?? 0, forKey: id) { mistakes.append("the article \(id) is also on line \(first)") }
+        if let first = lines.updateValue(line ?? 0, forKey: id) {
+            mistakes.append("the article \(id) is also on line \(first)")
+        }
         do {
             articles.append((id, try ArticleInput(json: json, schema: schema)))
         } catch {

@@ -13,7 +13,8 @@ struct ArticleRoutes: Sendable {
     private static let state = Schema.choice(ArticleInput.State.allCases.map(\.rawValue))
     private static let importQuery: [Schema.Field] = [
         .required("name", .text(1...255), "The file's name. Its ending gives the format."),
-        .optional("state", state, standard: "draft", "Of articles that name none."), .optional("language", Stemmer.language),
+        .optional("state", state, standard: "draft", "Of articles that name none."),
+        .optional("language", Stemmer.language),
     ]
 
     let library: KnowledgeLibrary
@@ -21,7 +22,9 @@ struct ArticleRoutes: Sendable {
     var routes: [Route] {
         let (all, one) = ("/knowledge-bases/{id}/articles", "/knowledge-bases/{id}/articles/{article}")
         let (read, edit) = (Access.permission(.readKnowledge), Access.permission(.editKnowledge))
-        let filters: [Schema.Field] = [Route.search, .optional("state", Self.state), .optional("language", Stemmer.language)]
+        let filters: [Schema.Field] = [
+            Route.search, .optional("state", Self.state), .optional("language", Stemmer.language),
+        ]
         return [
             Route(.get, all, "List articles by id", access: read, query: filters + Route.paging, handler: list),
             Route(
@@ -44,7 +47,7 @@ struct ArticleRoutes: Sendable {
             SELECT \(sql: Article.listColumns) FROM \(sql: Article.newest)
             WHERE base = \(call["id"]) AND id > \(call.query["cursor"] ?? "") AND state = coalesce(\(call.query["state"]), state)
                 AND language = coalesce(\(call.query["language"]), language)
-                AND concat_ws(' ', id, title, phrasings, text) ILIKE ALL(\(words)::text[])
+                AND concat_ws(' ', id COLLATE "default", title, phrasings, text) ILIKE ALL(\(words)::text[])
             ORDER BY id LIMIT \(call.limit + 1)
             """)
         return ItemList(try rows.map(Article.init), limit: call.limit, cursor: \.id)
@@ -55,7 +58,8 @@ struct ArticleRoutes: Sendable {
     }
 
     @Sendable private func article(_ call: Call, _ user: Principal) async throws -> Article {
-        let row = try await rows(call, user, where: "own.version = coalesce(\(call.query["version"])::integer, article.version)")[0]
+        let row = try await rows(
+            call, user, where: "own.version = coalesce(\(call.query["version"])::integer, article.version)")[0]
         var article = try Article(row)
         article.content = try ArticleInput(row)
         call.responseHeaders[.eTag] = "\"\(article.version)\""
@@ -85,7 +89,9 @@ struct ArticleRoutes: Sendable {
 
     @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
         try await change(call, user) { store, _ in
-            guard let version = try await store.version(of: call["article"]) else { throw Problem.notFound("such article") }
+            guard let version = try await store.version(of: call["article"]) else {
+                throw Problem.notFound("such article")
+            }
             try call.checkPreconditions(tag: "\"\(version)\"")
             try await store.delete(call["article"])
         }
@@ -98,13 +104,15 @@ struct ArticleRoutes: Sendable {
             try await call.bytes(limit: ArticleFile.byteLimit), name: call.query["name"] ?? "",
             defaults: call.query.filter { $0.key != "name" })
         if let first = file.problems.first {
-            var problem = Problem(422, "invalid-fields", "The file cannot be imported", "Nothing was imported: \(first.detail).")
+            var problem = Problem(
+                422, "invalid-fields", "The file cannot be imported", "Nothing was imported: \(first.detail).")
             problem.fields = Array(file.problems.prefix(Schema.problemLimit))
             throw problem
         }
         let counts = try await change(call, user) { try await $0.save(file.articles, in: $1, by: user) }
         return ArticleImport(
-            created: counts.created, updated: counts.updated, unchanged: file.articles.count - counts.created - counts.updated)
+            created: counts.created, updated: counts.updated,
+            unchanged: file.articles.count - counts.created - counts.updated)
     }
 
     private func editableBase(_ call: Call, _ user: Principal) async throws -> KnowledgeBase {

@@ -42,13 +42,16 @@ struct ArticleStore {
 
     /// Adds a version to each article whose content differs from its newest. The ids must be distinct.
     @discardableResult
-    func save(_ articles: [(id: String, content: ArticleInput)], in document: KnowledgeBase, by user: Principal) async throws -> Counts {
+    func save(
+        _ articles: [(id: String, content: ArticleInput)], in document: KnowledgeBase, by user: Principal
+    ) async throws -> Counts {
         var counts = Counts()
         for start in stride(from: 0, to: articles.count, by: Self.batchSize) {
             let batch = articles[start...].prefix(Self.batchSize)
             let rows = try await transaction.query(
                 "SELECT * FROM \(sql: Article.newest) WHERE base = \(base) AND id = ANY(\(batch.map(\.id)))")
-            let stored = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("id", as: String.self), try ArticleInput($0)) })
+            let stored = Dictionary(
+                uniqueKeysWithValues: try rows.map { (try $0.get("id", as: String.self), try ArticleInput($0)) })
             var changes: [Change] = []
             for (id, given) in batch {
                 var content = given
@@ -59,11 +62,14 @@ struct ArticleStore {
             }
             try await write(stemmed(changes), by: user)
         }
-        let total: Int = try await transaction.query("SELECT count(*) FROM knowledge_articles WHERE base = \(base)")[0].get("count")
+        let total: Int = try await transaction.query("SELECT count(*) FROM knowledge_articles WHERE base = \(base)")[0]
+            .get("count")
         guard total <= Self.articleLimit else {
             throw Problem.conflict("A knowledge base can have at most \(Self.articleLimit) articles. Nothing changed.")
         }
-        if document.provider != nil { try await services.jobs.schedule(EmbeddingJob.name, key: base, at: services.now, in: transaction) }
+        if document.provider != nil {
+            try await services.jobs.schedule(EmbeddingJob.name, key: base, at: services.now, in: transaction)
+        }
         return counts
     }
 
@@ -71,7 +77,8 @@ struct ArticleStore {
     func delete(_ id: String) async throws {
         try await transaction.query("DELETE FROM knowledge_articles WHERE base = \(base) AND id = \(id)")
         try await transaction.query(
-            "UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL WHERE base = \(base) AND id = \(id)")
+            "UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL WHERE base = \(base) AND id = \(id)"
+        )
     }
 
     /// Stores an entry's embeddings, unless it has changed since `read`.

@@ -26,7 +26,8 @@ struct ArticleText {
                 blocks.append(Block(text: isBullet ? "- " + text : text, isHeading: isHeading))
                 continues = !isHeading
             } else {
-                blocks[blocks.count - 1].text += (isBullet ? "\n- " : isNumbered || line.first == "|" ? "\n" : " ") + text
+                blocks[blocks.count - 1].text +=
+                    (isBullet ? "\n- " : isNumbered || line.first == "|" ? "\n" : " ") + text
             }
         }
     }
@@ -40,7 +41,9 @@ struct ArticleText {
             let isImage = character == "!" && rest.first == "["
             if character == "[" || isImage, let link = link(in: rest.dropFirst(isImage ? 1 : 0)) {
                 let label = withoutMarkup(link.label)
-                text += isImage || label == link.target || !link.target.hasPrefix("http") ? label : "\(label) (\(link.target))"
+                text +=
+                    isImage || label == link.target || !link.target.hasPrefix("http")
+                    ? label : "\(label) (\(link.target))"
                 rest = link.rest
             } else if character == "\\", let escaped = rest.first, escaped.isPunctuation {
                 text.append(rest.removeFirst())

@@ -24,7 +24,6 @@ package struct ArticleMatch: APIModel {
     package private(set) var passage = ""
     package private(set) var excerpt = ""
 
-
     init(_ row: Row, score: Double) throws {
         (knowledgeBase, article, title) = (try row.get("base"), try row.get("id"), try row.get("title"))
         version = try row.get("version")
@@ -35,11 +34,15 @@ package struct ArticleMatch: APIModel {
 
     /// Chooses the sentence with the greatest weight of the query's terms. Those of its heading count too, and those of the
     /// title count less, because they do not tell one sentence from another.
-    mutating func highlight(_ weights: [String: Double], terms: ([String]) async throws -> [Set<String>]) async rethrows {
+    mutating func highlight(_ weights: [String: Double], terms: ([String]) async throws -> [Set<String>]) async rethrows
+    {
         let blocks = ArticleText(text).blocks
         let sentences: [(block: Int, text: String)] = Array(
-            blocks.indices.flatMap { block in Words.sentences(of: blocks[block].text).map { (block, $0) } }.prefix(Self.sentenceLimit))
-        let stemmed = weights.isEmpty ? Array(repeating: [], count: sentences.count + 1) : try await terms([title] + sentences.map(\.text))
+            blocks.indices.flatMap { block in Words.sentences(of: blocks[block].text).map { (block, $0) } }.prefix(
+                Self.sentenceLimit))
+        let stemmed =
+            weights.isEmpty
+            ? Array(repeating: [], count: sentences.count + 1) : try await terms([title] + sentences.map(\.text))
         var (heading, best): (Set<String>, (index: Int, score: Double)?) = ([], nil)
         for (index, own) in stemmed.dropFirst().enumerated() {
             if blocks[sentences[index].block].isHeading {
@@ -56,8 +59,10 @@ package struct ArticleMatch: APIModel {
         passage = Words.cleaned(sentences[index].text, limit: Self.excerptLength)
         let block = sentences[index].block
         let whole = blocks.map(\.text).joined(separator: "\n\n")
-        let paragraph = blocks[block...].prefix(blocks[block].text.hasSuffix(":") ? 2 : 1).map(\.text).joined(separator: "\n")
+        let paragraph = blocks[block...].prefix(blocks[block].text.hasSuffix(":") ? 2 : 1).map(\.text).joined(
+            separator: "\n")
         let pair = sentences[index...].prefix(2).map(\.text).joined(separator: " ")
-        excerpt = [blocks.count <= 2 ? whole : paragraph, paragraph, pair].first { $0.count <= Self.excerptLength } ?? passage
+        excerpt =
+            [blocks.count <= 2 ? whole : paragraph, paragraph, pair].first { $0.count <= Self.excerptLength } ?? passage
     }
 }

@@ -18,7 +18,9 @@ enum EmbeddingJob {
 
     private static func run(_ id: String, _ library: KnowledgeLibrary) async throws -> JobKind.Outcome {
         let services = library.services
-        guard let base = try await library.bases.document(id, in: services.database), base.provider != nil else { return .done }
+        guard let base = try await library.bases.document(id, in: services.database), base.provider != nil else {
+            return .done
+        }
         guard let provider = try await library.providers.document(base.provider, usableIn: base.division),
             let space = provider.embeddingSpace
         else { return .again(at: services.now + recheck) }
@@ -31,7 +33,8 @@ enum EmbeddingJob {
         let texts: [[String]] = try rows.map(ArticleInput.init).map {
             [$0.title, "\($0.title)\n\(ArticleText($0.text).plain.prefix(1_000))"] + $0.phrasings
         }
-        guard var vectors = try? await ModelClient(provider, services, seconds: 20).embed(Array(texts.joined()))[...] else {
+        guard var vectors = try? await ModelClient(provider, services, seconds: 20).embed(Array(texts.joined()))[...]
+        else {
             return .again(at: services.now + retryPause)
         }
         try await services.database.transaction { transaction in
@@ -39,7 +42,8 @@ enum EmbeddingJob {
             for (row, own) in zip(rows, texts) {
                 let encoded = vectors.prefix(own.count).map { Data(Embedding($0).bytes).base64EncodedString() }
                 vectors = vectors.dropFirst(own.count)
-                try await store.embed(row.get("id"), read: row.get("revision"), encoded.joined(separator: " "), space: space)
+                try await store.embed(
+                    row.get("id"), read: row.get("revision"), encoded.joined(separator: " "), space: space)
             }
         }
         return .again(at: services.now)

@@ -66,7 +66,9 @@ struct SearchRoutes: Sendable {
         ]
     }
 
-    @Sendable private func search(_ call: Call, _ user: Principal, _ input: KnowledgeSearch) async throws -> ItemList<ArticleMatch> {
+    @Sendable private func search(
+        _ call: Call, _ user: Principal, _ input: KnowledgeSearch
+    ) async throws -> ItemList<ArticleMatch> {
         let base = try await library.bases.document(call["id"], for: user)
         var search = KnowledgeLibrary.Search(input.query, in: [call["id"]], division: base.division)
         (search.language, search.threshold, search.limit) = (input.language, input.threshold, input.limit)

@@ -5,7 +5,8 @@ import TextAnalysis
 /// Reduces texts to search terms with PostgreSQL's stemmers and stop words.
 package struct Stemmer {
     private static let configurations = [
-        "ar": "arabic", "ca": "catalan", "da": "danish", "de": "german", "el": "greek", "en": "english", "es": "spanish",
+        "ar": "arabic", "ca": "catalan", "da": "danish", "de": "german", "el": "greek", "en": "english",
+        "es": "spanish",
         "fi": "finnish", "fr": "french", "hi": "hindi", "hu": "hungarian", "id": "indonesian", "it": "italian",
         "nl": "dutch", "no": "norwegian", "pt": "portuguese", "ro": "romanian", "ru": "russian", "sv": "swedish",
         "tr": "turkish", "cs": "simple", "he": "simple", "ko": "simple", "pl": "simple", "uk": "simple", "vi": "simple",
@@ -20,7 +21,10 @@ package struct Stemmer {
     func terms(of texts: [String], in database: some SQLExecutor) async throws -> [Set<String>] {
         let prepared = texts.map { text in
             guard language == "en" else { return String(text.map { $0.isLetter || $0.isNumber ? $0 : " " }) }
-            return Words.of(text).filter { !Words.filler.contains($0) }.joined(separator: " ")
+            let words = Words.of(text)
+            let asksPrice =
+                zip(words, words.dropFirst(2)).contains { $0 == "how" && $1 == "is" } && words.contains("much")
+            return (words.filter { !Words.filler.contains($0) } + (asksPrice ? ["cost"] : [])).joined(separator: " ")
         }
         let rows = try await database.query(
             """

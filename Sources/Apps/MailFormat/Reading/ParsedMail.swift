@@ -49,7 +49,8 @@ package struct ParsedMail: Sendable {
 
         let html = BodyReader.html(of: sections)
         let needsHTML = sections.contains { $0.plain == nil && $0.html != nil }
-        let body = needsHTML ? html.flatMap { HTMLText.text(of: $0) } : sections.compactMap(\.plain).joined(separator: "\n\n")
+        let body =
+            needsHTML ? html.flatMap { HTMLText.text(of: $0) } : sections.compactMap(\.plain).joined(separator: "\n\n")
         (self.html, text) = (html, (body ?? "").lines.joined(separator: "\n").trimmed)
         let split = QuotedHistory.split(text, subject: subject, hasParent: !references.isEmpty)
         (newText, quotedText) = (split?.new ?? text, split?.quoted)

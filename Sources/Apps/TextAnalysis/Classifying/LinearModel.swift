@@ -53,7 +53,9 @@ struct LinearModel: Sendable {
                 let curvature = vector.weights.reduce(ridge) { $0 + $1 * $1 }
                 changes.removeAll(keepingCapacity: true)
                 for (index, score) in scores(of: vector).enumerated() {
-                    let (sign, dual): (Float, Float) = (index == labels[example] ? 1 : -1, duals[example * classes + index])
+                    let (sign, dual): (Float, Float) = (
+                        index == labels[example] ? 1 : -1, duals[example * classes + index]
+                    )
                     let gradient = sign * score - 1 + ridge * dual
                     guard gradient < 0 || dual > 0 else { continue }
                     let updated = max(dual - gradient / curvature, 0)

@@ -35,10 +35,10 @@ package struct TextClassifier: Sendable {
     package init(_ examples: [Example], validatesAll: Bool = false) {
         labels = Set(examples.compactMap(\.label)).sorted()
         var vectors: [SparseVector] = []
-        vocabulary = Vocabulary(examples.map(\.text), vectors: &vectors)
+        let isSmall = examples.count <= Self.smallLimit
+        vocabulary = Vocabulary(examples.map(\.text), isSmall: isSmall, vectors: &vectors)
         dimensions = examples.first?.embedding?.count ?? 0
         let (features, classes) = (vocabulary.count + dimensions + 1, labels.count)
-        let isSmall = examples.count <= Self.smallLimit
         let cost: Float = isSmall ? 2 : dimensions == 0 ? 1 : 0.5
         model = LinearModel(features: 0, classes: classes, examples: 0, cost: cost)
         vectors = zip(vectors, examples).map { complete($0, $1.embedding) }

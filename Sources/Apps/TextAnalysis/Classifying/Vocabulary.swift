@@ -18,16 +18,19 @@ struct Vocabulary: Sendable {
     private var rarity: [Float] = []
     private var isWord: [Bool] = []
     private let unknownRarity: Float
+    /// Few examples cannot show that filler is common, so it then counts only as words.
+    private let ignored: Set<String>
 
     var count: Int { rarity.count }
 
     /// Learns the features of these texts, and returns their vectors in `vectors`.
-    init(_ texts: [String], vectors: inout [SparseVector]) {
+    init(_ texts: [String], isSmall: Bool, vectors: inout [SparseVector]) {
+        ignored = isSmall ? Words.filler : []
         unknownRarity = log(Float(texts.count + 1) / 2) + 1
         var counted: [SparseVector] = []
         for text in texts {
             var found: [Int32] = []
-            Self.forEachGram(of: text) { hash, word in
+            Self.forEachGram(of: text, ignoring: ignored) { hash, word in
                 if let feature = features[hash] { return found.append(feature) }
                 guard isWord.count < Self.sizeLimit else { return }
                 features[hash] = Int32(isWord.count)
@@ -45,7 +48,7 @@ struct Vocabulary: Sendable {
     /// Unknown features count towards the vector's length, so that an unfamiliar text gets low scores.
     func vector(of text: String) -> SparseVector {
         var (found, unknown): ([Int32], (words: Float, characters: Float)) = ([], (0, 0))
-        Self.forEachGram(of: text) { hash, word in
+        Self.forEachGram(of: text, ignoring: ignored) { hash, word in
             if let feature = features[hash] { return found.append(feature) }
             if word { unknown.words += 1 } else { unknown.characters += 1 }
         }
@@ -82,16 +85,19 @@ struct Vocabulary: Sendable {
     }
 
     /// Calls `body` with each n-gram's FNV-1a hash, and whether it consists of words.
-    private static func forEachGram(of text: String, _ body: (UInt64, Bool) -> Void) {
+    private static func forEachGram(of text: String, ignoring ignored: Set<String>, _ body: (UInt64, Bool) -> Void) {
         func mix(_ hash: UInt64, _ value: UInt32) -> UInt64 { (hash ^ UInt64(value)) &* 0x100_0000_01B3 }
         let basis: UInt64 = 0xCBF2_9CE4_8422_2325
         var previous: UInt64?
-        for word in Words.of(text).prefix(wordLimit) {
+        for given in Words.of(text).prefix(wordLimit) {
+            // The value of a number says nothing about an intent.
+            let word = given.utf8.contains { (48...57).contains($0) } ? "0" + given.filter(\.isLetter) : given
             let padded: [UInt32] = [32] + word.unicodeScalars.prefix(40).map(\.value) + [32]
             let hash = padded.reduce(~basis, mix)
             body(hash, true)
             if let previous { body(padded.reduce(previous, mix), true) }
             previous = hash
+            if ignored.contains(word) { continue }
             for start in padded.indices {
                 var gram = mix(basis, padded[start])
                 for next in padded[(start + 1)...].prefix(4) {

@@ -7,7 +7,8 @@ package enum Grounding {
     package static func isSupported(_ text: String, by sources: [String], share: Double) -> Bool {
         let source = sources.joined(separator: "\n")
         let (roots, known) = (Words.roots(of: text), Set(Words.roots(of: source)))
-        guard Set(roots).count * 3 > roots.count, Double(roots.count(where: known.contains)) >= share * Double(roots.count)
+        guard Set(roots).count * 3 > roots.count,
+            Double(roots.count(where: known.contains)) >= share * Double(roots.count)
         else { return false }
         let words = Set(Words.of(source))
         guard Words.of(text).allSatisfy({ !$0.contains(where: \.isNumber) || words.contains($0) }) else { return false }
@@ -22,11 +23,14 @@ package enum Grounding {
     /// Returns whether a sentence is negated while the source's most similar sentence is not, or the other way round.
     package static func contradicts(_ text: String, _ sources: [String]) -> Bool {
         func isNegated(_ sentence: String) -> Bool { Words.of(sentence).contains(where: negations.contains) }
-        let originals = sources.flatMap(Words.sentences).map { (roots: Set(Words.roots(of: $0)), isNegated: isNegated($0)) }
+        let originals = sources.flatMap(Words.sentences).map {
+            (roots: Set(Words.roots(of: $0)), isNegated: isNegated($0))
+        }
         return Words.sentences(of: text).contains { sentence in
             let roots = Words.roots(of: sentence)
             let shared = originals.map { $0.roots.intersection(roots).count }
-            let nearest = originals.indices.filter { shared[$0] == shared.max() }
+            let most = shared.max()
+            let nearest = originals.indices.filter { shared[$0] == most }
             return !roots.isEmpty && nearest.allSatisfy { originals[$0].isNegated != isNegated(sentence) }
         }
     }

@@ -43,7 +43,9 @@ package enum Masking {
                 for run in group[first...] {
                     digits += text[run].prefix(cardLengths.upperBound + 1).compactMap(\.wholeNumberValue)
                     if digits.count > cardLengths.upperBound { break }
-                    guard cardLengths.contains(digits.count), (2...6).contains(digits[0]), isApart(text, at: run.upperBound) else { continue }
+                    guard cardLengths.contains(digits.count), (2...6).contains(digits[0]),
+                        isApart(text, at: run.upperBound)
+                    else { continue }
                     let sum = digits.reversed().enumerated().reduce(0) { sum, item in
                         let value = item.offset % 2 == 1 ? item.element * 2 : item.element
                         return sum + value / 10 + value % 10
@@ -86,13 +88,16 @@ package enum Masking {
         var found: [Range<Int>] = []
         for start in text.indices.dropLast(14) where text[start].isLetter && text[start + 2].isWholeNumber {
             let head = (start..<start + 4).compactMap(value)
-            guard head.map({ $0 < 10 }) == [false, false, true, true], start == 0 || value(start - 1) == nil else { continue }
+            guard head.map({ $0 < 10 }) == [false, false, true, true], start == 0 || value(start - 1) == nil else {
+                continue
+            }
             var (position, count, remainder) = (start + 4, 0, 0)
             while count < 30 {
                 if position < text.count, text[position] == " " { position += 1 }
                 guard let next = value(position) else { break }
                 (position, count, remainder) = (position + 1, count + 1, appending(remainder, next))
-                let isHexadecimal = text[start..<position].allSatisfy { $0.isHexDigit && !$0.isUppercase } && count == 28
+                let isHexadecimal =
+                    text[start..<position].allSatisfy { $0.isHexDigit && !$0.isUppercase } && count == 28
                 if count >= 11, !isHexadecimal, value(position) == nil, head.reduce(remainder, appending) == 1 {
                     found.append(start..<position)
                 }

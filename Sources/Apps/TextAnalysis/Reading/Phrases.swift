@@ -1,10 +1,13 @@
-/// Recognizes the phrases that every bot must understand, in English, German, French and Spanish.
+/// Recognizes the phrases that every bot must understand: in English, and the shortest in German, French and Spanish.
 package enum Phrases {
-    private static let people = set(
+    private static let staff = set(
         """
-        agent agents human humans person representative operator advisor adviser someone somebody mitarbeiter \
-        mitarbeiterin mensch menschen berater conseiller humain agente humano persona operador
+        agent agents human humans representative operator advisor adviser manager supervisor mitarbeiter mitarbeiterin \
+        mensch menschen berater conseiller humain agente humano operador
         """)
+    private static let people = staff.union(set("person someone somone somebody persona"))
+    /// After one of these, a word for a person means someone else.
+    private static let others = set("my in travel estate insurance cleaning per")
     private static let requesting = set(
         """
         speak talk chat connect transfer put through give real live actual customer service support staff pass over \
@@ -16,52 +19,97 @@ package enum Phrases {
         "speak to", "speak with", "talk to", "talk with", "chat with", "connect me to", "connect me with",
         "transfer me to", "put me through to",
     ]
+    private static let demanding = set("want need get give")
     private static let greetings = set("hi hello hey morning afternoon evening hallo guten bonjour salut hola buenos")
     private static let courtesies = set(
-        "good day there you very much so a lot please i am m for now it s that is else more tag dias bitte")
-    private static let agreeing = set("yes y yeah yep yup sure ok okay correct right ja oui si")
+        """
+        good day there you very much so a lot please i am m im for now it s that thats is was will be else more have nice \
+        great perfect cool ok okay everything the your help helps helped tag dias bitte
+        """)
+    private static let agreeing = set("yes y yeah yep yup sure ja oui si")
+    private static let accepting = agreeing.union(
+        set("ok okay correct right fine good ahead alright confirm do perfect great"))
     private static let declining = set("no n nope nah nothing nein non")
-    private static let parting = set("bye goodbye all done thanks thank cheers danke tschuss merci gracias adios")
-    private static let cancelling = set("cancel stop forget nevermind never mind abbrechen annuler cancelar")
+    private static let parting = set(
+        "bye goodbye all done fine thanks thank thx cheers danke tschuss merci gracias adios")
+    private static let cancelling = set("cancel stop forget nevermind mind abbrechen annuler cancelar")
 
     /// Whether the customer asks for a person. "My travel agent lost the ticket" does not.
     package static func requestsAgent(_ text: String) -> Bool {
-        Words.sentences(of: text).contains { sentence in
-            let words = Words.of(sentence)
+        clauses(of: text).map(Words.of).contains { words in
+            let content = words.filter { !Words.filler.contains($0) }
+            if content.suffix(2) == ["customer", "service"], content.allSatisfy(requesting.contains) { return true }
             guard let index = words.firstIndex(where: people.contains) else { return false }
-            let before = words[..<index].suffix(8)
-            let verbs = before.drop { $0 == "no" || $0 == "not" }
-            guard !verbs.contains("not"), !before.joined(separator: " ").contains("don t") else { return false }
-            let lead = before.filter { !["a", "an", "the", "real", "live", "actual"].contains($0) }
-            if addressing.contains(where: lead.joined(separator: " ").hasSuffix) { return true }
-            return !before.contains("my")
-                && words.allSatisfy { people.contains($0) || requesting.contains($0) || Words.filler.contains($0) }
+            let before = words[..<index].suffix(6)
+            let isNegated =
+                before.contains("not") || before.contains("dont") || before.joined(separator: " ").contains("don t")
+            guard !isNegated, !others.contains(before.last ?? "") else { return false }
+            let lead = before.filter { !["a", "an", "the", "your", "real", "live", "actual"].contains($0) }
+            return addressing.contains(where: lead.joined(separator: " ").hasSuffix)
+                || (staff.contains(words[index]) && lead.suffix(4).contains(where: demanding.contains))
+                || content.allSatisfy { people.contains($0) || requesting.contains($0) }
         }
     }
 
     package static func isGreeting(_ text: String) -> Bool { consists(text, of: greetings) }
 
-    package static func isYes(_ text: String) -> Bool { consists(text, of: agreeing, with: parting) }
+    /// Reads the answer to a yes-or-no question; nil if it is neither, or has a condition.
+    package static func agrees(_ text: String) -> Bool? {
+        let words = Words.of(text)
+        guard let first = words.first else { return text.contains("👍") ? true : nil }
+        if declining.contains(first) { return false }
+        guard !text.contains("?"), Set(words).isDisjoint(with: ["but", "not", "t", "dont", "if", "no"]) else {
+            return nil
+        }
+        return agreeing.contains(first)
+            || consists(text, of: accepting, with: ["go", "sounds", "looks", "thanks", "thank"]) ? true : nil
+    }
 
-    package static func isNo(_ text: String) -> Bool { consists(text, of: declining, with: parting) }
+    /// Whether the customer has a further request, without naming it.
+    package static func isYes(_ text: String) -> Bool {
+        consists(text, of: agreeing, with: ["do", "one", "thing", "thanks"])
+    }
 
     /// Whether the customer has no further request.
     package static func isParting(_ text: String) -> Bool {
-        isNo(text) || consists(text, of: parting, with: ["ok", "okay", "great", "perfect"])
+        let satisfied = declining.union(parting).union(["good", "cool", "great", "perfect", "everything"])
+        return Words.of(text).isEmpty ? text.contains("👍") : !isGreeting(text) && consists(text, of: satisfied)
     }
 
     /// Whether the customer gives up the present task.
-    package static func isCancellation(_ text: String) -> Bool { consists(text, of: cancelling, with: declining) }
+    package static func isCancellation(_ text: String) -> Bool {
+        let first = clauses(of: text).first { !consists($0, of: declining) } ?? ""
+        return consists(first, of: cancelling, with: ["never", "changed", "my"]) || Words.key(of: first) == "start over"
+    }
 
-    private static func consists(_ text: String, of required: Set<String>, with allowed: Set<String> = []) -> Bool {
-        let words = Words.of(text)
-        return words.contains(where: required.contains)
-            && words.allSatisfy { required.contains($0) || allowed.contains($0) || courtesies.contains($0) }
+    /// Whether the customer cannot answer a question.
+    package static func isAtALoss(_ text: String) -> Bool {
+        let key = Words.key(of: text)
+        return key.count < 40
+            && ["don t know", "dont know", "not know", "don t have", "dont have", "no idea"].contains {
+                key.contains($0)
+            }
     }
 
     /// Whether the text has no subject, as in "ok, thanks" or "hello".
     package static func isSmallTalk(_ text: String) -> Bool {
         isGreeting(text) || isYes(text) || isParting(text) || Words.roots(of: text).isEmpty
+    }
+
+    /// Returns the text without its greeting and thanks.
+    package static func request(in text: String) -> String {
+        let kept = clauses(of: text).filter { !isGreeting($0) && !isParting($0) }
+        return kept.isEmpty ? text : kept.joined(separator: ", ")
+    }
+
+    private static func clauses(of text: String) -> [String] {
+        Words.sentences(of: text).flatMap { $0.split(separator: ", ") }.map(String.init)
+    }
+
+    private static func consists(_ text: String, of required: Set<String>, with allowed: Set<String> = []) -> Bool {
+        let words = Words.of(text)
+        return words.contains(where: required.contains)
+            && words.allSatisfy { required.contains($0) || allowed.contains($0) || courtesies.contains($0) }
     }
 
     private static func set(_ words: String) -> Set<String> { Set(words.split(separator: " ").map(String.init)) }

@@ -21,11 +21,13 @@ package struct Summary: Sendable, Equatable {
         (self.text, self.reason, self.resolution) = (text, reason, resolution)
     }
 
-    /// Quotes the customer's first request, the last statement in reply, and the most central sentences between them.
+    /// Quotes the customer's first request, the last statement in reply, a request after that, and the most central sentences.
     /// - Parameter responder: the name of the other side, as `Agent`.
     package init(extractingFrom lines: [Line], responder: String) {
         let sentences: [(line: Line, roots: Set<String>)] = lines.flatMap { line in
-            Words.sentences(of: line.text).filter { !Phrases.isSmallTalk($0) }.map {
+            Words.sentences(of: line.text).filter {
+                !Phrases.isSmallTalk($0) && !(line.isCustomer && Phrases.requestsAgent($0))
+            }.map {
                 (
                     Line(isCustomer: line.isCustomer, text: Words.cleaned($0, limit: Self.sentenceLimit)),
                     Set(Words.roots(of: $0))
@@ -39,15 +41,18 @@ package struct Summary: Sendable, Equatable {
             return roots.reduce(0) { $0 + (counts[$1] ?? 0) } / Double(roots.count).squareRoot()
         }
         let requests = sentences.indices.filter { sentences[$0].line.isCustomer }
-        let first = requests.first { sentences[$0].roots.count > 1 } ?? requests.first
+        let first = requests.first
         let later = sentences.indices.filter { index in
             let (line, roots) = sentences[index]
-            return index > first ?? -1 && (line.isCustomer || (!line.text.hasSuffix("?") && roots.count > 2))
+            return index > first ?? -1 && (line.isCustomer || (!line.text.hasSuffix("?") && roots.count > 1))
         }
         let last = later.last { !sentences[$0].line.isCustomer }
-        var kept = [first, last].compactMap(\.self)
+        let unanswered = requests.last { $0 > last ?? first ?? 0 }
+        var kept = [first, last, unanswered].compactMap(\.self)
         for index in later.sorted(by: { centrality($0) > centrality($1) }) where kept.count < Self.keptSentences {
-            if !kept.contains(where: { sentences[index].roots.isSubset(of: sentences[$0].roots) }) { kept.append(index) }
+            if !kept.contains(where: { sentences[index].roots.isSubset(of: sentences[$0].roots) }) {
+                kept.append(index)
+            }
         }
         text = kept.sorted().map { sentences[$0].line }.map { "\($0.isCustomer ? "Customer" : responder): \($0.text)" }
             .joined(separator: "\n")

@@ -50,7 +50,8 @@ package struct TextFormat: Sendable {
         }
         guard position > start, position == text.count || !Self.isSignificant(text[position]) else { return nil }
         // An ordinary word is no code.
-        let isCode = hasDigit || !text[start..<position].contains(where: \.isLowercase) || position - start == text.count
+        let isCode =
+            hasDigit || !text[start..<position].contains(where: \.isLowercase) || position - start == text.count
         return isCode ? Match(range: start..<position, value: value) : nil
     }
 

@@ -10,7 +10,8 @@ package enum Words {
         if im in into is it its just kindly know let like ll m may maybe me might much my need no not now of ok okay \
         on or our out please possible quick question re really s she should so some sorry still sure t tell than \
         thank thanks that the their them then there these they this those to too try trying up us ve very want wanted \
-        was we were what whats when where whether which who why will with wonder wondering would yes you your
+        was we were what whats when where whether which who why will with wonder wondering would yes you your \
+        cant dont hows ive pls plz u wheres
         """.split(separator: " ").map(String.init))
 
     /// Returns the runs of letters and digits, in lower case and without accents.

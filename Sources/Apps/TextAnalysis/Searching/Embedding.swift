@@ -13,7 +13,9 @@ package struct Embedding: Sendable {
     package init(bytes: [UInt8]) {
         lanes = stride(from: 0, to: bytes.count, by: Lane.scalarCount).map { start in
             var lane = Lane.zero
-            for (index, byte) in bytes[start...].prefix(Lane.scalarCount).enumerated() { lane[index] = Int8(bitPattern: byte) }
+            for (index, byte) in bytes[start...].prefix(Lane.scalarCount).enumerated() {
+                lane[index] = Int8(bitPattern: byte)
+            }
             return lane
         }
         length = max(Self.product(lanes, lanes).squareRoot(), 1)

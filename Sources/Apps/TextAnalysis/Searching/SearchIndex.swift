@@ -71,6 +71,24 @@ package struct SearchIndex: Sendable {
         log(1 + Double(entries.count + 1) / Double(max(postings[term]?.count ?? 0, 1)))
     }
 
+    /// Returns the terms to search for: without unknown numbers, and with a known term in place of one that has a typing mistake.
+    package func corrected(_ terms: Set<String>) -> Set<String> {
+        let known: [String] = terms.compactMap { term in
+            guard postings[term] == nil else { return term }
+            guard !term.contains(where: \.isNumber) else { return nil }
+            let letters = Array(term)
+            guard (5...16).contains(letters.count) else { return term }
+            // Replacing a letter is left out, because it too often gives another real word.
+            let variants: [[Character]] = (1..<letters.count).flatMap { index in
+                let (head, tail) = (Array(letters[..<index]), Array(letters[index...]))
+                let swapped: [Character] = head + tail.prefix(2).reversed() + tail.dropFirst(2)
+                return [head + tail.dropFirst(), swapped] + "abcdefghijklmnopqrstuvwxyz".map { head + [$0] + tail }
+            }
+            return variants.lazy.map { String($0) }.first { postings[$0] != nil } ?? term
+        }
+        return known.allSatisfy { $0.allSatisfy(\.isNumber) && $0.count < 3 } ? [] : Set(known)
+    }
+
     /// Returns the best documents first.
     package func search(_ terms: Set<String>, embedding: Embedding?, limit: Int) -> [Hit] {
         let total = sum(terms)
@@ -84,7 +102,11 @@ package struct SearchIndex: Sendable {
             guard let entry = entries[position] else { return nil }
             let share = Double(shares[position])
             let covered = entry.headings.map { $0.isEmpty ? 0 : sum($0.intersection(terms)) / sum($0) }.max() ?? 0
-            let lexical = max(share * (0.9 + 0.1 * covered), (share * covered).squareRoot())
+            var lexical = max(share * (0.9 + 0.1 * covered), (share * covered).squareRoot())
+            if terms.count == 1, let term = terms.first {
+                // One word is too little to be sure, unless it is a whole heading or no other document has it.
+                lexical = min(lexical, max(covered, postings[term]?.count == 1 ? 0.65 : 0.5))
+            }
             let dense = closeness.isEmpty ? 0 : Double(closeness[position])
             let (high, low) = (max(lexical, dense), min(lexical, dense))
             return Hit(id: entry.id, score: min(high + (1 - high) * low / 2, 1))

@@ -39,7 +39,8 @@ struct SampleLoader: Sendable {
         let dated = csv.replacing(/now([+-]\d+)h/) { match -> String in
             now.addingTimeInterval((Double(match.1) ?? 0) * 3_600).formatted(.iso8601)
         }
-        try await upload(dated, from: "sample-tasks/\(point).csv", to: "capture-points/\(point)/batch?waitSeconds=20", key: point)
+        try await upload(
+            dated, from: "sample-tasks/\(point).csv", to: "capture-points/\(point)/batch?waitSeconds=20", key: point)
     }
 
     func importArticles(_ csv: String) async throws {
