@@ -180,16 +180,21 @@ bots:
     noneExamples:
       - How long does delivery take?
       - How much does shipping cost?
+      - How much is delivery?
       - Do you deliver to other countries?
+      - Do you deliver to Ireland?
       - Do you offer next day delivery?
       - What is your return policy?
       - How many days do I have to return something?
+      - Can I still return it after a month?
       - Are returns free?
       - When will I get my refund?
       - How long does a refund take?
+      - I sent it back and still have no refund
       - How do I cancel my order?
       - Can I change the delivery address?
       - I want to cancel my order
+      - Please cancel order FW-24460
       - If I order now, will it come tomorrow?
       - Please send me an invoice
       - Where do I find my order number?

@@ -77,7 +77,7 @@ def test_the_shops_bot_answers_from_an_article_and_masks_a_card_number(stack, ce
     customer.send = visitor.say
     customer.answer("Am I a gold member? My card is CLUB-1001", "No thanks", "5")
 
-    customer.ended()
+    customer.ended("completed")
     transcript = "\n".join(text for _, text in centre.transcript(customer.conversation))
     assert "Source: When a refund arrives" in transcript and "Your Fernway Club level is Gold." in transcript
     assert "CLUB-1001" not in transcript
