@@ -191,6 +191,45 @@ def test_a_customer_who_leaves_abandons_the_session(centre, other_centre, knowle
     assert other_centre.user("Sam", ["supervisor"]).api.get("/bot-statistics")["items"] == []
 
 
+def test_a_customer_who_falls_silent_in_mid_task_abandons_the_session(knowledge):
+    chat = knowledge.chat(knowledge.flow(knowledge.bot(), timeoutSeconds=1), "Book a flight to Paris")
+
+    assert [session["ending"] for session in chat.sessions()] == ["abandoned"]
+    assert chat.heard() == ["On which day?", GOODBYE]
+
+
+def test_an_article_that_fits_well_beats_an_intent_that_shares_a_word(knowledge):
+    chat = knowledge.chat(knowledge.flow(knowledge.bot(knowledgeBases=[knowledge.base()])))
+
+    assert chat.say("When do refunds reach my account?")[0] == REFUND_ANSWER
+    assert chat.say("How much is in my account?") == [ACCOUNT_QUESTION]
+
+
+def test_a_near_miss_is_offered_as_a_choice(knowledge, engine):
+    engine.understand = lambda _: {"intent": "opening-hours", "confidence": 0.5}
+    bot = knowledge.bot(intents=[HOURS | {"label": "Opening hours"}], **engine.settings())
+    chat = knowledge.chat(knowledge.flow(bot))
+
+    assert chat.say("Anyone in on Sundays?") == ["Did you mean one of these?"]
+    assert chat.say("1") == [HOURS["reply"], ANYTHING_ELSE]
+
+
+def test_a_message_from_before_the_question_does_not_confirm(knowledge, engine):
+    engine.keywords = {"flight": "book-flight"}
+    bot = knowledge.bot(intents=[FLIGHT | {"confirmation": "Shall I book it?"}], **engine.settings())
+    chat = knowledge.chat(knowledge.flow(bot))
+    engine.fault = "slow"
+    chat.send("A flight to Paris on 2031-05-04")
+    until(lambda: engine.requests, "the engine's request")
+
+    chat.send("ok")
+    engine.fault = None
+
+    until(lambda: "ok" in engine.texts(), "the early message to be read")
+    chat.say("no")
+    until_equal(chat.heard, [QUESTION, "Shall I book it?", CANCELLED, ANYTHING_ELSE])
+
+
 def test_a_bot_can_be_edited_during_a_session(knowledge):
     chat = knowledge.chat(knowledge.flow(knowledge.bot()), "Book a flight to Paris")
 

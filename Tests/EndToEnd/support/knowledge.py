@@ -19,13 +19,13 @@ NOT_UNDERSTOOD = "Sorry, I did not understand that. Could you put it another way
 UNKNOWN = "Sorry, I do not know the answer to that. Could you put it another way?"
 INVALID = "Sorry, I could not use that answer."
 RESUME = "Now back to your earlier request."
-CANCELLED = "All right, I have cancelled that."
+CANCELLED = "All right, I will not go ahead with that."
 HAND_OVER = "I will pass you on to a colleague."
 FAILURE = "Sorry, I cannot help with that at the moment."
 GOODBYE = "Goodbye."
 
 REFUND_SENTENCE = "Refunds reach your account within 14 days."
-REFUND_QUESTION = "When do refunds reach my account?"
+REFUND_QUESTION = "When will refunds reach me?"
 REFUND_ANSWER = f"{REFUND_SENTENCE}\n\nSource: Returning an item"
 ARTICLES = {
     "returns": (
