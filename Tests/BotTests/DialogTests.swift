@@ -1,11 +1,11 @@
+import AppCore
+import Bots
 import FlowEngine
 import Foundation
 import JSONDocuments
 import Primitives
 import Testing
 import TextAnalysis
-
-@testable import Bots
 
 /// Talks with a bot whose intents come from the real classifier.
 private struct Chat: Understanding {
@@ -39,7 +39,7 @@ private struct Chat: Understanding {
         classifier.guesses(for: text).first.map { .init(intent: $0.label, confidence: $0.confidence) }
     }
 
-    func answer(to text: String) -> KnowledgeAnswer {
+    func answer(to text: String, beating rival: Double?) -> KnowledgeAnswer {
         KnowledgeAnswer(text: text.contains("luggage") ? "One bag is free." : nil)
     }
 

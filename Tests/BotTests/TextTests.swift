@@ -1,8 +1,8 @@
+import JSONDocuments
+import Knowledge
 import Primitives
 import Testing
 import TextAnalysis
-
-@testable import Knowledge
 
 struct TextTests {
     @Test(arguments: [
@@ -80,7 +80,8 @@ struct TextTests {
             for name in ["a.md", "a.csv"] {
                 let file = ArticleFile(
                     Array(((name == "a.csv" ? "title,text\n" : "") + text).utf8), name: name, defaults: [:])
-                #expect(!file.articles.isEmpty || !file.problems.isEmpty)
+                #expect(file.problems.allSatisfy { !$0.detail.isEmpty })
+                #expect(!text.isEmpty || !file.problems.isEmpty)
             }
         }
     }

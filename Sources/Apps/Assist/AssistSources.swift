@@ -17,6 +17,8 @@ struct AgentTurn {
     let cluster: TandemClient
     private let services: Services
 
+    /// The seconds within which the feed's events are expected to be applied.
+    private static let feedDelay = 2.0
     static let query = [Schema.Field.optional("segment", .text(1...200), "One of your segments. Default: the latest.")]
 
     /// Takes the reader's latest segment, or the one that the query names.
@@ -36,9 +38,23 @@ struct AgentTurn {
             throw Problem.forbidden("Only an agent who has accepted the conversation can do this.")
         }
         segment = handled[index]
-        let opened = try await conversation.openedAt(services)
+        var opened = try await conversation.openedAt(services)
+        if let end = handled[..<index].last?.endedAt, !["chat", "voice"].contains(conversation.mediaType) {
+            // A thread that seems transferred may have reopened so recently that the feed has not reported it yet.
+            let age = services.now.timeIntervalSince(segment.connectedAt ?? .distantPast)
+            let limit = ContinuousClock.now + .seconds(Self.feedDelay - min(max(age, 0), Self.feedDelay))
+            while opened < end, .now < limit {
+                try await Task.sleep(for: .milliseconds(100))
+                opened = try await conversation.openedAt(services)
+            }
+        }
         openedAt = opened
         previous = handled[..<index].last { $0.endedAt ?? .distantFuture > opened }
+    }
+
+    /// Whether the conversation ended while this agent had it.
+    var hasEnded: Bool {
+        conversation.state == "ended" && segment.endedAt ?? .distantFuture >= conversation.endedAt ?? .distantPast
     }
 
     func messages() async throws -> [Message] { try await conversation.messages(upTo: segment, by: cluster, services) }

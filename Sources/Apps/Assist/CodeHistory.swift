@@ -24,7 +24,7 @@ struct CodeHistory: FeedConsumer {
     private static let training = SharedWork<String, TextClassifier>()
 
     let name = "assist"
-    let batchInterval = Duration.milliseconds(500)
+    let batchInterval = Duration.milliseconds(250)
     let sources: AssistSources
 
     private var services: Services { sources.services }

@@ -48,7 +48,7 @@ struct Suggester {
             }
             for message in requests.suffix(Self.messageLimit) { findings = try await read(message) + findings }
         }
-        if turn.conversation.state == "ended" { findings = try await apply(.end) + findings }
+        if turn.hasEnded { findings = try await apply(.end) + findings }
         // A rule fires only once, so matches must not push it out.
         return findings.filter { $0.cause != .message } + findings.filter { $0.cause == .message }
     }

@@ -60,7 +60,7 @@ struct SuggestionRoutes: Sendable {
             let findings = try await suggester.findings(for: query)
             try await store.add(findings, of: own, seen: nil)
             result.found = findings.count
-        } else if turn.segment.state != "completed" {
+        } else if turn.segment.state != "completed" || turn.hasEnded {
             let (seen, count) = (try await store.seen(), turn.conversation.messageCount ?? 0)
             let findings = try await suggester.findings(after: seen)
             if !findings.isEmpty || seen != count { try await store.add(findings, of: own, seen: count) }

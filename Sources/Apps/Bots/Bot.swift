@@ -61,7 +61,7 @@ package struct Bot: ConfigurationKind {
     let answerMode: AnswerMode
     let summary: Bool
     let wrapUpCodes: [String]
-    let texts: BotTexts
+    package let texts: BotTexts
 
     package var secretDestination: [String] { [OutboundClient.origin(of: engineUrl ?? "")] }
     package var intentIDs: [String] { intents.map(\.id) }
@@ -102,7 +102,7 @@ struct BotIntent: APIModel {
 }
 
 /// A detail that an intent needs.
-struct BotSlot: APIModel {
+package struct BotSlot: APIModel {
     enum Kind: String, Choice {
         case text, number, amount, date, list, pattern, email, phone, yesNo
     }
@@ -115,7 +115,7 @@ struct BotSlot: APIModel {
         let synonyms: [String]
     }
 
-    static let rules = [
+    package static let rules = [
         "name": FieldRule(.text(1...64)), "type": FieldRule(standard: "text"),
         "prompt": FieldRule(BotTexts.text, note: "The question for it. It can use earlier slots as {{slot}}."),
         "description": FieldRule(BotIntent.sentence, note: "For a language model."),
@@ -139,9 +139,9 @@ struct BotSlot: APIModel {
 }
 
 /// The bot's own messages.
-struct BotTexts: APIModel {
+package struct BotTexts: APIModel {
     static let text = Schema.text(1...2_000)
-    static let rules: [String: FieldRule] = [
+    package static let rules: [String: FieldRule] = [
         "question": "How can I help you?", "anythingElse": "Is there anything else I can help with?",
         "notUnderstood": "Sorry, I did not understand that. Could you put it another way?",
         "unknown": "Sorry, I do not know the answer to that. Could you put it another way?",
@@ -152,12 +152,12 @@ struct BotTexts: APIModel {
     ].mapValues { FieldRule(text, standard: .text($0)) }
 
     let question: String
-    let anythingElse: String
+    package let anythingElse: String
     let notUnderstood: String
     let unknown: String
     let nearMiss: String
     let invalid: String
-    let resume: String
+    package let resume: String
     let cancelled: String
     let handOver: String
     let failure: String

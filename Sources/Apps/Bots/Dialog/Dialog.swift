@@ -1,13 +1,17 @@
 import JSONDocuments
 
 /// The state of a bot between two turns. It holds sensitive values, so only its flow's run stores it.
-struct Dialog: Codable, Sendable {
+package struct Dialog: Codable, Sendable {
     /// An intent, and the slots that are filled so far.
-    struct Task: Codable, Sendable {
+    package struct Task: Codable, Sendable {
         let intent: String
         var confidence: Double?
-        var slots: [String: String] = [:]
+        package var slots: [String: String] = [:]
         var isComplete = false
+
+        package init(intent: String, confidence: Double? = nil, slots: [String: String] = [:]) {
+            (self.intent, self.confidence, self.slots) = (intent, confidence, slots)
+        }
     }
 
     enum Question: Codable, Sendable, Equatable {
@@ -16,12 +20,12 @@ struct Dialog: Codable, Sendable {
     }
 
     /// A further digression replaces the newest task.
-    static let depthLimit = 3
+    package static let depthLimit = 3
     static let historyLimit = 20
 
     let bot: String
     /// The present task comes last, after those that it interrupted.
-    var open: [Task] = []
+    package var open: [Task] = []
     /// The completed and cancelled tasks, oldest first.
     var past: [Task] = []
     var question = Question.open
@@ -31,6 +35,8 @@ struct Dialog: Codable, Sendable {
     var misses = 0
     /// Whether the bot has served a request.
     var hasServed = false
+
+    package init(bot: String) { self.bot = bot }
 }
 
 extension BotSlot {

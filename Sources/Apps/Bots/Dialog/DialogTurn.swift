@@ -5,34 +5,39 @@ import JSONDocuments
 import TextAnalysis
 
 /// The sources of meaning for a message. They get it masked.
-protocol Understanding: Sendable {
+package protocol Understanding: Sendable {
     /// Returns the likeliest intent, however low its confidence. The slots' values are not checked yet.
     func intent(of text: String, in dialog: Dialog) async throws -> Dialog.Task?
-    func answer(to text: String) async throws -> KnowledgeAnswer
+    /// - Parameter rival: the confidence of an intent, which an article's score must exceed.
+    func answer(to text: String, beating rival: Double?) async throws -> KnowledgeAnswer
 }
 
-struct KnowledgeAnswer {
+package struct KnowledgeAnswer {
     /// With its source. Nil if no article has the answer.
     var text: String?
     /// The titles of articles that nearly matched.
     var near: [String] = []
+
+    package init(text: String? = nil, near: [String] = []) { (self.text, self.near) = (text, near) }
 }
 
 /// One turn of a bot. Its result depends only on the arguments and on what the ``Understanding`` returns.
-struct DialogTurn {
+package struct DialogTurn {
     /// What the bot made of the customer's message.
-    enum Result: String {
+    package enum Result: String {
         case intent, answer, slot, phrase, invalid, unmatched
     }
 
     /// Why the bot gave the conversation up.
-    enum Reason: String {
+    package enum Reason: String {
         case requested, notUnderstood, intent, failure
     }
 
     private static let messageLimit = 4_000
     /// An intent interrupts a task only with this confidence.
     private static let digressionThreshold = 0.75
+    /// With less confidence, an article with a higher score is preferred to the intent.
+    private static let sureConfidence = 0.8
     private static let choiceLimit = 10
     private static let choiceLength = 80
     /// An intent or an article with this share of the threshold is offered as a choice.
@@ -41,25 +46,25 @@ struct DialogTurn {
     let bot: Bot
     private let request: BotRequest
     private let now: Date
-    private(set) var dialog: Dialog
-    private(set) var reply = BotReply()
-    private(set) var result: Result?
-    private(set) var reason: Reason?
+    package private(set) var dialog: Dialog
+    package private(set) var reply = BotReply()
+    package private(set) var result: Result?
+    package private(set) var reason: Reason?
     /// The message without its sensitive parts.
-    private(set) var masked = ""
+    package private(set) var masked = ""
     /// The likeliest intent, even below the threshold.
     private(set) var guess: Dialog.Task?
     private var text = ""
     private var nearTitles: [String] = []
 
-    init(_ bot: Bot, dialog: Dialog, request: BotRequest, now: Date) {
+    package init(_ bot: Bot, dialog: Dialog, request: BotRequest, now: Date) {
         (self.bot, self.dialog, self.request, self.now) = (bot, dialog, request, now)
         // The bot can have been edited since the last turn.
         self.dialog.open.removeAll { bot[intent: $0.intent] == nil }
     }
 
     /// The task that the flow is to carry out, or the one that an agent takes over.
-    var task: Dialog.Task? {
+    package var task: Dialog.Task? {
         reply.outcome == .task || reason == .intent ? dialog.past.last : dialog.open.last ?? dialog.past.last
     }
 
@@ -70,7 +75,7 @@ struct DialogTurn {
         return bot[intent: dialog.open.last?.intent]?.slots.first { $0.name == name }
     }
 
-    mutating func run(with understanding: some Understanding) async throws {
+    package mutating func run(with understanding: some Understanding) async throws {
         text = Words.cleaned(request.message ?? request.unprompted ?? "", limit: Self.messageLimit)
         if let number = Int(text), dialog.choices.indices.contains(number &- 1), !dialog.choices.contains(text),
             request.message != nil
@@ -111,6 +116,11 @@ struct DialogTurn {
         }
         let slot = awaitedSlot
         let agrees: Bool? = says(bot.texts.yes) ? true : says(bot.texts.no) ? false : Phrases.agrees(text)
+        if Phrases.isParting(text), Words.of(text).contains(where: { $0.hasSuffix("bye") }), agrees != true {
+            reply.messages.append(bot.texts.cancelled)
+            while !dialog.open.isEmpty { close(isComplete: false) }
+            return reply.outcome = .done
+        }
         // "Cancel it", at the question whether to cancel an order, could mean either.
         if Phrases.isCancellation(text), slot != nil || !Words.of(text).contains("cancel") { return cancel() }
         if slot != nil, slot?.type != .yesNo, Phrases.isAtALoss(text) { return handOver(.notUnderstood) }
@@ -168,11 +178,20 @@ struct DialogTurn {
         let threshold = dialog.open.isEmpty ? bot.threshold : max(bot.threshold, Self.digressionThreshold)
         if let guess, let intent = bot[intent: guess.intent], guess.confidence ?? 1 >= threshold {
             guard guess.intent != dialog.open.last?.intent else { return false }
+            if let confidence = guess.confidence, confidence < Self.sureConfidence, searches,
+                try await answer(understanding, beating: confidence)
+            {
+                return true
+            }
             start(intent, from: guess)
             return true
         }
         guard searches, !Phrases.isSmallTalk(masked) else { return false }
-        let answer = try await understanding.answer(to: masked)
+        return try await answer(understanding, beating: nil)
+    }
+
+    private mutating func answer(_ understanding: some Understanding, beating rival: Double?) async throws -> Bool {
+        let answer = try await understanding.answer(to: masked, beating: rival)
         nearTitles = answer.near
         guard let text = answer.text else { return false }
         reply.messages.append(text)

@@ -5,7 +5,7 @@ import JSONDocuments
 import TextAnalysis
 
 /// Finds the values of slots in one message.
-struct SlotReader {
+package struct SlotReader {
     /// A value, and the tokens that it was read from.
     struct Candidate {
         let tokens: Range<Int>
@@ -28,7 +28,7 @@ struct SlotReader {
     private let keys: [String]
 
     /// - Parameter masked: the source of all values but those of sensitive slots.
-    init(_ text: String, masked: String, now: Date) {
+    package init(_ text: String, masked: String, now: Date) {
         (original, self.masked, self.now) = (text, masked, now)
         tokens = masked.split(whereSeparator: \.isWhitespace).prefix(Self.tokenLimit).map {
             $0.trimmingCharacters(in: CharacterSet(charactersIn: ".,;:!?()\"'"))
@@ -37,7 +37,7 @@ struct SlotReader {
     }
 
     /// Reads the message as the answer to a slot's question.
-    func answer(for slot: BotSlot) -> String? {
+    package func answer(for slot: BotSlot) -> String? {
         if slot.sensitive, masked != original {
             return SlotReader(original, masked: original, now: now).answer(for: slot)
         }

@@ -66,7 +66,7 @@ struct BotUnderstanding: Understanding {
         }
     }
 
-    func answer(to text: String) async throws -> KnowledgeAnswer {
+    func answer(to text: String, beating rival: Double?) async throws -> KnowledgeAnswer {
         guard !bot.knowledgeBases.isEmpty else { return KnowledgeAnswer() }
         var search = KnowledgeLibrary.Search(text, in: bot.knowledgeBases, division: bot.division)
         (search.language, search.threshold, search.limit) = (
@@ -74,17 +74,21 @@ struct BotUnderstanding: Understanding {
         )
         search.deadline = model?.deadline
         let found = try await library.search(search)
-        let matches = found.filter { $0.score >= bot.threshold }
+        let matches = found.filter { $0.score >= bot.threshold && $0.score > rival ?? 0 }
         var answer = matches.first.map { (text: $0.excerpt, sources: [$0]) }
         if bot.answerMode == .generate, answer != nil, let written = await write(search: text, from: matches) {
             let sources = Self.sources(of: written, among: matches)
             if Words.of(written).first == "unknown" {
                 answer = nil
-            } else if let sources, !Grounding.quotes(written, from: Self.answerRules) {
+            } else if let sources, !Grounding.quotes(written, from: Self.answerRules),
+                !Words.key(of: written).hasPrefix(Words.key(of: text) + " ") || Words.of(text).count < 3
+            {
                 answer = (written, sources)
             }
         }
-        if let origin { try await library.log.record(search, answer: answer?.sources.first, by: .bot, origin: origin) }
+        if let origin, answer != nil || rival == nil {
+            try await library.log.record(search, answer: answer?.sources.first, by: .bot, origin: origin)
+        }
         guard let (text, sources) = answer else {
             return KnowledgeAnswer(near: matches.isEmpty ? found.prefix(2).map(\.title) : [])
         }

@@ -85,7 +85,7 @@ package enum IntentModels {
 
 extension Bot {
     /// The bot's own sentences, then the background sentences whose subject they do not have.
-    var examples: [TextClassifier.Example] {
+    package var examples: [TextClassifier.Example] {
         let own: [TextClassifier.Example] =
             intents.flatMap { intent in intent.examples.map { .init($0, label: intent.id) } }
             + noneExamples.map { .init($0, label: nil) }

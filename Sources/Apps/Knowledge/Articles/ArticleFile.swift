@@ -7,7 +7,7 @@ import TextAnalysis
 import TextFiles
 
 /// Reads articles from a CSV file, or one article from a Markdown or HTML file.
-struct ArticleFile {
+package struct ArticleFile {
     static let byteLimit = 32 << 20
     private static let pageLimit = 2 << 20
     /// The names that each field's column can have.
@@ -18,13 +18,13 @@ struct ArticleFile {
 
     private(set) var articles: [(id: String, content: ArticleInput)] = []
     /// The pointer is the line's number, or empty.
-    private(set) var problems: [FieldProblem] = []
+    package private(set) var problems: [FieldProblem] = []
     private let defaults: [String: String]
     private let schema = ArticleInput.schema
     private var lines: [String: Int] = [:]
 
     /// - Parameter defaults: the `state` and `language` of articles that name none.
-    init(_ bytes: [UInt8], name: String, defaults: [String: String]) {
+    package init(_ bytes: [UInt8], name: String, defaults: [String: String]) {
         self.defaults = defaults
         let parts = name.split(separator: ".")
         let stem = parts.dropLast().joined(separator: ".")

@@ -2,7 +2,7 @@ import Foundation
 import TextAnalysis
 
 /// An article's Markdown as plain text, for search and for channels that show no markup.
-struct ArticleText {
+package struct ArticleText {
     struct Block {
         var text: String
         var isHeading = false
@@ -11,7 +11,7 @@ struct ArticleText {
     /// Headings, paragraphs and lists. Each item of a list has its own line.
     private(set) var blocks: [Block] = []
 
-    init(_ markdown: String) {
+    package init(_ markdown: String) {
         var continues = false
         for raw in markdown.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
             let line = raw.drop { $0.isWhitespace || $0 == ">" }
@@ -32,7 +32,7 @@ struct ArticleText {
         }
     }
 
-    var plain: String { blocks.map(\.text).joined(separator: "\n\n") }
+    package var plain: String { blocks.map(\.text).joined(separator: "\n\n") }
 
     /// Removes emphasis and code marks, and writes a link as its label with the address in brackets.
     private static func withoutMarkup(_ line: Substring) -> String {
