@@ -16,6 +16,7 @@ from support.model_stand_in import ModelStandIn
 from support.stack import Stack
 from support.waiting import until
 
+IMPORT_SECONDS = 600
 WARM_UP_MESSAGES = 10
 # The title, and the title with the text.
 EMBEDDINGS_PER_ARTICLE = 2
@@ -85,6 +86,7 @@ def run() -> list[Figure]:
     rng, size = random.Random(setting("SEED", 1)), setting("ARTICLES", 10_000)
     with Stack(on_disk=True) as stack, Centre(stack, stack.url) as centre, ModelStandIn(centre) as model:
         progress("Importing the articles")
+        centre.admin.http.timeout = IMPORT_SECONDS
         desks = [Desk(centre, "small", max(size // 10, 1), rng), Desk(centre, "large", size, rng)]
         figures = [figure for desk in desks for figure in desk.load()]
         progress("Suggesting by words")
