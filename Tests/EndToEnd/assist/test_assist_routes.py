@@ -76,13 +76,13 @@ def test_a_reopened_thread_is_assisted_and_summarised_without_its_earlier_conver
     assisted.deployment = centre.deployment(assisted.queue, mode="messaging", askName=True)
     assisted.copilot(suggestionRules=[{"when": "start", "knowledgeBase": assisted.base, "article": "password"}])
     chat = assisted.chat(RETURNS)
-    assert chat.suggested() == ["returns", "password"]
+    assert chat.suggested() == ["password", "returns"]
     chat.end()
     first = chat.propose()["summary"]
 
     # The customer writes again while the first wrap-up is still open.
     assert chat.visitor.say(BAGGAGE) == centre.accept(assisted.agent) == chat.id
-    assert chat.suggested() == ["baggage", "password"]
+    assert chat.suggested() == ["password", "baggage"]
     earlier = {"segment": first["segment"]}
     assert chat.agent.api.call("POST", f"{chat.path}/wrap-up-proposal", params=earlier)["summary"] == first
     chat.end()

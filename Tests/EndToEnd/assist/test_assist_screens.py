@@ -53,8 +53,10 @@ def test_an_agent_inserts_and_searches_by_keyboard(assisted, centre, people):
 def test_a_phone_shows_the_top_suggestion_and_the_others_in_a_dialog(assisted, centre, people):
     script = create_script(centre, page("start", text("Check the order.")), name="Orders")
     assisted.copilot(suggestionRules=[{"when": "start", "script": script}])
-    chat = assisted.chat(RETURNS)
+    chat = assisted.chat("Hello")
     desktop = assisted.desktop(people, chat, viewport=PHONE, color_scheme="dark", has_touch=True, is_mobile=True)
+    expect(desktop.top_suggestion).to_contain_text("Orders")
+    chat.visitor.say(RETURNS)
     expect(desktop.top_suggestion).to_contain_text(REFUND_SENTENCE)
     assert_accessible(desktop.page)
     desktop.top_suggestion.get_by_role("button", name="Insert").click()
