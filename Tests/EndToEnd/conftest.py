@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from support.assist import Assisted
 from support.browser import People, chromium
 from support.capture import Capture
 from support.centre import Centre
@@ -108,6 +109,11 @@ def smsc(centre):
 @pytest.fixture
 def capture(work, crm):
     return Capture(work, crm)
+
+
+@pytest.fixture
+def assisted(centre):
+    return Assisted(centre)
 
 
 @pytest.fixture
