@@ -58,7 +58,7 @@ ROLES_BY_PERMISSION = {
     "modelProviders.manage": {"admin"},
     "modelProviders.read": {"admin", "rulesAuthor", "supervisor"},
     "responses.manage": {"admin", "supervisor"},
-    "responses.read": {"admin", "supervisor", "agent"},
+    "responses.read": {"admin", "supervisor", "agent", "rulesAuthor"},
     "scripts.manage": {"admin", "rulesAuthor"},
     "social.erase": {"admin", "compliance"},
     "social.manage": {"admin", "rulesAuthor"},

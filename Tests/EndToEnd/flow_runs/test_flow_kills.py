@@ -14,14 +14,17 @@ from support.centre import Centre
 from support.feed import postgres_client
 from support.flow_runs import CONCEALED, Caller, Customer, level_table, new_phone, publish_flow, step
 from support.instance import Instance
+from support.knowledge import ANYTHING_ELSE, QUESTION, REFUND_ANSWER, REFUND_QUESTION, Knowledge
 from support.tripwire import Tripwire
+from support.visitor import message
 from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.moves_clock
 
 COMMANDS = r"^(POST|PUT) /api/v1/(conversations|callbacks|customers|service-lines|decision-tables)|^CRM"
-ANSWERS = {"Topic?": "Orders", "PIN?": "4711", "Rate us": "5"}
-TRANSCRIPT = ["Hi", "Welcome", "Topic?", "Orders", "PIN?", CONCEALED, "Rate us", "5", "Orders for Ada, Gold"]
+ANSWERS = {"Topic?": "Orders", "PIN?": "4711", "Rate us": "5", QUESTION: REFUND_QUESTION, ANYTHING_ELSE: "No"}
+TRANSCRIPT = ["Hi", "Welcome", "Topic?", "Orders", "PIN?", CONCEALED, "Rate us", "5"]
+TRANSCRIPT += [QUESTION, REFUND_QUESTION, REFUND_ANSWER, ANYTHING_ELSE, "No", "Orders for Ada, Gold"]
 # Longer than the lease of an interrupted job.
 TAKEOVER_SECONDS = 11
 
@@ -94,6 +97,8 @@ def every_step(centre, crm, queue):
     line = centre.create("service-lines", "Line", division=centre.division, queue=queue)
     table = {"table": level_table(centre, Gold=(queue, 9)), "inputs": {"level": "{{crm.level}}"}, "noMatch": "wrong"}
     case = {"action": crm.case_action(), "inputs": {"contactId": "{{crm.id}}", "subject": "{{topic}}"}}
+    knowledge = Knowledge(centre)
+    base = knowledge.base()
     steps = [
         step("hello", "say", text="Welcome"),
         step("hours", "hours", serviceLine=line, closed="wrong", **failure),
@@ -107,6 +112,8 @@ def every_step(centre, crm, queue):
         step("rating", "callFlow", flow=publish_flow(centre, *survey, name="Rating")),
         step("keep", "set", attributes={"crmId": "{{crm.id}}"}),
         step("route", "decisionTable", saveAs="route", **table, **failure),
+        step("bot", "bot", bot=knowledge.bot(knowledgeBases=[base]), timeoutSeconds=7200, agent="wrong"),
+        step("article", "knowledge", knowledgeBase=base, query="baggage allowance", noMatch="wrong"),
         step("done", "outcome", name="served", result="success"),
         step("summary", "say", text="{{topic}} for {{crm.name}}, {{crm.level}}"),
         step("pause", "wait", seconds=1),
@@ -123,9 +130,9 @@ def every_step(centre, crm, queue):
     ("moment", "pattern", "kills"),
     [
         pytest.param("after", r"PIN\?|CRM POST", 2, id="in-a-message-and-an-unsafe-action"),
-        pytest.param("before", COMMANDS, 20, id="before-each-command", marks=pytest.mark.slow),
-        pytest.param("after", COMMANDS, 22, id="after-each-command", marks=pytest.mark.slow),
-        pytest.param("waiting", "", 4, id="at-each-wait", marks=pytest.mark.slow),
+        pytest.param("before", COMMANDS, 23, id="before-each-command", marks=pytest.mark.slow),
+        pytest.param("after", COMMANDS, 25, id="after-each-command", marks=pytest.mark.slow),
+        pytest.param("waiting", "", 6, id="at-each-wait", marks=pytest.mark.slow),
     ],
 )
 @pytest.mark.slow
@@ -139,7 +146,8 @@ def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, 
     crm.respond = lambda request: (respond(request), killer.trips("after", f"CRM {request.method}"))[0]
 
     def say(text):
-        killer.until(lambda: visitor.api.post("/widget/messages", {"clientId": text, "text": text}), text)
+        body = message(text)
+        killer.until(lambda: visitor.api.post("/widget/messages", body), text)
 
     say("Hi")
     for prompt, answer in [*ANSWERS.items(), (TRANSCRIPT[-1], None)]:
@@ -156,6 +164,9 @@ def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, 
     assert (conversation["queue"], conversation["priority"], conversation["attributes"]["crmId"]) == (queue, 9, "c1")
     assert (len(crm.cases), customer.exits()["case"]) == (1, "failure" if "CRM POST" in killer.events else "next")
     assert centre.conversation(centre.conversations(queue, 2)[1])["customerId"] == conversation["customerId"]
+    assert Knowledge(centre).report(centre.id("Help"))["totals"]["answered"] == 2
+    [bot] = centre.admin.get("/bot-statistics", flow=flow)["items"]
+    assert (bot["sessions"], bot["messages"]) == (1, {"answer": 1, "phrase": 1})
     assert len(killer.events) >= kills, killer.events
 
 
