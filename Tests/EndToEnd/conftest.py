@@ -5,6 +5,7 @@ import re
 import pytest
 
 from support.assist import Assisted
+from support.bank import Bank
 from support.browser import People, chromium
 from support.capture import Capture
 from support.centre import Centre
@@ -86,6 +87,11 @@ def crm(centre):
 @pytest.fixture
 def knowledge(centre):
     return Knowledge(centre)
+
+
+@pytest.fixture
+def bank(knowledge, crm):
+    return Bank(knowledge, crm)
 
 
 @pytest.fixture
