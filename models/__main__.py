@@ -22,7 +22,7 @@ def port(text: str) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m models", description=__doc__)
     parser.add_argument("--host", default="127.0.0.1", help="the address to listen on (default: %(default)s)")
-    parser.add_argument("--port", type=port, default=8090, help="the port to listen on (default: %(default)s)")
+    parser.add_argument("--port", type=port, default=8095, help="the port to listen on (default: %(default)s)")
     for feature in FEATURES:
         feature.add_options(parser)
     options = parser.parse_args()

@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 import screenshots_actions
 import screenshots_admin
 import screenshots_assist
+import screenshots_bots
 import screenshots_capture
 import screenshots_case_system
 import screenshots_channels
@@ -116,6 +117,7 @@ def main() -> None:
         screenshots_admin.capture(stack, people.signed_in(stack.sample_user("admin"), "/admin", **SCREEN), save)
         screenshots_journeys.capture(stack, people.signed_in(stack.sample_user("admin"), "/journeys", **SCREEN), save)
         screenshots_filtered_mail.capture(stack, people.signed_in(stack.sample_user("supervisor"), **SCREEN), save)
+        screenshots_bots.capture(people.signed_in(stack.sample_user("admin"), "/automation", **SCREEN), save)
         screenshots_scripts.capture(browser, site, save, SCREEN)
         screenshots_assist.capture(browser, site, save, SCREEN)
         screenshots_mail.capture(browser, site, save, SCREEN)

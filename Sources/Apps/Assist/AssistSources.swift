@@ -52,9 +52,10 @@ struct AgentTurn {
         previous = handled[..<index].last { $0.endedAt ?? .distantFuture > opened }
     }
 
-    /// Whether the conversation ended while this agent had it.
+    /// Whether the conversation ended while this agent had it. The two ends are recorded a moment apart.
     var hasEnded: Bool {
-        conversation.state == "ended" && segment.endedAt ?? .distantFuture >= conversation.endedAt ?? .distantPast
+        guard conversation.state == "ended", let end = conversation.endedAt else { return false }
+        return end.timeIntervalSince(segment.endedAt ?? end) < 1
     }
 
     func messages() async throws -> [Message] { try await conversation.messages(upTo: segment, by: cluster, services) }

@@ -11,7 +11,7 @@ package struct ModelProvider: ConfigurationKind {
     package static let rules = [
         "name": FieldRule(.text(1...200)),
         "url": FieldRule(
-            .text(1...2_000), title: "URL", note: "The interface's base, such as http://127.0.0.1:8090/v1."),
+            .text(1...2_000), title: "URL", note: "The interface's base, such as http://127.0.0.1:8095/v1."),
         "apiKey": FieldRule(.text(1...4_000), title: "API key", note: "Sent as a bearer token.", isSecret: true),
         "chatModel": FieldRule(.text(1...200), note: "Writes answers and summaries."),
         "embeddingModel": FieldRule(.text(1...200), note: "Improves search and the recognition of intents."),

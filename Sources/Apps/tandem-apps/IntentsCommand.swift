@@ -24,7 +24,7 @@ struct IntentsCommand: AsyncParsableCommand {
 
         @Option(
             help: ArgumentHelp(
-                "The base of an OpenAI-compatible interface, as http://127.0.0.1:8090/v1.", valueName: "url"))
+                "The base of an OpenAI-compatible interface, as http://127.0.0.1:8095/v1.", valueName: "url"))
         var embeddings: String?
 
         @Option(help: "The name of the embedding model.")

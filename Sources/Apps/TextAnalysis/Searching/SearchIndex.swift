@@ -104,8 +104,8 @@ package struct SearchIndex: Sendable {
             let covered = entry.headings.map { $0.isEmpty ? 0 : sum($0.intersection(terms)) / sum($0) }.max() ?? 0
             var lexical = max(share * (0.9 + 0.1 * covered), (share * covered).squareRoot())
             if terms.count == 1, let term = terms.first {
-                // One word is too little to be sure, unless it is a whole heading or no other document has it.
-                lexical = min(lexical, max(covered, postings[term]?.count == 1 ? 0.65 : 0.5))
+                // One word is enough for a suggestion, but for a bot's answer only if it is most of a heading.
+                lexical = min(lexical, max(covered, postings[term]?.count == 1 ? 0.58 : 0.5))
             }
             let dense = closeness.isEmpty ? 0 : Double(closeness[position])
             let (high, low) = (max(lexical, dense), min(lexical, dense))
