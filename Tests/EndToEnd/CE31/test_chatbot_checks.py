@@ -217,7 +217,7 @@ def test_CE31_check_10_out_of_hours_the_configured_message_appears(centre, knowl
     assert chat.ended("completed")["state"] == "ended"
 
 
-def test_CE31_check_11_containment_and_outcomes_equal_a_hand_count(centre, knowledge, bank):
+def test_CE31_check_11_containment_and_outcomes_equal_a_count(centre, knowledge, bank):
     flow = bank.flow(bot := knowledge.bot())
     sessions = [
         *[["What is my balance?", bank.account, "no"]] * 2,

@@ -19,6 +19,7 @@ NOTE_FIRST_SUGGESTION = """() => new MutationObserver(() => {
 }).observe(document.body, { childList: true, subtree: true })"""
 
 
+@pytest.mark.slow
 def test_EE31_check_1_a_matching_article_is_suggested_within_two_seconds(assisted, people):
     assisted.copilot()
     chat = assisted.chat("Hello")
@@ -155,6 +156,7 @@ def test_EE31_check_9_a_query_without_an_answer_is_in_the_unanswered_list(assist
     assert [each["text"] for each in report["topAnswered"]] == [PASSWORD]
 
 
+@pytest.mark.slow
 def test_EE31_check_12_the_suggestions_of_two_conversations_never_mix(assisted, people):
     assisted.copilot()
     zoe, tom = assisted.chat(RETURNS), assisted.chat(BAGGAGE, "Tom Becker")

@@ -56,6 +56,7 @@ def test_EE32_check_5_an_edited_summary_is_stored_and_marked(assisted, people):
     assert assisted.statistics(copilot)["editedPercent"] == 100
 
 
+@pytest.mark.slow
 def test_EE32_check_6_the_agent_may_choose_another_code_and_only_that_is_stored(assisted, model, people):
     predict(model, assisted.codes["Refund"])
     assisted.copilot(provider=model.provider())

@@ -50,6 +50,7 @@ def test_an_author_builds_and_tries_a_bot(centre, open_as):
     assert stored["slots"][0]["values"] == [{"value": "large", "synonyms": ["big", "family size"]}]
 
 
+@pytest.mark.slow
 def test_unmatched_messages_are_assigned_with_one_click(centre, knowledge, open_as):
     bot = knowledge.bot(retries=5)
     chat = knowledge.chat(knowledge.flow(bot))

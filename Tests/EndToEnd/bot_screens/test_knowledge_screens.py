@@ -7,6 +7,7 @@ from support.browser import assert_accessible
 from support.knowledge import REFUND_SENTENCE
 
 
+@pytest.mark.slow
 def test_an_unanswered_query_becomes_an_article(knowledge, open_as):
     base = knowledge.base()
     for query in ["do you sell umbrellas?", "reset my password"]:
@@ -65,6 +66,7 @@ def test_each_imported_file_has_its_result(knowledge, open_as):
     assert_accessible(page)
 
 
+@pytest.mark.slow
 def test_a_rule_is_flagged_when_its_article_is_deleted(centre, knowledge, open_as):
     base, bot, queue, copilot = knowledge.base(), knowledge.bot(), centre.queue("Sales"), centre.id("Sales help")
     editor = open_as("rulesAuthor", "copilots/~new")

@@ -97,7 +97,8 @@ def test_each_language_has_its_own_articles_and_stemmer(knowledge):
     assert knowledge.found(base, "suitcases") == ["baggage"]
     assert knowledge.search(base, "Wo ist die Rechnung?", language="de")[0]["passage"] == "Rechnungen kommen per Post."
     assert knowledge.found(base, "wo bleibt das päckchen", language="de") == ["post"]
-    chat = knowledge.chat(knowledge.flow(knowledge.bot(intents=[], knowledgeBases=[base], language="de")), "Rechnung?")
+    flow = knowledge.flow(knowledge.bot(intents=[], knowledgeBases=[base], language="de"))
+    chat = knowledge.chat(flow, "Kommt die Rechnung per Post?")
     assert chat.opening[0].endswith("Source: Versand")
 
 
