@@ -22,7 +22,7 @@ import YAMLDocuments
         let agents = sample.people.users.filter { entries("agents")[$0.id] != nil }.map(\.id)
         #expect(agents == ["alex", "sam"])
         let topics = entries("webDeployments").values.flatMap { list($0["topics"]) }
-        #expect(topics.count == 5)
+        #expect(topics.count == 6)
         for topic in topics {
             let line = try #require(entries("serviceLines")[topic["serviceLine"]?.text ?? ""])
             #expect(line["schedule"] == nil)

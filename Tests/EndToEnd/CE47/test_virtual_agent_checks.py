@@ -3,6 +3,8 @@
 import json
 import time
 
+import pytest
+
 from support.bank import TOLD, UNAVAILABLE
 from support.flow_runs import CONCEALED
 from support.knowledge import (
@@ -101,6 +103,7 @@ def test_CE47_check_6_a_summary_and_only_an_allowed_code_are_stored(centre, know
     assert knowledge.statistics(bot)["wrapUpCodes"] == {other: 1, refund: 1}
 
 
+@pytest.mark.slow
 def test_CE47_check_7_after_a_timeout_of_the_model_the_flow_falls_back_in_time(knowledge, model):
     provider, base = model.provider(timeoutSeconds=2), knowledge.base()
     bot = knowledge.bot(knowledgeBases=[base], provider=provider, recognition="languageModel", answerMode="generate")
@@ -153,6 +156,7 @@ def test_CE47_check_9_seven_of_ten_answered_queries_are_70_percent(knowledge):
     ]
 
 
+@pytest.mark.slow
 def test_CE47_check_10_of_25_used_articles_the_top_list_shows_20_in_order(knowledge):
     base = knowledge.base(articles={name: (f"Cleaning the {name}", "Use a damp cloth.") for name in PRODUCTS})
     chat = knowledge.chat(knowledge.flow(knowledge.bot(intents=[], knowledgeBases=[base])))

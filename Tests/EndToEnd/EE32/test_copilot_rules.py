@@ -1,5 +1,6 @@
 """Acceptance checks of the copilot's rules."""
 
+import pytest
 from playwright.sync_api import expect
 
 from support.assist import BAGGAGE, Handled
