@@ -235,3 +235,13 @@ def test_the_tests_of_a_flow_and_the_simulator_talk_to_the_real_bot(centre, know
     knowledge.bot(intents=[BALANCE | {"examples": ["Kontostand bitte"]}, HOURS])
     assert set(findings()) == {"testFailed"}
     assert author.api.get("/bot-statistics")["items"] == []
+
+
+def test_an_unmatched_opening_message_is_proposed(centre, knowledge):
+    bot, question = knowledge.bot(), "Do you sell purple submarines?"
+
+    chat = knowledge.chat(knowledge.flow(bot), question)
+
+    assert chat.opening == ["How can I help you?"]
+    [proposal] = centre.admin.get(f"/bots/{bot}/proposals")["items"]
+    assert proposal["sentences"] == [{"text": question, "count": 1}]

@@ -98,10 +98,13 @@ package struct DialogTurn {
         (reply.outcome, reply.messages, reason) = (.failure, [bot.texts.failure], .failure)
     }
 
-    /// A message that the bot has not asked for is used if possible, and is otherwise no miss.
+    /// A message that the bot has not asked for is used if possible, and otherwise costs no retry.
     private mutating func enter(_ understanding: some Understanding) async throws {
         (dialog.question, dialog.misses) = (.open, 0)
-        if dialog.open.isEmpty, !Phrases.isSmallTalk(masked), try await serve(understanding) { return }
+        if dialog.open.isEmpty, !Phrases.isSmallTalk(masked) {
+            if try await serve(understanding) { return }
+            result = .unmatched
+        }
         resume()
     }
 
