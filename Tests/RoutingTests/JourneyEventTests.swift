@@ -37,6 +37,12 @@ import Testing
         #expect(give(.abandon, withdrawn(2)) == ["acdEndEvent spare", "customerEndEvent abandoned"])
     }
 
+    @Test mutating func `an automated outbound conversation waits in its queue`() {
+        var automated = work()
+        automated.isAutomated = true
+        #expect(give(.create(automated)) == ["customerStartEvent chat outbound", "acdStartEvent sales"])
+    }
+
     @Test mutating func `what an agent begins, and the work after it, are told once`() {
         #expect(give(.create(work(outboundBy: ann))).first == "outboundInitEvent ann")
         let (ticket, now) = (Ticket("c-7", 1), bench.now)

@@ -14,7 +14,7 @@ public struct ContinuitySession: Sendable, Equatable {
         let (work, history) = (view.work, customer.history)
         let isOldest = history.open.first.map { $0 == view.id } ?? true
         // Whom an agent calls has not come.
-        isReactive = work.outboundBy == nil && (!isOldest || history.hadContact(before: view.began))
+        isReactive = !work.isOutbound && (!isOldest || history.hadContact(before: view.began))
         lastTreatment = history.lastTreatment
         nextTreatment = centre.treatment(
             of: NewConversation(queue: work.queue, media: work.media), CustomerFacts(customer, at: now))

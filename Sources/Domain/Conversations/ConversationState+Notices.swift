@@ -7,7 +7,7 @@ extension ConversationState {
         var fields: [Notice.Pair] = [
             .init("queue", .text(line.key)), .init("mediaType", .text(work.media.description)),
         ]
-        if work.outboundBy != nil { fields.append(.init("direction", .text("outbound"))) }
+        if work.isOutbound { fields.append(.init("direction", .text("outbound"))) }
         // Erasure does not cover events, so publish only a value that cannot be an address or a number.
         if let channel = work.attributes.first(where: { $0.name == "channel" })?.value,
             (1...32).contains(channel.utf8.count), channel.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") })

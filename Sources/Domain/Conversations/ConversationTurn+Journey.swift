@@ -99,7 +99,7 @@ extension ConversationTurn {
     private func begun(_ work: NewConversation) -> [JourneyEvent] {
         let start = happened(
             .customerStartEvent, at: state.began, ("mediaType", work.media.description),
-            ("direction", work.outboundBy == nil ? "inbound" : "outbound"))
+            ("direction", work.isOutbound ? "outbound" : "inbound"))
         guard let agent = work.outboundBy else { return [start] }
         return [happened(.outboundInitEvent, at: state.began, ("agent", agent.key)), start]
     }

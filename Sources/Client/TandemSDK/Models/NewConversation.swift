@@ -25,8 +25,13 @@ public struct NewConversation: Encodable, Sendable {
     }
 
     public var mediaType: String
-    /// `outbound` for a conversation that the calling agent starts.
+    /// `outbound` for a conversation that an agent or a program starts.
     public var direction: String?
+    /// The agent who starts an outbound conversation; by default the caller.
+    public var agent: String?
+    /// Makes an outbound conversation one without an agent, which waits in its queue or has a lease.
+    public var automated: Bool?
+    public var excludedAgents: [String]?
     public var routing: Targets?
     public var queue: String?
     public var serviceLine: String?

@@ -55,8 +55,8 @@ public struct CustomerResolver {
         }
         work.routing.customer = work.identification.customer
         work.routing.isDegraded = work.identification == .degraded
-        // Outbound work stays with the agent who started it.
-        guard work.outboundBy == nil else { return }
+        // Outbound work stays with the agent or the queue that started it.
+        guard !work.isOutbound else { return }
         let centre = await configuration(for: work)
         let tables = TableRouting(
             context: context, centre: centre, deadline: deadline, seesDivision: request.seesDivision)

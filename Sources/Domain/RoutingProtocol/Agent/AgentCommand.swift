@@ -122,6 +122,12 @@ public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
         onQueue && !notResponding && isThere && fits(media, label)
     }
 
+    /// The media of which one more interaction without a label could be offered.
+    public var freeMedia: [MediaType] {
+        let isOnPhone = isInDirectCall && Utilization().overridden(by: settings.utilization).countsDirectCalls
+        return MediaType.allCases.filter { hasRoom(for: $0, nil) && !(isOnPhone && [.voice, .callback].contains($0)) }
+    }
+
     /// Whether one more fits beside what is in hand, whoever offers it.
     public func fits(_ media: MediaType, _ label: String?) -> Bool {
         Capacity(slots, Utilization().overridden(by: settings.utilization)).free(media, label) > 0

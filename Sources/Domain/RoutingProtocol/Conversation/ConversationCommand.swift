@@ -122,6 +122,10 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var lease: Lease?  // wire: since=24
     /// It has no ticket, because it is a work item in a bin or paused.
     public package(set) var isShelved = false  // wire: since=24
+    /// A program has contacted the customer, such as a dialer. It is outbound, but is routed like inbound work.
+    public var isAutomated = false  // wire: since=24
+
+    public var isOutbound: Bool { outboundBy != nil || isAutomated }
 
     /// Agents whom one interaction excludes.
     public static let excludedLimit = 100

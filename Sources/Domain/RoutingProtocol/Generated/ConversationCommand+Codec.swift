@@ -228,6 +228,7 @@ extension NewConversation {
         var added = AddedFields()
         if self.lease != nil { added.insert(0) }
         if self.isShelved != false { added.insert(1) }
+        if self.isAutomated != false { added.insert(2) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -252,6 +253,10 @@ extension NewConversation {
             writer.require(.v24)
             writer.write(self.isShelved)
         }
+        if added.contains(2) {
+            writer.require(.v24)
+            writer.write(self.isAutomated)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -274,6 +279,7 @@ extension NewConversation {
         self.partOf = try reader.readOptional()
         self.lease = added.take(0) ? try reader.readOptional() : nil
         self.isShelved = added.take(1) ? try reader.readFlag() : false
+        self.isAutomated = added.take(2) ? try reader.readFlag() : false
         try added.finish("added field of new conversation")
     }
 }

@@ -107,7 +107,7 @@ struct ConversationBody {
         return JSONValue.fields([
             "state": .text(state), "endReason": view.endReason.map { .text($0.description) },
             "transferredTo": view.transferredTo.map { .text($0) }, "mediaType": .text(view.work.media.description),
-            "direction": view.work.outboundBy == nil ? "inbound" : "outbound",
+            "direction": view.work.isOutbound ? "outbound" : "inbound",
             "queue": .text(view.work.queue.key),
             "waitingSince": ["ended", "scheduled", "selfService"].contains(state) || view.owner != nil
                 ? nil : .time(live?.waitingSince ?? view.waitingSince),

@@ -19,6 +19,8 @@ struct NewConversationBody {
 
     var media: MediaType { medium ?? body["mediaType"]?.text.flatMap { MediaType(name: $0) } ?? .voice }
 
+    var isAutomated: Bool { body["automated"]?.flag == true }
+
     /// The thread in which it is written, if it says so.
     /// - Throws: a 422 problem with what no configuration could allow, whether the thread has a conversation or not.
     func thread(of principal: String) throws(Problem) -> ThreadID? {
@@ -27,7 +29,7 @@ struct NewConversationBody {
         if media.defaultThreading == nil {
             problems.append(FieldProblem("/threadKey", "belongs to what a customer writes, not to \(media)"))
         }
-        if body["direction"]?.text == "outbound" {
+        if body["direction"]?.text == "outbound", !isAutomated {
             problems.append(FieldProblem("/threadKey", "belongs to an inbound conversation"))
         }
         if externalID != nil {
@@ -64,7 +66,12 @@ struct NewConversationBody {
         let targets = targets(&asked)
         let isOutbound = body["direction"]?.text == "outbound"
         let named = asked.agent(body["agent"], "/agent")
-        if isOutbound, named == nil, agent == nil { asked.note("/agent", "names who has begun it") }
+        if isAutomated {
+            if !isOutbound { asked.note("/automated", "needs the direction outbound") }
+            if named ?? agent != nil { asked.note("/automated", "is for conversations that no agent has started") }
+        } else if isOutbound, named == nil, agent == nil {
+            asked.note("/agent", "names who has begun it")
+        }
         if !isOutbound, named != nil { asked.note("/agent", "belongs to an outbound conversation") }
         if isOutbound, media == .callback { asked.note("/direction", "a callback is inbound") }
         try asked.check()

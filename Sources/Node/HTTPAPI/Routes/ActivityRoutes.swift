@@ -93,7 +93,7 @@ enum ActivityRoutes {
             return [
                 "id": .text(id.key), "name": .text(agents[id]?.document.name ?? ""), "queues": .list(queues),
                 "presence": .text(presence.description), "routingStatus": .text(AgentBody.status(view)),
-                "inHand": .list(work),
+                "inHand": .list(work), "freeFor": .list((view?.freeMedia ?? []).map { .text($0.description) }),
             ]
         }
         return list(items, total: agents.count, services)

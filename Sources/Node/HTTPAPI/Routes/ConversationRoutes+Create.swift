@@ -42,6 +42,7 @@ extension ConversationRoutes {
             throw Problem.forbidden("An agent begins outbound conversations only")
         }
         let input = NewConversationBody(body: request.body, medium: medium, now: services.now, zones: services.zones)
+        if input.isAutomated { try services.require(.v24, for: "automated outbound conversations") }
         let lease = try LeaseRoutes.requested(by: request, services)
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))
@@ -57,7 +58,7 @@ extension ConversationRoutes {
             var work = try received.work(
                 queue: queue.flatMap { principal.sees(division: $0.division) ? $0 : nil }, centre: centre,
                 by: principal.isOnlyAgent ? principal.agent : nil)
-            work.lease = lease
+            (work.lease, work.isAutomated) = (lease, input.isAutomated)
             return work
         }
         guard isNew else { return APIAnswer(200, show(try await body(of: view, services))) }

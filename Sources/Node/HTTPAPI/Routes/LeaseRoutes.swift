@@ -21,8 +21,9 @@ enum LeaseRoutes {
         guard let lease = request.body["lease"], let seconds = lease["seconds"]?.integer else { return nil }
         try services.require(.v24, for: feature)
         let media = request.body["mediaType"]?.text
-        if request.body["direction"]?.text == "outbound" || media == "callback" || media == "workitem" {
-            throw Problem.invalid("/lease", "is not for outbound conversations, callbacks or work items")
+        let isByAgent = request.body["direction"]?.text == "outbound" && request.body["automated"]?.flag != true
+        if isByAgent || media == "callback" || media == "workitem" {
+            throw Problem.invalid("/lease", "is not for agents' outbound conversations, callbacks or work items")
         }
         return Lease(holder: lease["holder"]?.text ?? request.principal.subject, duration: .seconds(seconds))
     }

@@ -19,6 +19,7 @@ extension Schema {
             .required("id", .identifier), .required("name", anyText), .required("queues", .list(anyText)),
             .required("presence", anyText), .required("routingStatus", routingStatus),
             .required("inHand", .list(inHand)),
+            .required("freeFor", .list(anyText), "The media of which the utilization rules allow one more offer now."),
         ])
 
     private static func activityList(_ name: String, _ item: Schema) -> Schema {

@@ -75,6 +75,10 @@ extension Schema {
             .optional(
                 "agent", .identifier, "Who has begun an outbound conversation; an agent's own token says it too."),
             .optional(
+                "automated", .flag, standard: false,
+                "With the direction outbound: a program such as a dialer has contacted the customer. "
+                    + "The conversation waits in its queue, and can have a lease and a threadKey."),
+            .optional(
                 "threadKey", .text(1...255),
                 "The customer's thread, for its source: of chat, message, email or social. What is written there later "
                     + "belongs to the same conversation, for the queue's threadingHours after its end: 200."),
