@@ -260,7 +260,7 @@ let package = Package(
         feature("WhatIf", ["Reporting", "Primitives", nioPosix]),
         system("Apps", "CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
         system("Apps", "CGumbo", pkgConfig: "gumbo", apt: "libgumbo-dev"),
-        library("Apps", "MailFormat", ["CGMime", "CGumbo", "MailAddresses"]),
+        library("Apps", "MailFormat", ["CGMime", "CGumbo", "COpenSSL", "MailAddresses"]),
         feature("Channels", ["Alerts", "Desktop", "FlowRuns", "Messaging", hummingbird]),
         feature("Mail", ["Channels", "MailFormat", nio, nioPosix]),
         feature("SMS", ["Channels", "PhoneNumbers", nio, nioPosix]),
@@ -275,12 +275,16 @@ let package = Package(
         feature("Payments", ["Alerts", "FlowEngine"]),
         feature("Recordings", ["Asterisk", "Desktop", hummingbird]),
         feature("Voice", ["CallControl", "FlowRuns", "Payments", "Recordings", "Telephony"]),
+        library("Apps", "Pacing"),
+        feature("Campaigns", ["Channels", "MailFormat", "PhoneNumbers", "Reporting", "TextFiles"]),
+        feature("Dialer", ["Campaigns", "Pacing", "Voice"]),
+        feature("Notifications", ["Campaigns", "Mail", "SMS"]),
         program(
             "Apps", "tandem-apps",
             [
                 "Accounts", "Assist", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "Mail", "MetaChannels", "ReportExports", "SMS", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
-                "Voice", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
+                "MetaChannels", "Notifications", "ReportExports", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
+                "Dialer", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
 
         // Lets Scripts/build compile the programs in one parallel build.
@@ -348,7 +352,7 @@ let package = Package(
                 "JSONDocuments", "Primitives", logging,
             ]),
         test("BotTests", ["Bots", "Primitives"]),
-        test("CallTests", ["CallControl", "Payments", "Primitives", "Telephony"]),
+        test("CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Telephony"]),
         test("ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.

@@ -14,6 +14,7 @@ from support.crm import Crm
 from support.ivr import Ivr
 from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
+from support.outbound import Outbound
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
@@ -123,6 +124,12 @@ def engine(centre):
 def smsc(centre):
     with Smsc(centre) as smsc:
         yield smsc
+
+
+@pytest.fixture
+def outbound(centre):
+    with Outbound(centre) as outbound:
+        yield outbound
 
 
 @pytest.fixture

@@ -135,7 +135,7 @@ enum ImportTable {
         "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
-        "MailFormat": Row(4, "CGMime CGumbo MailAddresses Foundation"),
+        "MailFormat": Row(4, "CGMime CGumbo COpenSSL MailAddresses Foundation"),
         "Channels": Row(13, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird Messaging"),
         "Mail": Row(
             14,
@@ -159,11 +159,19 @@ enum ImportTable {
             13,
             feature + " Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels Messaging Payments "
                 + "PhoneAudio Recordings Telephony TextAnalysis"),
+        "Pacing": Row(0, "Foundation"),
+        "Campaigns": Row(
+            14,
+            feature
+                + " Alerts Channels Desktop Expressions Hummingbird MailFormat NIOCore PhoneNumbers Reporting TextFiles"
+        ),
+        "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing Telephony Voice"),
+        "Notifications": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
         "tandem-apps": Row(
             17,
             "Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
                 + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
-                + "Asterisk Payments Recordings Telephony Voice "
+                + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives "
                 + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(

@@ -21,6 +21,9 @@ package struct AsteriskFolder: Sendable {
     package static let ringing = "ringing"
     /// The dial plan's context for all endpoints.
     package static let context = "tandem"
+    /// The context that listens to an answered call. Its extension `answer` returns the call to the application with the
+    /// result of the machine detection, and `pause` returns it after a machine's greeting.
+    package static let listeningContext = "tandem-listen"
     static let modules = """
         res_timing_timerfd res_pjproject res_sorcery_config res_sorcery_memory res_sorcery_astdb res_pjsip \
         res_rtp_asterisk res_rtp_multicast res_srtp res_http_websocket res_websocket_client res_musiconhold res_stasis \
@@ -30,7 +33,7 @@ package struct AsteriskFolder: Sendable {
         res_stasis_playback res_stasis_recording res_stasis_snoop res_ari_model res_ari_events res_ari_channels \
         res_ari_bridges res_ari_playbacks res_ari_recordings res_ari_endpoints res_ari_asterisk res_ari_applications \
         chan_pjsip chan_rtp chan_websocket app_stasis bridge_simple bridge_softmix format_sln format_pcm pbx_config \
-        codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel
+        codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence
         """.split(separator: " ").map { "\($0).so" }
 
     package let settings: Settings.Voice
@@ -94,6 +97,7 @@ package struct AsteriskFolder: Sendable {
         let unused = "stasis ccss cel features acl udptl pjproject websocket_client chan_websocket manager"
         return unused.split(separator: " ").map { (String($0), "") } + [
             ("asterisk", directories), ("pjsip", sip), ("extensions", dialPlan), ("cdr", "[general]\nenable=no"),
+            ("amd", Self.machineDetection),
             ("modules", "[modules]\nautoload=no\n" + Self.modules.map { "load=\($0)\n" }.joined()),
             ("http", "[general]\nenabled=yes\nbindaddr=127.0.0.1\nbindport=\(settings.ariPort)\nsessionlimit=10000"),
             ("ari", "[general]\nenabled=yes\nwebsocket_write_timeout=5000\n[tandem]\ntype=user\npassword=\(password)"),
@@ -127,12 +131,29 @@ package struct AsteriskFolder: Sendable {
         """
     }
 
+    /// A person says a few words and then waits. Times are in milliseconds.
+    private static let machineDetection = """
+        [general]
+        initial_silence=2000
+        greeting=1800
+        after_greeting_silence=700
+        total_analysis_time=4000
+        maximum_number_of_words=4
+        """
+
     /// A call that arrives while the applications are down is refused with 503, so that the carrier tries elsewhere.
     private var dialPlan: String {
         """
         [\(Self.context)]
         exten => _[+0-9*]!,1,Stasis(\(ARIClient.application),inbound,${CHANNEL(endpoint)},${CHANNEL(pjsip,secure)})
          same => n,Hangup(42)
+        [\(Self.listeningContext)]
+        exten => answer,1,AMD()
+         same => n,Stasis(\(ARIClient.application),heard,${AMDSTATUS},${AMDCAUSE})
+         same => n,Hangup()
+        exten => pause,1,WaitForSilence(1200,1,45)
+         same => n,Stasis(\(ARIClient.application),heard)
+         same => n,Hangup()
         """
     }
 

@@ -56,7 +56,7 @@ package struct CallLayout: Equatable, Sendable {
         guard let task = call.task else { return }
         (activity, main) = (.task(task), [])
         switch task {
-        case .reception: phase = .ivr
+        case .reception, .screening, .announcement: phase = .ivr
         case .notice: if let owner { sounds[.agent(owner)] = .ringing }
         case .secureFlow, .secureStop: phase = .secure
         case .voicemail: phase = .voicemail

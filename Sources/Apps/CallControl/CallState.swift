@@ -80,6 +80,8 @@ package struct Party: Codable, Equatable, Sendable {
 package struct CallState: Codable, Equatable, Sendable {
     package enum Direction: String, Codable, CaseIterable, Sendable {
         case inbound, outbound, callback, direct
+        /// Placed by the dialer, without an agent.
+        case campaign
     }
 
     package enum GuestRole: String, Codable, CaseIterable, Sendable {
@@ -98,6 +100,10 @@ package struct CallState: Codable, Equatable, Sendable {
     package enum CallerTask: Codable, Equatable, Sendable {
         /// Hears the greeting and the menu of the dialled number.
         case reception
+        /// Has answered a campaign's call, and is told from a machine.
+        case screening
+        /// Hears a campaign's message, and can opt out.
+        case announcement
         /// Hears that an outgoing call is recorded.
         case notice
         case secureFlow(id: String, inputs: [String: String], agent: String, key: String)

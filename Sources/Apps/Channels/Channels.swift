@@ -111,7 +111,19 @@ package enum Channels: Feature {
             time timestamptz NOT NULL
         );
         CREATE INDEX ON consents (address);
+        """,
         """
+        ALTER TABLE channel_outgoing ADD COLUMN is_notice boolean NOT NULL DEFAULT false;
+        CREATE TABLE channel_notices (
+            conversation text PRIMARY KEY REFERENCES channel_conversations ON DELETE CASCADE,
+            thread text NOT NULL,
+            key text NOT NULL,
+            queue text NOT NULL,
+            time timestamptz NOT NULL,
+            reply_until timestamptz NOT NULL
+        );
+        CREATE INDEX ON channel_notices (thread, time);
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { ChannelData(services: services) }

@@ -2,7 +2,7 @@ import AppCore
 import Channels
 import Database
 
-/// The agents' side of email: reading, drafts, signatures and supervisor review.
+/// The sending side of email: reading, drafts, signatures, supervisor review and sending domains.
 package enum MailReplies: Feature {
     package static let name = "mailReplies"
     package static let permissions: [Permission] = [.reviewMail]
@@ -36,7 +36,11 @@ package enum MailReplies: Feature {
         CREATE INDEX ON mail_reviews (returned_to);
         CREATE TABLE mail_drafts (conversation text, agent text, draft jsonb NOT NULL, PRIMARY KEY (conversation, agent));
         CREATE TABLE mail_signatures (agent text PRIMARY KEY, text text NOT NULL);
+        """,
         """
+        CREATE TABLE mail_keys (
+            id text PRIMARY KEY, domain text NOT NULL UNIQUE, selector text NOT NULL, key text NOT NULL, record text NOT NULL);
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { MailReplyData(services: services) }
@@ -48,7 +52,8 @@ package enum MailReplies: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let directory = ChannelDirectory(services)
-        registry.routes += ReadingRoutes.routes + ReviewRoutes.routes
+        registry.add(ConfigurationStore<SendingDomain>(services))
+        registry.routes += ReadingRoutes.routes + ReviewRoutes.routes + [SendingDomain.recordRoute]
         registry.routes += ComposerRoutes(directory: directory).routes + MailSignature.routes
         registry.jobs.append(RejectionJob(directory: directory, services: services).kind)
     }

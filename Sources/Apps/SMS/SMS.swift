@@ -37,7 +37,8 @@ package enum SMS: ChannelFeature {
             content text NOT NULL,
             due timestamptz NOT NULL
         );
-        """
+        """,
+        "ALTER TABLE smpp_requests ADD COLUMN is_once boolean NOT NULL DEFAULT false",
     ]
 
     package static func install(in registry: inout Registry, _ services: Services) {

@@ -1,5 +1,6 @@
 import AppCore
 import Asterisk
+import Database
 import Telephony
 
 /// Phone calls. Only the instance with `voice` in its configuration carries them.
@@ -24,6 +25,19 @@ package enum Voice: Feature {
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
+
+    /// Whether this instance, or another, carries calls.
+    package static func isRunning(_ services: Services) async throws -> Bool {
+        services.settings.voice != nil ? true : try await PhoneRelay(services: services, local: nil).wasSeen(within: 15)
+    }
+
+    /// Returns the customers' numbers in the calls of these conversations.
+    package static func numbers(in conversations: [String], _ database: some SQLExecutor) async throws -> [String] {
+        try await database.query(
+            "SELECT record->>'number' AS number FROM calls WHERE conversation = ANY(\(conversations))"
+        )
+        .compactMap { try $0.optional("number") }
+    }
 
     package static func install(in registry: inout Registry, _ services: Services) throws {
         let exchange = try services.settings.voice.map { try Exchange(services, folder: AsteriskFolder($0)) }

@@ -6,7 +6,10 @@ import ArgumentParser
 import Assist
 import Asterisk
 import Bots
+import Campaigns
 import Channels
+import Dialer
+import Notifications
 import CustomerSearch
 import Mail
 import SMS
@@ -47,7 +50,7 @@ struct TandemApps: AsyncParsableCommand {
         abstract: "Serve Tandem's web app, widget and API in front of a cluster.",
         discussion:
             "Runs until SIGTERM or SIGINT; SIGHUP reloads the certificate and key set. Exits with 1 if it cannot start.",
-        subcommands: [MailCommand.self, IntentsCommand.self]
+        subcommands: [MailCommand.self, IntentsCommand.self, PacingCommand.self]
     )
 
     /// Every feature, in the order of their migrations.
@@ -57,9 +60,10 @@ struct TandemApps: AsyncParsableCommand {
         Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
         CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
-        // Mail and Social erase by the addresses in the threads of Channels, and so must come first.
-        Mail.self, SMS.self, Messengers.self, Social.self, Channels.self, MailReplies.self, SocialNetworks.self,
-        MetaChannels.self, Telephony.self, Recordings.self, Voice.self,
+        // Mail, Social and ContactLists erase by the addresses that Channels stores, and Dialer by those of Voice.
+        Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
+        MailReplies.self, SocialNetworks.self,
+        MetaChannels.self, Telephony.self, Recordings.self, Voice.self, Notifications.self, Campaigns.self,
     ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)

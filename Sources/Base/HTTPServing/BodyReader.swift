@@ -9,6 +9,12 @@ package enum BodyReader {
         case invalidGzip
     }
 
+    /// Refuses a body that is announced as too large, and asks for it if the client waits.
+    package static func begin(headers: HTTPFields, limit: Int, on channel: any Channel) throws(Failure) {
+        if let length = headers[.contentLength], Int(length) ?? .max > limit { throw .tooLarge }
+        if headers.contains(.expect) { channel.triggerUserOutboundEvent(HTTP1Rules.BodyWanted(), promise: nil) }
+    }
+
     /// Sends 100 to a client that waits for it, once the headers have passed.
     /// - Parameter limit: the most bytes, both as sent and after decompression.
     package static func read<Body: AsyncSequence>(
@@ -20,8 +26,7 @@ package enum BodyReader {
         case "gzip", "x-gzip": isCompressed = true
         default: throw Failure.unsupportedCoding
         }
-        if let length = headers[.contentLength], Int(length) ?? .max > limit { throw Failure.tooLarge }
-        if headers.contains(.expect) { channel.triggerUserOutboundEvent(HTTP1Rules.BodyWanted(), promise: nil) }
+        try begin(headers: headers, limit: limit, on: channel)
         var bytes: [UInt8] = []
         for try await chunk in body {
             guard bytes.count + chunk.readableBytes <= limit else { throw Failure.tooLarge }

@@ -13,10 +13,13 @@ struct CSVScanner {
     let delimiter: UInt8
     private let bytes: [UInt8]
     private let limits: CSVTable.Limits
-    private var position = 0
-    private var line = 1
+    private(set) var position = 0
+    private(set) var line: Int
+    /// Whether the text has ended inside a quoted cell.
+    private(set) var isInOpenQuote = false
 
-    init(_ bytes: [UInt8], delimiter: UInt8, limits: CSVTable.Limits) {
+    init(_ bytes: [UInt8], delimiter: UInt8, limits: CSVTable.Limits, line: Int = 1) {
+        self.line = line
         self.bytes = bytes
         self.delimiter = delimiter
         self.limits = limits
@@ -86,6 +89,7 @@ struct CSVScanner {
                 throw TextFileError(line: line, "text follows a closing quote; double each quote inside a quoted cell")
             }
         }
+        isInOpenQuote = true
         throw TextFileError(line: start, "a quote is opened and never closed")
     }
 

@@ -71,7 +71,7 @@ public struct CSVTable: Sendable {
         column.lowercased().filter { !$0.isWhitespace && $0 != "_" && $0 != "-" }
     }
 
-    private struct Candidate {
+    struct Candidate {
         let header: CSVScanner.Record
         let scanner: CSVScanner
         let missing: [String]
@@ -83,7 +83,7 @@ public struct CSVTable: Sendable {
         }
     }
 
-    private static func findHeader(
+    static func findHeader(
         in text: [UInt8], required: [String], limits: Limits, isColumn: ((String) -> Bool)?
     ) throws(TextFileError) -> Candidate {
         var candidates: [Candidate] = []

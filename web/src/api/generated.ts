@@ -29,6 +29,7 @@ export type Agent = {
 };
 
 export type AgentActivity = {
+  freeFor: string[];
   id: string;
   inHand: AssignedWork[];
   name: string;
@@ -268,6 +269,8 @@ export type AssumedHandleSeconds = {
 };
 
 export type Attachment = { contentType: string; name: string; url: string };
+
+export type AttemptLimits = { perContact?: number | null; perDay?: number | null; perNumber?: number | null };
 
 export type AuditEntry = {
   address?: string | null;
@@ -542,7 +545,7 @@ export type CallParticipant = {
 export type CallRecord = {
   attributes: Record<string, string>;
   authentication: Record<string, string>;
-  direction: "inbound" | "outbound" | "callback" | "direct";
+  direction: "inbound" | "outbound" | "callback" | "direct" | "campaign";
   endedAt?: string | null;
   failure?: string | null;
   id: string;
@@ -560,6 +563,32 @@ export type CallSegment = {
   endedAt?: string | null;
   kind: "ivr" | "queue" | "ringing" | "talk" | "hold" | "consult" | "conference" | "secure" | "voicemail" | "forwarded";
   startedAt: string;
+};
+
+export type CallableTimes = {
+  closedDates?: string[] | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  windows: CallableWindow[];
+  zonesByNumber?: TimeZoneMapping[] | null;
+};
+
+export type CallableTimesInput = {
+  closedDates?: string[] | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  windows: CallableWindow[];
+  zonesByNumber?: TimeZoneMapping[] | null;
+};
+
+export type CallableTimesList = { items: CallableTimes[]; nextCursor?: string | null };
+
+export type CallableWindow = {
+  days: ("sunday" | "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday")[];
+  from: string;
+  to: string;
 };
 
 export type Callback = {
@@ -621,6 +650,157 @@ export type CallbackRules = {
   hours?: string | null;
   priorityBoost?: number | null;
 };
+
+export type Campaign = {
+  alwaysRunning?: boolean | null;
+  callableTimes?: string | null;
+  dialing?: DialingSettings | null;
+  division?: string | null;
+  doNotContactLists?: string[] | null;
+  filter?: string | null;
+  id: string;
+  limits?: AttemptLimits | null;
+  list: string;
+  messaging?: MessagingSettings | null;
+  name: string;
+  optOutList?: string | null;
+  queue?: string | null;
+  ruleSet?: string | null;
+  schedule?: CampaignSchedule | null;
+  script?: string | null;
+  sort?: CampaignOrder[] | null;
+};
+
+export type CampaignAttempt = {
+  address?: string | null;
+  agent?: string | null;
+  answeredAt?: string | null;
+  campaign?: string | null;
+  channel: "voice" | "sms" | "email";
+  contact?: number | null;
+  conversation?: string | null;
+  detail?: string | null;
+  division?: string | null;
+  endedAt?: string | null;
+  id: string;
+  list?: string | null;
+  mode: string;
+  parts?: number | null;
+  placed: boolean;
+  position: number;
+  queue?: string | null;
+  result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress" | null;
+  secondsToFlow?: number | null;
+  sender?: string | null;
+  senderName?: string | null;
+  startedAt: string;
+  tag?: string | null;
+  talkSeconds?: number | null;
+  wrapUpCode?: string | null;
+  wrapUpSeconds?: number | null;
+};
+
+export type CampaignAttemptList = { items: CampaignAttempt[]; nextCursor?: string | null };
+
+export type CampaignContact = {
+  attempts: number;
+  contact: ListContact;
+  detail?: string | null;
+  dueAt?: string | null;
+  reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress" | null;
+  state: "ready" | "waiting" | "inProgress" | "done" | "skipped";
+};
+
+export type CampaignContactAction = { action: "doNotContact" | "uncallable" };
+
+export type CampaignContactCounts = {
+  blocked: number;
+  processed: number;
+  reasons: Record<string, number>;
+  states: Record<string, number>;
+  total: number;
+};
+
+export type CampaignContactList = { items: CampaignContact[]; nextCursor?: string | null };
+
+export type CampaignDay = {
+  abandoned: number;
+  attempts: number;
+  inProgress: number;
+  liveAnswers: number;
+  results: Record<string, number>;
+  wrapUpCodes: Record<string, number>;
+};
+
+export type CampaignInput = {
+  alwaysRunning?: boolean | null;
+  callableTimes?: string | null;
+  dialing?: DialingSettings | null;
+  division?: string | null;
+  doNotContactLists?: string[] | null;
+  filter?: string | null;
+  id?: string | null;
+  limits?: AttemptLimits | null;
+  list: string;
+  messaging?: MessagingSettings | null;
+  name: string;
+  optOutList?: string | null;
+  queue?: string | null;
+  ruleSet?: string | null;
+  schedule?: CampaignSchedule | null;
+  script?: string | null;
+  sort?: CampaignOrder[] | null;
+};
+
+export type CampaignList = { items: Campaign[]; nextCursor?: string | null };
+
+export type CampaignOrder = { column: string; descending?: boolean | null };
+
+export type CampaignRecycling = { contacts: "skipped" | "unreached" | "all" };
+
+export type CampaignRule = {
+  action: "skip" | "preview" | "retry" | "finish" | "doNotContact" | "uncallable" | "addToList";
+  condition: string;
+  list?: string | null;
+  minutes?: number | null;
+  name: string;
+  when: "beforeAttempt" | "afterAttempt" | "afterWrapUp";
+};
+
+export type CampaignRuleSet = { division?: string | null; id: string; name: string; rules: CampaignRule[] };
+
+export type CampaignRuleSetInput = { division?: string | null; id?: string | null; name: string; rules: CampaignRule[] };
+
+export type CampaignRuleSetList = { items: CampaignRuleSet[]; nextCursor?: string | null };
+
+export type CampaignSchedule = {
+  endsAt?: string | null;
+  startsAt?: string | null;
+  timeZone?: string | null;
+  times?: string | null;
+};
+
+export type CampaignStatus = {
+  abandonPercent?: number | null;
+  agents?: number | null;
+  channel: "voice" | "sms" | "email";
+  contacts: CampaignContactCounts;
+  division?: string | null;
+  id: string;
+  idleAgents?: number | null;
+  isScheduled: boolean;
+  list: string;
+  listName: string;
+  mode?: "preview" | "progressive" | "power" | "predictive" | "agentless" | null;
+  name: string;
+  pacing?: string | null;
+  problem?: string | null;
+  queue?: string | null;
+  state: "off" | "running" | "paused" | "complete";
+  today: CampaignDay;
+};
+
+export type CampaignStatusList = { items: CampaignStatus[]; nextCursor?: string | null };
 
 export type Candidate = {
   agent: string;
@@ -1024,9 +1204,52 @@ export type Contact = {
   phone?: string | null;
 };
 
+export type ContactChange = { callable: boolean };
+
 export type ContactChoice = { contact?: string | null };
 
+export type ContactColumn = {
+  heading?: string | null;
+  name: string;
+  type?: "text" | "number" | "phone" | "email" | "timeZone" | "key" | "owner" | "previewOnly" | null;
+};
+
+export type ContactCount = { contacts: number };
+
+export type ContactErasure = { address: string };
+
+export type ContactFilePreview = {
+  columns: ContactColumn[];
+  contacts: Record<string, string>[];
+  headings: string[];
+  mapping: Record<string, string>;
+  result: ListImport;
+  rows: string[][];
+};
+
+export type ContactList = {
+  columns: ContactColumn[];
+  country?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  timeZone?: string | null;
+};
+
+export type ContactListInput = {
+  columns: ContactColumn[];
+  country?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  timeZone?: string | null;
+};
+
+export type ContactListList = { items: ContactList[]; nextCursor?: string | null };
+
 export type ContactMatch = { detail: string; id: string; name: string };
+
+export type ContactValue = { label: string; value: string };
 
 export type ContentLimits = {
   cards: boolean;
@@ -1099,6 +1322,17 @@ export type Conversation = {
 
 export type ConversationCalls = { calls: CallRecord[]; payments: Payment[] };
 
+export type ConversationCampaign = {
+  attempt: CampaignAttempt;
+  callable?: boolean | null;
+  campaignName?: string | null;
+  dialsAt?: string | null;
+  earlierResults: ("live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress")[];
+  isBlocked: boolean;
+  isPreview: boolean;
+  values: ContactValue[];
+};
+
 export type ConversationChange = {
   attributes?: Record<string, string> | null;
   priority?: number | null;
@@ -1121,6 +1355,7 @@ export type ConversationChannel = {
 export type ConversationInput = {
   agent?: string | null;
   attributes?: Record<string, string> | null;
+  automated?: boolean | null;
   customer?: Contact | null;
   direction?: "inbound" | "outbound" | null;
   excludedAgents?: string[] | null;
@@ -1295,6 +1530,8 @@ export type CustomerReport = {
 export type CustomerSearchResult = { hasMore: boolean; isIndexComplete: boolean; items: FoundCustomer[] };
 
 export type CustomerWarning = { detail: string; pointer: string };
+
+export type DKIMRecord = { name: string; value: string };
 
 export type Dashboard = { name: string; sharedWith?: string[] | null; widgets: DashboardWidget[] };
 
@@ -1515,9 +1752,63 @@ export type DialTestResult = {
   user?: string | null;
 };
 
+export type DialingSettings = {
+  abandonMessage?: string | null;
+  abandonPercent?: number | null;
+  abandonSeconds?: number | null;
+  callerId: string;
+  callerName?: string | null;
+  detectsMachines?: boolean | null;
+  flow?: string | null;
+  language?: string | null;
+  lines?: number | null;
+  machineFlow?: string | null;
+  machineMessage?: string | null;
+  message?: string | null;
+  minimumAgents?: number | null;
+  mode: "preview" | "progressive" | "power" | "predictive" | "agentless";
+  onMachine?: "hangUp" | "message" | "flow" | "agent" | null;
+  previewSeconds?: number | null;
+  priority?: number | null;
+  reservedAgents?: number | null;
+  retryMinutes?: RetryMinutes | null;
+  ringSeconds?: number | null;
+  speechProvider?: string | null;
+  transferNumber?: string | null;
+};
+
 export type DirectCallInput = { active: boolean };
 
 export type DirectStage = { backupQueue?: string | null; waitSeconds?: number | null };
+
+export type DoNotContactEntry = {
+  address?: string | null;
+  expiresAt?: string | null;
+  id: string;
+  source: string;
+  time: string;
+};
+
+export type DoNotContactEntryList = { items: DoNotContactEntry[]; nextCursor?: string | null };
+
+export type DoNotContactList = {
+  country?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  providerUrl?: string | null;
+};
+
+export type DoNotContactListInput = {
+  country?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  providerToken?: string | null;
+  providerUrl?: string | null;
+};
+
+export type DoNotContactListList = { items: DoNotContactList[]; nextCursor?: string | null };
 
 export type DryRunInput = { dryRun?: boolean | null };
 
@@ -2422,6 +2713,20 @@ export type LegalHoldInput = { reason: string };
 
 export type LineResult = { detail?: string | null; errors?: FieldProblem[] | null; line: number; status: number };
 
+export type ListContact = {
+  attempts: number;
+  callable: boolean;
+  id: number;
+  lastAttemptAt?: string | null;
+  lastResult?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress" | null;
+  lastWrapUpCode?: string | null;
+  values: Record<string, string>;
+};
+
+export type ListContactList = { items: ListContact[]; nextCursor?: string | null };
+
+export type ListImport = { added: number; problems: RefusedRow[]; refused: number; updated: number };
+
 export type ListenedPost = {
   account: string;
   author: string;
@@ -2808,6 +3113,15 @@ export type MessageTemplate = { language: string; name: string; parameters: stri
 
 export type MessageTemplateList = { items: MessageTemplate[]; nextCursor?: string | null };
 
+export type MessagingSettings = {
+  account: string;
+  addressColumn?: string | null;
+  messageColumn?: string | null;
+  perMinute?: number | null;
+  replyHours?: number | null;
+  template?: string | null;
+};
+
 export type ModelProvider = {
   chatModel?: string | null;
   division?: string | null;
@@ -2856,6 +3170,10 @@ export type NewChannelConversation = { clientId: string; queue?: string | null; 
 
 export type NewClientSecret = { expiresInDays?: number | null };
 
+export type NewContacts = { contacts: Record<string, string>[]; first?: boolean | null };
+
+export type NewDoNotContactEntries = { addresses: string[]; expiresAt?: string | null };
+
 export type NewFlowRun = {
   attributes?: Record<string, string> | null;
   customer?: FlowRunContact | null;
@@ -2870,6 +3188,26 @@ export type NewFlowRun = {
 export type NewMailDraft = { files?: string[] | null; options?: ReplyOptions | null; text?: string | null };
 
 export type NewNote = { clientId: string; kind?: "note" | "consult" | null; text: string };
+
+export type NewNotification = {
+  account: string;
+  attributes?: Record<string, string> | null;
+  callableTimes?: string | null;
+  doNotContactLists?: string[] | null;
+  expiresInSeconds?: number | null;
+  html?: string | null;
+  queue?: string | null;
+  replyHours?: number | null;
+  sensitive?: boolean | null;
+  subject?: string | null;
+  tag?: string | null;
+  template?: string | null;
+  text?: string | null;
+  timeZone?: string | null;
+  to: string;
+  unsubscribe?: boolean | null;
+  values?: Record<string, string> | null;
+};
 
 export type NewReply = {
   clientId: string;
@@ -2932,6 +3270,44 @@ export type Note = {
 export type NoteAuthor = { id: string; name: string };
 
 export type NoteList = { items: Note[]; nextCursor?: string | null };
+
+export type NotificationDraft = {
+  html?: string | null;
+  subject?: string | null;
+  text: string;
+  values?: Record<string, string> | null;
+};
+
+export type NotificationPreview = {
+  characters?: number | null;
+  html?: string | null;
+  isUnicode?: boolean | null;
+  parts?: number | null;
+  problem?: string | null;
+  subject?: string | null;
+  text?: string | null;
+  variables: string[];
+};
+
+export type NotificationTemplate = {
+  division?: string | null;
+  html?: string | null;
+  id: string;
+  name: string;
+  subject?: string | null;
+  text: string;
+};
+
+export type NotificationTemplateInput = {
+  division?: string | null;
+  html?: string | null;
+  id?: string | null;
+  name: string;
+  subject?: string | null;
+  text: string;
+};
+
+export type NotificationTemplateList = { items: NotificationTemplate[]; nextCursor?: string | null };
 
 export type NumberPlan = { id: string; name: string; order?: number | null; pattern: string };
 
@@ -3507,6 +3883,8 @@ export type Recording = {
 
 export type RecordingList = { items: Recording[]; nextCursor?: string | null };
 
+export type RefusedRow = { column?: string | null; line: number; reason: string };
+
 export type ReplyOptions = {
   inReplyTo?: number | null;
   mail?: MailOptions | null;
@@ -3635,6 +4013,14 @@ export type RestoredRecord = {
   id: string;
   keys?: string | null;
   kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory";
+};
+
+export type RetryMinutes = {
+  abandoned?: number | null;
+  busy?: number | null;
+  failed?: number | null;
+  machine?: number | null;
+  noAnswer?: number | null;
 };
 
 export type Role = {
@@ -3865,6 +4251,8 @@ export type SMPPNumberList = { items: SMPPNumber[]; nextCursor?: string | null }
 
 export type SQLRequest = { query: string; readOnly?: boolean | null; rowLimit?: number | null };
 
+export type SavedContacts = { added: number; ids: number[] };
+
 export type SavedView = { name: string; query: ReportQuery; sharedWith?: string[] | null };
 
 export type SavedViewEntry = { canEdit: boolean; document: SavedView; id: string; ownerName: string; version: number };
@@ -4029,6 +4417,12 @@ export type SegmentSummary = {
   segment: string;
   text: string;
 };
+
+export type SendingDomain = { id: string; name: string; selector?: string | null };
+
+export type SendingDomainInput = { id?: string | null; name: string; selector?: string | null };
+
+export type SendingDomainList = { items: SendingDomain[]; nextCursor?: string | null };
 
 export type SentReply = { number: number; options: ReplyOptions };
 
@@ -4504,6 +4898,8 @@ export type ThresholdBreach = {
   metric: "waiting" | "longestWaitSeconds" | "serviceLevelPercent" | "abandonPercent" | "agentsOnQueue";
   severity: "info" | "warning" | "critical";
 };
+
+export type TimeZoneMapping = { prefix: string; timeZones: string[] };
 
 export type TokenIdentity = {
   divisions: string[];
@@ -5570,6 +5966,11 @@ export type Routes = {
       request: { path: { id: string }; query?: { queue?: string } };
       response: IntentProposalList;
     };
+    "/callable-times": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CallableTimesList;
+    };
+    "/callable-times/{id}": { request: { path: { id: string } }; response: CallableTimes };
     "/callbacks": {
       request: {
         query?: { cursor?: string; from?: string; limit?: number; owner?: string; sort?: "id" };
@@ -5577,6 +5978,66 @@ export type Routes = {
       response: ConversationPage;
     };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
+    "/campaign-attempts": {
+      request: {
+        query?: {
+          agent?: string;
+          campaign?: string;
+          channel?: "voice" | "sms" | "email";
+          contact?: number;
+          cursor?: string;
+          from?: string;
+          limit?: number;
+          list?: string;
+          mode?: string;
+          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress";
+          to?: string;
+        };
+      };
+      response: CampaignAttemptList;
+    };
+    "/campaign-attempts/export": {
+      request: {
+        query?: {
+          agent?: string;
+          campaign?: string;
+          channel?: "voice" | "sms" | "email";
+          contact?: number;
+          from?: string;
+          list?: string;
+          mode?: string;
+          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress";
+          to?: string;
+        };
+      };
+      response: Blob;
+    };
+    "/campaign-rule-sets": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CampaignRuleSetList;
+    };
+    "/campaign-rule-sets/{id}": { request: { path: { id: string } }; response: CampaignRuleSet };
+    "/campaign-statuses": { request: { query?: { cursor?: string; limit?: number } }; response: CampaignStatusList };
+    "/campaigns": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CampaignList;
+    };
+    "/campaigns/{id}": { request: { path: { id: string } }; response: Campaign };
+    "/campaigns/{id}/contacts": {
+      request: {
+        path: { id: string };
+        query?: {
+          cursor?: string;
+          limit?: number;
+          q?: string;
+          reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress";
+          state?: "ready" | "waiting" | "inProgress" | "done" | "skipped";
+        };
+      };
+      response: CampaignContactList;
+    };
+    "/campaigns/{id}/export": { request: { path: { id: string } }; response: Blob };
+    "/campaigns/{id}/status": { request: { path: { id: string } }; response: CampaignStatus };
     "/capture-imports": { request: { query?: { cursor?: string; limit?: number } }; response: CaptureImportList };
     "/capture-imports/{id}": { request: { path: { id: string } }; response: CaptureImport };
     "/capture-imports/{id}/failed-rows": { request: { path: { id: string } }; response: Blob };
@@ -5677,6 +6138,17 @@ export type Routes = {
       };
       response: ChannelConsentList;
     };
+    "/contact-lists": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ContactListList;
+    };
+    "/contact-lists/{id}": { request: { path: { id: string } }; response: ContactList };
+    "/contact-lists/{id}/contacts": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; q?: string } };
+      response: ListContactList;
+    };
+    "/contact-lists/{id}/export": { request: { path: { id: string } }; response: Blob };
+    "/contact-lists/{id}/size": { request: { path: { id: string } }; response: ContactCount };
     "/conversations": {
       request: {
         query?: {
@@ -5695,6 +6167,7 @@ export type Routes = {
     };
     "/conversations/{id}": { request: { path: { id: string } }; response: Conversation };
     "/conversations/{id}/calls": { request: { path: { id: string } }; response: ConversationCalls };
+    "/conversations/{id}/campaign": { request: { path: { id: string } }; response: ConversationCampaign };
     "/conversations/{id}/channel": { request: { path: { id: string } }; response: ConversationChannel };
     "/conversations/{id}/customer": { request: { path: { id: string } }; response: Customer };
     "/conversations/{id}/customer-matches": {
@@ -5833,6 +6306,15 @@ export type Routes = {
       response: DeskPhoneList;
     };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: DeskPhone };
+    "/do-not-contact-lists": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: DoNotContactListList;
+    };
+    "/do-not-contact-lists/{id}": { request: { path: { id: string } }; response: DoNotContactList };
+    "/do-not-contact-lists/{id}/entries": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; q?: string } };
+      response: DoNotContactEntryList;
+    };
     "/embed/{id}": { request: { path: { id: string } }; response: EmbedSettings };
     "/embedded-desktops": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -6006,6 +6488,12 @@ export type Routes = {
       response: ModelProviderList;
     };
     "/model-providers/{id}": { request: { path: { id: string } }; response: ModelProvider };
+    "/notification-templates": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: NotificationTemplateList;
+    };
+    "/notification-templates/{id}": { request: { path: { id: string } }; response: NotificationTemplate };
+    "/notifications/{id}": { request: { path: { id: string } }; response: CampaignAttempt };
     "/number-plans": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: NumberPlanList;
@@ -6117,6 +6605,12 @@ export type Routes = {
       response: ScreenPopList;
     };
     "/screen-pops/{id}": { request: { path: { id: string } }; response: ScreenPop };
+    "/sending-domains": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: SendingDomainList;
+    };
+    "/sending-domains/{id}": { request: { path: { id: string } }; response: SendingDomain };
+    "/sending-domains/{id}/record": { request: { path: { id: string } }; response: DKIMRecord };
     "/service-lines": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: ServiceLinePage;
@@ -6368,6 +6862,9 @@ export type Routes = {
     "/bot-trials": { request: { body: BotTrialInput }; response: BotTrial };
     "/callbacks": { request: { body: CallbackInput }; response: Conversation };
     "/callbacks/{id}/attempts": { request: { path: { id: string }; body: CallbackAttemptInput }; response: Conversation };
+    "/campaigns/{id}/recycle": { request: { path: { id: string }; body: CampaignRecycling }; response: CampaignStatus };
+    "/campaigns/{id}/start": { request: { path: { id: string } }; response: CampaignStatus };
+    "/campaigns/{id}/stop": { request: { path: { id: string } }; response: CampaignStatus };
     "/capture-imports/{id}/stop": { request: { path: { id: string } }; response: CaptureImport };
     "/capture-points/{id}/batch": {
       request: {
@@ -6502,6 +6999,16 @@ export type Routes = {
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
     "/configuration/apply": { request: { body: ApplyRequest }; response: ApplyReport };
     "/consents": { request: { body: NewChannelConsent }; response: undefined };
+    "/contact-erasures": { request: { body: ContactErasure }; response: ContactCount };
+    "/contact-file-previews": {
+      request: { query?: { list?: string; mapping?: string; partial?: "true" | "false" }; body: Blob };
+      response: ContactFilePreview;
+    };
+    "/contact-lists/{id}/contacts": { request: { path: { id: string }; body: NewContacts }; response: SavedContacts };
+    "/contact-lists/{id}/imports": {
+      request: { path: { id: string }; query?: { mapping?: string }; body: Blob };
+      response: ListImport;
+    };
     "/conversations": { request: { body: ConversationInput }; response: Conversation };
     "/conversations/{id}/abandon": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: InterventionInput };
@@ -6511,6 +7018,10 @@ export type Routes = {
     "/conversations/{id}/callback": {
       request: { path: { id: string }; body: CallbackConversionInput };
       response: Conversation;
+    };
+    "/conversations/{id}/campaign/actions": {
+      request: { path: { id: string }; body: CampaignContactAction };
+      response: ConversationCampaign;
     };
     "/conversations/{id}/connect-failed": { request: { path: { id: string }; body?: EmptyInput }; response: Conversation };
     "/conversations/{id}/consult": { request: { path: { id: string }; body: ConsultInput }; response: Conversation };
@@ -6576,6 +7087,8 @@ export type Routes = {
     "/decision-tables/{id}/import": { request: { path: { id: string }; body: TableImportInput }; response: TableImport };
     "/decision-tables/{id}/publish": { request: { path: { id: string }; body?: RulePublishInput }; response: DecisionTable };
     "/decision-tables/{id}/rollback": { request: { path: { id: string }; body: RuleRollbackInput }; response: DecisionTable };
+    "/do-not-contact-lists/{id}/entries": { request: { path: { id: string }; body: NewDoNotContactEntries }; response: undefined };
+    "/do-not-contact-lists/{id}/imports": { request: { path: { id: string }; body: Blob }; response: ListImport };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
     "/events/tickets": { request: { body: StreamTicketInput }; response: StreamTicket };
     "/filtered-mail/{id}/release": { request: { path: { id: string } }; response: undefined };
@@ -6614,6 +7127,8 @@ export type Routes = {
     "/knowledge-bases/{id}/search": { request: { path: { id: string }; body: KnowledgeSearch }; response: ArticleMatchList };
     "/mail-reviews/{id}/decision": { request: { path: { id: string }; body: MailReviewDecision }; response: MailReview };
     "/model-providers/{id}/test": { request: { path: { id: string } }; response: ModelProviderTest };
+    "/notification-previews": { request: { body: NotificationDraft }; response: NotificationPreview };
+    "/notifications": { request: { body: NewNotification }; response: CampaignAttempt };
     "/oauth-clients/{id}/secrets": { request: { path: { id: string }; body: NewClientSecret }; response: ClientSecret };
     "/offers/{id}/accept": { request: { path: { id: string }; body?: EmptyInput }; response: AcceptedOffer };
     "/offers/{id}/decline": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
@@ -6685,9 +7200,16 @@ export type Routes = {
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
     "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
+    "/callable-times/{id}": { request: { path: { id: string }; body: CallableTimesInput }; response: CallableTimes };
+    "/campaign-rule-sets/{id}": {
+      request: { path: { id: string }; body: CampaignRuleSetInput };
+      response: CampaignRuleSet;
+    };
+    "/campaigns/{id}": { request: { path: { id: string }; body: CampaignInput }; response: Campaign };
     "/capture-points/{id}": { request: { path: { id: string }; body: CapturePointInput }; response: CapturePoint };
     "/case-systems/{id}": { request: { path: { id: string }; body: CaseSystemInput }; response: CaseSystem };
     "/case-systems/{id}/presence": { request: { path: { id: string }; body: MappedPresenceInput }; response: MappedPresence };
+    "/contact-lists/{id}": { request: { path: { id: string }; body: ContactListInput }; response: ContactList };
     "/conversations/{id}/contact": { request: { path: { id: string }; body: ContactChoice }; response: Guidance };
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
     "/conversations/{id}/mail-draft": { request: { path: { id: string }; body: NewMailDraft }; response: undefined };
@@ -6713,6 +7235,10 @@ export type Routes = {
       response: TableTestCaseList;
     };
     "/desk-phones/{id}": { request: { path: { id: string }; body: DeskPhoneInput }; response: DeskPhone };
+    "/do-not-contact-lists/{id}": {
+      request: { path: { id: string }; body: DoNotContactListInput };
+      response: DoNotContactList;
+    };
     "/embedded-desktops/{id}": {
       request: { path: { id: string }; body: EmbeddedDesktopInput };
       response: EmbeddedDesktop;
@@ -6752,6 +7278,10 @@ export type Routes = {
     };
     "/matrix-accounts/{id}": { request: { path: { id: string }; body: MatrixAccountInput }; response: MatrixAccount };
     "/model-providers/{id}": { request: { path: { id: string }; body: ModelProviderInput }; response: ModelProvider };
+    "/notification-templates/{id}": {
+      request: { path: { id: string }; body: NotificationTemplateInput };
+      response: NotificationTemplate;
+    };
     "/number-plans/{id}": { request: { path: { id: string }; body: NumberPlanInput }; response: NumberPlan };
     "/oauth-clients/{id}": { request: { path: { id: string }; body: OAuthClientInput }; response: OAuthClient };
     "/open-messaging-accounts/{id}": {
@@ -6786,6 +7316,7 @@ export type Routes = {
     "/saved-views/{id}": { request: { path: { id: string }; body: SavedView }; response: SavedViewEntry };
     "/schedules/{id}": { request: { path: { id: string }; body: ScheduleInput }; response: Schedule };
     "/screen-pops/{id}": { request: { path: { id: string }; body: ScreenPopInput }; response: ScreenPop };
+    "/sending-domains/{id}": { request: { path: { id: string }; body: SendingDomainInput }; response: SendingDomain };
     "/service-lines/{id}": { request: { path: { id: string }; body: ServiceLineInput }; response: ServiceLine };
     "/service-lines/{id}/emergency": { request: { path: { id: string }; body: EmergencyStateInput }; response: ServiceLine };
     "/session/password": { request: { body: PasswordChange }; response: undefined };
@@ -6831,6 +7362,10 @@ export type Routes = {
       request: { path: { externalId: string; id: string }; body: RoutingRequestChange };
       response: RoutingRequest;
     };
+    "/contact-lists/{id}/contacts/{contact}": {
+      request: { path: { contact: string; id: string }; body: ContactChange };
+      response: ListContact;
+    };
     "/conversations/{id}": { request: { path: { id: string }; body: ConversationChange }; response: Conversation };
     "/conversations/{id}/suggestions/{suggestion}": {
       request: { path: { id: string; suggestion: string }; body: SuggestionFeedback };
@@ -6845,11 +7380,17 @@ export type Routes = {
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/bots/{id}": { request: { path: { id: string } }; response: undefined };
+    "/callable-times/{id}": { request: { path: { id: string } }; response: undefined };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
+    "/campaign-rule-sets/{id}": { request: { path: { id: string } }; response: undefined };
+    "/campaigns/{id}": { request: { path: { id: string } }; response: undefined };
     "/capture-points/{id}": { request: { path: { id: string } }; response: undefined };
     "/case-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
     "/consents/{id}": { request: { path: { id: string } }; response: undefined };
+    "/contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
+    "/contact-lists/{id}/contacts": { request: { path: { id: string } }; response: ContactCount };
+    "/contact-lists/{id}/contacts/{contact}": { request: { path: { contact: string; id: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}": { request: { path: { id: string } }; response: Erasure };
@@ -6859,6 +7400,8 @@ export type Routes = {
     "/decision-tables/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}/draft": { request: { path: { id: string } }; response: DecisionTable };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: undefined };
+    "/do-not-contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
+    "/do-not-contact-lists/{id}/entries/{entry}": { request: { path: { entry: string; id: string } }; response: undefined };
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: undefined };
     "/erasure-participants/{id}": { request: { path: { id: string } }; response: undefined };
     "/event-types/{id}": { request: { path: { id: string } }; response: undefined };
@@ -6880,6 +7423,7 @@ export type Routes = {
     "/mastodon-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/matrix-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/model-providers/{id}": { request: { path: { id: string } }; response: undefined };
+    "/notification-templates/{id}": { request: { path: { id: string } }; response: undefined };
     "/number-plans/{id}": { request: { path: { id: string } }; response: undefined };
     "/oauth-clients/{id}": { request: { path: { id: string } }; response: undefined };
     "/oauth-clients/{id}/secrets/{secretId}": { request: { path: { id: string; secretId: string } }; response: undefined };
@@ -6900,6 +7444,7 @@ export type Routes = {
     "/saved-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/schedules/{id}": { request: { path: { id: string } }; response: undefined };
     "/screen-pops/{id}": { request: { path: { id: string } }; response: undefined };
+    "/sending-domains/{id}": { request: { path: { id: string } }; response: undefined };
     "/service-lines/{id}": { request: { path: { id: string } }; response: undefined };
     "/session": { request: unknown; response: undefined };
     "/skills/{id}": { request: { path: { id: string } }; response: undefined };

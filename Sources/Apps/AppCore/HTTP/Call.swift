@@ -74,6 +74,22 @@ package final class Call {
         }
     }
 
+    /// Passes on an uncompressed body as it arrives.
+    package func readPieces(limit: Int, _ receive: ([UInt8]) async throws -> Void) async throws {
+        guard request.headers[.contentEncoding] == nil else {
+            throw Problem(415, "unsupported-media-type", "The body is compressed", "Send this body uncompressed.")
+        }
+        var remaining = limit
+        do { try BodyReader.begin(headers: request.headers, limit: limit, on: channel) } catch {
+            throw Problem(error, limit: limit)
+        }
+        for try await piece in request.body {
+            remaining -= piece.readableBytes
+            guard remaining >= 0 else { throw Problem(.tooLarge, limit: limit) }
+            try await receive(Array(buffer: piece))
+        }
+    }
+
     package func json(limit: Int = jsonLimit) async throws -> JSONValue {
         let type = request.headers[.contentType]?.prefix { $0 != ";" }.trimmingCharacters(in: .whitespaces)
         guard type?.lowercased() == "application/json" else {

@@ -27,5 +27,9 @@ package struct QueryPeriod {
         guard from < to else { throw Problem.malformed("The query parameter 'from' must be before 'to'.") }
     }
 
-    package var condition: SQL { "started_at >= \(from) AND started_at < \(to)" }
+    package var condition: SQL { condition(on: "started_at") }
+
+    package func condition(on column: String) -> SQL {
+        "\(identifier: column) >= \(from) AND \(identifier: column) < \(to)"
+    }
 }

@@ -23,8 +23,13 @@ package final class CurlSession: @unchecked Sendable {
     private var hasOpenedSocket = false
 
     /// - Parameter protocols: the allowed URL schemes, separated by commas.
-    package init(protocols: String, policy: AddressPolicy) throws {
+    package convenience init(protocols: String, policy: AddressPolicy) throws {
         guard let handle = curl_easy_init() else { throw OutboundClient.Failure(description: "libcurl cannot start") }
+        self.init(handle, protocols: protocols, policy: policy)
+    }
+
+    /// Does not throw, because the optimizer of Swift 6.3 can crash on a class that fails with an `Atomic` half set up.
+    private init(_ handle: UnsafeMutableRawPointer, protocols: String, policy: AddressPolicy) {
         (self.policy, self.handle) = (policy, handle)
         curl_set_text(handle, CURLOPT_PROTOCOLS_STR, protocols)
         // With a proxy from the environment, the policy would see only the proxy's address.

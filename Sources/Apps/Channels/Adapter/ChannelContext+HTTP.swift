@@ -53,7 +53,7 @@ extension ChannelContext {
             }
             return response
         } catch let failure as OutboundClient.Failure {
-            throw ChannelFailure.unavailable("\(failure).")
+            throw failure.wasSent ? ChannelFailure.interrupted("\(failure).") : .unavailable("\(failure).")
         }
     }
 

@@ -48,6 +48,19 @@ package struct ChannelContext: Sendable {
         try await ReceiptJob.add(state, of: externalId.storable(Self.idLimit), self)
     }
 
+    /// Puts the recipient of a notice on the suppression list. Does nothing for the id of another message.
+    package func suppressRecipient(ofNotice externalId: String) async throws {
+        let rows = try await services.database.query(
+            """
+            SELECT address FROM channel_parts JOIN channel_outgoing ON channel_outgoing.id = outgoing
+            JOIN channel_threads ON channel_threads.id = thread
+            WHERE external_id = \(externalId.storable(Self.idLimit)) AND channel_parts.account = \(key) AND is_notice
+            """)
+        for row in rows {
+            try await Consents(services).set(.optedOut, for: row.get("address"), on: channel, source: "bounce")
+        }
+    }
+
     /// Reports that the customer has read everything that was sent to the thread until this time.
     package func reportRead(threadKey: String, until time: Date) async throws {
         let rows = try await services.database.query(

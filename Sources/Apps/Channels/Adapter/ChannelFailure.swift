@@ -15,10 +15,19 @@ package enum ChannelFailure: Error, CustomStringConvertible {
     case optedOut
     /// The message waits for a person. Later ones pass it, until ``ChannelConversation/resumeSending(_:in:)``.
     case held
+    /// The provider may have accepted a message that must not be sent twice.
+    case uncertain(String)
+
+    /// Whether the current task sends a message at most once.
+    @TaskLocal package static var isSentOnce = false
+
+    /// Returns the failure of a request that may have reached the provider.
+    package static func interrupted(_ reason: String) -> Self { isSentOnce ? .uncertain(reason) : .unavailable(reason) }
 
     package var description: String {
         switch self {
-        case .unavailable(let reason, _), .deferred(let reason), .unauthorized(let reason), .rejected(let reason):
+        case .unavailable(let reason, _), .deferred(let reason), .unauthorized(let reason), .rejected(let reason),
+            .uncertain(let reason):
             reason
         case .optedOut: "The customer has opted out of messages on this channel."
         case .held: "The message waits for a review."
@@ -31,13 +40,14 @@ package enum ChannelFailure: Error, CustomStringConvertible {
         let text = reason?.nonBlank ?? "The provider responded with status \(response.status)."
         switch response.status {
         case 401: self = .unauthorized(text)
+        case 500... where Self.isSentOnce && response.status != 503: self = .uncertain(text)
         case 408, 425, 429, 500...: self = .unavailable(text, retryAfter: response.retryAfter)
         default: self = .rejected(text)
         }
     }
 
     /// Returns the pause after this attempt: from 2 s to five minutes, or up to an hour if the provider asks for that.
-    func pause(attempt: Int, jitter: Double) -> TimeInterval {
+    package func pause(attempt: Int, jitter: Double) -> TimeInterval {
         let usual = JobKind.backOff(attempt: min(attempt, 8), jitter: jitter)
         guard case .unavailable(_, let asked) = self else { return usual }
         return max(usual, Double(min(asked, 3_600)))

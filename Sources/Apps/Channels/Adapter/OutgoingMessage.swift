@@ -28,6 +28,8 @@ package struct OutgoingMessage: Sendable {
     package internal(set) var inReplyTo: ReceivedMessage?
     /// Whether the customer has written privately within the channel's window, or the channel has no window.
     package internal(set) var isInWindow = true
+    /// Set if the message answers nothing, and was written by a campaign or a program.
+    package internal(set) var notice: NoticeContent?
 }
 
 /// One request to the provider. A part that has succeeded is not sent again.

@@ -25,6 +25,14 @@ package struct Consents: Sendable {
             .first.flatMap { State(rawValue: try $0.get("state")) }
     }
 
+    /// Returns those of the addresses that have opted out.
+    package func optedOut(among addresses: [String], on channel: String) async throws -> Set<String> {
+        let known = Dictionary(addresses.map { (Self.id(of: $0, on: channel), $0) }) { first, _ in first }
+        let rows = try await database.query(
+            "SELECT id FROM consents WHERE id = ANY(\(Array(known.keys))) AND state = 'optedOut'")
+        return Set(try rows.compactMap { known[try $0.get("id")] })
+    }
+
     /// Records a change. If the state is the same, the earlier source and time stay.
     package func set(_ state: State, for address: String, on channel: String, source: String) async throws {
         try await database.query(

@@ -20,6 +20,7 @@ struct ConversationOpener {
         let route = routing.route(for: message)
         let hours = try await OpeningJob.hours(of: context)
         var request = request(for: message, route, isOpen: hours == "open")
+        try await ChannelNotice.aim(&request, atNoticeIn: thread, after: previous, context.services)
         let isReturning = try await aimAtLastAgent(of: previous, in: message.route?.queue, &request)
         let flow = isReturning || !message.allowsAutomaticResponse ? nil : route.flow
         let program = try await flows.usableProgram(flow, for: context.account.division)

@@ -105,7 +105,7 @@ struct ReplyRoutes: Sendable {
         } catch let failure as ChannelFailure {
             switch failure {
             case .rejected, .optedOut: throw Problem(422, "not-sendable", "The reply cannot be sent", "\(failure)")
-            case .unavailable, .deferred, .unauthorized, .held: break
+            case .uncertain, .unavailable, .deferred, .unauthorized, .held: break
             }
         }
         var options = reply.options

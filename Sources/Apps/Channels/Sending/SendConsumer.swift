@@ -67,7 +67,8 @@ struct SendConsumer: FeedConsumer {
                 let place: SQL = "conversation = \(conversation.id) AND number = \(message.number)"
                 // A cluster that was restored from a backup gives out some numbers a second time.
                 try await transaction.query(
-                    "DELETE FROM channel_outgoing WHERE \(sql: place) AND time < \(message.time - 10)")
+                    "DELETE FROM channel_outgoing WHERE \(sql: place) AND time < \(message.time - 10) AND NOT is_notice"
+                )
                 try await transaction.query(
                     """
                     INSERT INTO channel_outgoing (thread, conversation, number, time)

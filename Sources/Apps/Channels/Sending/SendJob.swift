@@ -130,7 +130,8 @@ struct SendJob: ChannelJob {
         switch failure {
         case .held: return nil
         case .deferred: break
-        case .unavailable, .unauthorized: try await context.health.didFail(.sending, failure, hiding: pending.draft.to)
+        case .unavailable, .unauthorized, .uncertain:
+            try await context.health.didFail(.sending, failure, hiding: pending.draft.to)
         case .rejected: isFinal = true
         case .optedOut:
             try await Consents(services).set(.optedOut, for: pending.draft.to, on: context.channel, source: "provider")

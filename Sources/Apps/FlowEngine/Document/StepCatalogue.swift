@@ -6,7 +6,8 @@ package enum StepCatalogue {
         SayStep.self, AskStep.self, MenuStep.self, BotStep.self, SurveyStep.self, WaitStep.self, BranchStep.self,
         HoursStep.self, DecisionTableStep.self, CallFlowStep.self, SetStep.self, DataActionStep.self,
         KnowledgeStep.self, IdentifyStep.self, AuthenticateStep.self, PaymentStep.self, OutcomeStep.self,
-        TransferStep.self, CallbackStep.self, VoicemailStep.self, ForwardStep.self, UpdateItemStep.self, EndStep.self,
+        TransferStep.self, CallbackStep.self, VoicemailStep.self, ForwardStep.self, OptOutStep.self,
+        UpdateItemStep.self, EndStep.self,
     ]
 
     private static let itemFields: [Schema.Field] = [

@@ -129,6 +129,7 @@ package struct FlowRehearsal: Sendable {
             return .textFields(["application": application, "amount": amount, "reference": reference])
         case .call(.forward(let number)): return ["number": .text(number)]
         case .call(.voicemail(let queue)): return ["queue": .text(queue)]
+        case .call(.optOut): return [:]
         case .transfer(let transfer):
             return .fields([
                 "queue": .text(transfer.queue), "priority": transfer.priority.map(JSONValue.whole),

@@ -51,6 +51,7 @@ package enum CallRequest: Codable, Sendable {
     case payment(application: String, amount: String?, reference: String?)
     case forward(number: String)
     case voicemail(queue: String)
+    case optOut
 }
 
 extension FlowProgram {

@@ -21,7 +21,9 @@ struct MailIntake: Sendable {
         let bounce = Bounce(mail.parsed)
         if let bounce, bounce.isFailure, let cause = bounce.messageId {
             let text = "Not delivered to \(bounce.recipient ?? "the recipient"): \(bounce.reason)"
-            try await ChannelContext(mailbox, id: id, services).report(.failed(text), of: cause)
+            let context = ChannelContext(mailbox, id: id, services)
+            if bounce.isForBadAddress { try await context.suppressRecipient(ofNotice: cause) }
+            try await context.report(.failed(text), of: cause)
         }
         try await folder.add(mail, reason, mailbox: id, division: mailbox.division, about: bounce?.recipient)
     }

@@ -14,6 +14,7 @@ struct MailSender: Sendable {
     private static let transfers = TransferBudget(total: 128 << 20, perClient: 128 << 20)
     /// The sent mails from which one that answers nothing takes its subject and references.
     private static let historyLimit = 20
+    static let noServer = ChannelFailure.rejected("This mailbox cannot send, because it has no SMTP server.")
 
     let mailbox: Mailbox
     let context: ChannelContext
@@ -21,7 +22,7 @@ struct MailSender: Sendable {
     init(_ mailbox: Mailbox, _ context: ChannelContext) { (self.mailbox, self.context) = (mailbox, context) }
 
     private var services: Services { context.services }
-    private var sender: String { HeaderText.address(mailbox.sending.fromAddress ?? mailbox.address) ?? mailbox.address }
+    var sender: String { HeaderText.address(mailbox.sending.fromAddress ?? mailbox.address) ?? mailbox.address }
 
     func test() async throws -> String {
         try await MailConnection.using(.smtp, of: mailbox, context) { try await Submission($0, from: sender).test() }
@@ -29,9 +30,8 @@ struct MailSender: Sendable {
     }
 
     func parts(of message: OutgoingMessage) async throws -> [OutgoingPart] {
-        guard mailbox.smtp != nil, let conversation = message.conversation else {
-            throw ChannelFailure.rejected("This mailbox cannot send, because it has no SMTP server.")
-        }
+        if let notice = message.notice { return [try await part(of: notice, message)] }
+        guard mailbox.smtp != nil, let conversation = message.conversation else { throw Self.noServer }
         let target = try await target(of: message, in: conversation)
         guard let number = message.number else {
             try await requireConsent(of: heading(of: message, answering: target, in: conversation))
@@ -165,20 +165,25 @@ struct MailSender: Sendable {
             }
         }
         try await MailConnection.using(.smtp, of: mailbox, context) { [composed] in
-            try await Submission($0, from: sender).send(composed, to: mail.heading.recipients)
+            try await Submission($0, from: sender).send(composed.encoded, to: mail.heading.recipients)
         }
         return mail.messageId
+    }
+
+    func envelope(_ messageId: String) -> ComposedMail {
+        let name = mailbox.sending.fromName ?? mailbox.name
+        var composed = ComposedMail(
+            messageId: messageId, from: MailParty(name: name, address: sender), date: services.now)
+        if sender != HeaderText.address(mailbox.address) {
+            composed.replyTo = MailParty(name: name, address: mailbox.address)
+        }
+        return composed
     }
 
     private func compose(
         _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
     ) async throws -> ComposedMail {
-        let name = mailbox.sending.fromName ?? mailbox.name
-        var composed = ComposedMail(
-            messageId: mail.messageId, from: MailParty(name: name, address: sender), date: services.now)
-        if sender != HeaderText.address(mailbox.address) {
-            composed.replyTo = MailParty(name: name, address: mailbox.address)
-        }
+        var composed = envelope(mail.messageId)
         (composed.to, composed.cc, composed.subject) = (mail.heading.to, mail.heading.cc, mail.heading.subject)
         (composed.text, composed.isAutomatic) = (message.text, message.agent == nil)
         if let signature = mail.signature { composed.sign(signature) }

@@ -2,7 +2,6 @@ import AppCore
 import CCurl
 import Channels
 import Foundation
-import MailFormat
 
 /// Submits one mail to an SMTP server. If the server refuses any recipient, no recipient gets it.
 struct Submission: Sendable {
@@ -35,10 +34,12 @@ struct Submission: Sendable {
         }
     }
 
-    func send(_ mail: ComposedMail, to recipients: [String]) async throws {
+    /// - Parameter encode: runs on the connection's thread.
+    func send(_ encode: @escaping @Sendable () throws -> [UInt8], to recipients: [String]) async throws {
+        let isSentOnce = ChannelFailure.isSentOnce
         try await connection.session.run {
             let exchange = Exchange()
-            exchange.unsent = mail.encoded()[...]
+            exchange.unsent = try encode()[...]
             var list: UnsafeMutablePointer<curl_slist>?
             for address in recipients { list = curl_slist_append(list, "<\(address)>") }
             defer { curl_slist_free_all(list) }
@@ -53,7 +54,11 @@ struct Submission: Sendable {
                 exchange.unsent = exchange.unsent.dropFirst(chunk.count)
                 return chunk.count
             }
-            try perform(exchange, within: Self.timeLimit)
+            do {
+                try perform(exchange, within: Self.timeLimit)
+            } catch  where isSentOnce && exchange.unsent.isEmpty && exchange.refusal.failure(at: .mail) == nil {
+                throw ChannelFailure.uncertain("The mail server did not confirm the mail: \(error)")
+            }
         }
     }
 

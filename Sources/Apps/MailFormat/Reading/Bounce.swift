@@ -18,6 +18,8 @@ package struct Bounce: Sendable {
     package let messageId: String?
     package let recipient: String?
     package let reason: String
+    /// Whether the recipient's address does not exist.
+    package let isForBadAddress: Bool
 
     package init?(_ mail: ParsedMail) {
         guard mail.isBounce else { return nil }
@@ -49,6 +51,19 @@ package struct Bounce: Sendable {
             line.split { $0 == " " || $0 == "-" }.contains { (550...554).contains(Int($0) ?? 0) }
         }
         reason = typed("diagnostic-code") ?? response ?? typed("status").map { "Status \($0)" } ?? mail.subject
+        isForBadAddress = isFailure && Self.namesBadAddress("\(reason) \(typed("status") ?? "")")
+    }
+
+    /// Reads a server's reply by its enhanced status code (RFC 3463, RFC 7505). A full mailbox or a spam filter does not count.
+    package static func namesBadAddress(_ reply: String) -> Bool {
+        let codes = reply.matches(of: #/(?:^|[^0-9.])([45]\.[0-9]{1,3}\.[0-9]{1,3})(?![0-9]|\.[0-9])/#).map {
+            String($0.1)
+        }
+        if let code = codes.first(where: { $0 != "5.0.0" }) {
+            return ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1", "5.4.4"].contains(code)
+        }
+        let phrases = ["user unknown", "unknown user", "no such user", "no such mailbox", "does not exist"]
+        return phrases.contains(where: reply.lowercased().contains)
     }
 
     /// A bounce that a person forwards is no report.

@@ -1,7 +1,7 @@
 import CGMime
 import Foundation
 
-/// A mail to send, as plain text in UTF-8 with attachments.
+/// A mail to send, as plain text in UTF-8, optionally with HTML and attachments.
 package struct ComposedMail: Sendable {
     package struct File: Sendable {
         let name: String
@@ -28,7 +28,12 @@ package struct ComposedMail: Sendable {
     /// Oldest first.
     package var references: [String] = []
     package var isAutomatic = false
+    /// Marks a mail that a program has written, and that answers nothing.
+    package var isGenerated = false
+    /// Takes a POST, as RFC 8058 describes.
+    package var unsubscribeURL: String?
     package var text = ""
+    package var html: String?
     package var files: [File] = []
 
     package init(messageId: String, from: MailParty, date: Date) {
@@ -54,7 +59,10 @@ package struct ComposedMail: Sendable {
         g_object_unref(body)
         guard let bytes = message_bytes(message) else { return [] }
         defer { g_byte_array_unref(bytes) }
-        return Array(UnsafeBufferPointer(start: bytes.pointee.data, count: Int(bytes.pointee.len)))
+        // GMime would fold or encode a long URL.
+        let unsubscribe = unsubscribeURL.map { "List-Unsubscribe: <\(HeaderText.line($0))>\r\n" } ?? ""
+        return Array(unsubscribe.utf8)
+            + Array(UnsafeBufferPointer(start: bytes.pointee.data, count: Int(bytes.pointee.len)))
     }
 
     private var otherHeaders: KeyValuePairs<String, String?> {
@@ -63,8 +71,9 @@ package struct ComposedMail: Sendable {
         return [
             "In-Reply-To": inReplyTo.flatMap { HeaderText.isMessageId($0) ? "<\($0)>" : nil },
             "References": thread.isEmpty ? nil : thread.joined(separator: " "),
-            "Auto-Submitted": isAutomatic ? "auto-replied" : nil,
-            "X-Auto-Response-Suppress": isAutomatic ? "OOF, AutoReply" : nil,
+            "Auto-Submitted": isGenerated ? "auto-generated" : isAutomatic ? "auto-replied" : nil,
+            "List-Unsubscribe-Post": unsubscribeURL.map { _ in "List-Unsubscribe=One-Click" },
+            "X-Auto-Response-Suppress": isAutomatic || isGenerated ? "OOF, AutoReply" : nil,
             "X-Loop": HeaderText.address((replyTo ?? from).address),
         ]
     }
@@ -84,17 +93,28 @@ package struct ComposedMail: Sendable {
     }
 
     private func body() -> UnsafeMutablePointer<GMimeObject>? {
-        let bytes = Array((text.mailLines.joined(separator: "\n") + "\n").utf8)
-        let plain = as_object(
-            part_with_content("text", "plain", bytes, bytes.count, GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE))
-        g_mime_object_set_content_type_parameter(plain, "charset", "utf-8")
-        guard !files.isEmpty else { return plain }
-        let mixed = g_mime_multipart_new_with_subtype("mixed")
-        for part in [plain] + files.map(Self.part) {
-            g_mime_multipart_add(mixed, part)
+        let plain = Self.part(text, subtype: "plain")
+        let content = html.map { Self.multipart("alternative", [plain, Self.part($0, subtype: "html")]) } ?? plain
+        return files.isEmpty ? content : Self.multipart("mixed", [content] + files.map(Self.part))
+    }
+
+    private static func multipart(
+        _ subtype: String, _ parts: [UnsafeMutablePointer<GMimeObject>?]
+    ) -> UnsafeMutablePointer<GMimeObject>? {
+        let container = g_mime_multipart_new_with_subtype(subtype)
+        for part in parts {
+            g_mime_multipart_add(container, part)
             g_object_unref(part)
         }
-        return as_object(mixed)
+        return as_object(container)
+    }
+
+    private static func part(_ text: String, subtype: String) -> UnsafeMutablePointer<GMimeObject>? {
+        let bytes = Array((text.mailLines.joined(separator: "\n") + "\n").utf8)
+        let part = as_object(
+            part_with_content("text", subtype, bytes, bytes.count, GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE))
+        g_mime_object_set_content_type_parameter(part, "charset", "utf-8")
+        return part
     }
 
     private static func part(_ file: File) -> UnsafeMutablePointer<GMimeObject>? {

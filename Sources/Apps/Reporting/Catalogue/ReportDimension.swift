@@ -31,7 +31,7 @@ package struct ReportDimension: Sendable {
     static let language = Self(
         "language", "Language", column: "skills", names: "skill",
         items: "ARRAY(SELECT id FROM report_names WHERE kind = 'skill' AND is_language AND id = ANY(skills))")
-    static let wrapUpCode = Self("wrapUpCode", "Wrap-up code", column: "code", names: "wrapUpCode")
+    package static let wrapUpCode = Self("wrapUpCode", "Wrap-up code", column: "code", names: "wrapUpCode")
     static let direction = Self("direction", "Direction", choices: ["inbound", "outbound"])
     static let endReason = Self(
         "endReason", "End reason", column: "reason",
@@ -48,9 +48,10 @@ package struct ReportDimension: Sendable {
     /// - Parameter names: the kind of configuration document whose names label the values.
     package init(
         _ id: String, _ title: String, column: String? = nil, names: String? = nil, choices: [String]? = nil,
-        items: String? = nil, labels: [String: String] = [:]
+        items: String? = nil, labels: [String: String] = [:], references: String? = nil
     ) {
-        description = Description(id: id, title: title, references: names.flatMap { Names.paths[$0] }, choices: choices)
+        description = Description(
+            id: id, title: title, references: references ?? names.flatMap { Names.paths[$0] }, choices: choices)
         (self.column, self.names, self.items, self.labels) = (column ?? id, names, items, labels)
     }
 
@@ -59,7 +60,14 @@ package struct ReportDimension: Sendable {
     /// SQL for the array of the groups in which a row counts.
     var groups: String { items.map { "coalesce(nullif(\($0), '{}'), ARRAY[''])" } ?? "ARRAY[\(column)]" }
 
-    func label(of value: String) -> String {
+    /// Stores the name of one of a feature's own documents. It outlives the document.
+    package func setName(_ name: String, of id: String, division: String?, in transaction: Transaction) async throws {
+        let document = Names.Document(id: id, name: name, kind: nil, division: division)
+        try await Names.store([document], as: names ?? self.id, in: transaction)
+    }
+
+    /// Returns SQL for the name of a value.
+    package func label(of value: String) -> String {
         let name = names.map { Names.sql($0, of: value) } ?? value
         let cases = labels.map { "WHEN '\($0.key)' THEN '\($0.value)'" }.sorted().joined(separator: " ")
         return labels.isEmpty ? "nullif(\(name), '')" : "CASE \(value) \(cases) ELSE nullif(\(name), '') END"

@@ -55,6 +55,12 @@ package struct ReportView: Sendable {
         }
     }
 
+    /// Adds a column of text to the list of interactions.
+    /// - Parameter sql: an expression over `i.conversation`.
+    package static func addInteractionColumn(_ id: String, _ title: String, sql: String) {
+        InteractionList.added.withLock { $0.append(.init(id, title, .text, sql)) }
+    }
+
     static var all: [ReportView] { catalogue.withLock { $0 } }
 
     package static func isList(_ id: String) -> Bool { all.contains { $0.id == id && $0.parts.isEmpty } }

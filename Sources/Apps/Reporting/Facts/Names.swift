@@ -44,7 +44,7 @@ struct Names {
         try await services.jobs.schedule(Self.jobName, key: "\(kind)/\(id)", at: services.now, in: transaction)
     }
 
-    static func store(_ documents: [Document], as kind: String, in database: Database) async throws {
+    static func store(_ documents: [Document], as kind: String, in database: some SQLExecutor) async throws {
         let json = String(decoding: try TandemJSON.encode(documents), as: UTF8.self)
         try await database.query(
             """

@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import Synchronization
 
 /// Lists the interactions or tasks that started in a period, or those behind a figure.
 struct InteractionList {
@@ -16,7 +17,9 @@ struct InteractionList {
         }
     }
 
-    private static let all: [Column] = [
+    static let added = Mutex<[Column]>([])
+    private static var all: [Column] { standard + added.withLock { $0 } }
+    private static let standard: [Column] = [
         Column("startedAt", "Started", .time, ReportRow.text(ofTime: "i.began")),
         Column("endedAt", "Ended", .time, ReportRow.text(ofTime: "i.ended")),
         Column("conversation", "Conversation", .text, "i.conversation"),
@@ -57,7 +60,7 @@ struct InteractionList {
         "(SELECT string_agg(\(Names.sql("skill", of: "item")), ', ') FROM unnest(skills) AS item)"
     private static let legs = "report_legs WHERE conversation = i.conversation AND interaction = i.number"
 
-    static let columns = all.map(\.column)
+    static var columns: [ReportColumn] { all.map(\.column) }
 
     let run: QueryRun
 

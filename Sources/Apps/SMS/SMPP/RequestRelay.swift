@@ -12,7 +12,7 @@ struct RequestRelay: Sendable {
     }
 
     private enum Outcome: String {
-        case accepted, rejected, unavailable
+        case accepted, rejected, unavailable, uncertain
     }
 
     private static let timeLimit = Duration.seconds(45)
@@ -20,6 +20,7 @@ struct RequestRelay: Sendable {
     private static let lease: TimeInterval = 10
     /// A caller that crashed finds the outcome for this long, and does not send the part again.
     private static let retention: TimeInterval = 600
+    private static let unanswered = ChannelFailure.uncertain("The SMS centre did not respond to the message.")
 
     private let bind: String
     private let services: Services
@@ -41,7 +42,8 @@ struct RequestRelay: Sendable {
         while await outcomes.next(), .now < deadline {
             let row = try await services.database.query(
                 """
-                INSERT INTO smpp_requests (key, bind, message, time) VALUES (\(key), \(bind), \(sealed), \(services.now))
+                INSERT INTO smpp_requests (key, bind, message, time, is_once)
+                VALUES (\(key), \(bind), \(sealed), \(services.now), \(ChannelFailure.isSentOnce))
                 ON CONFLICT (key) DO UPDATE SET bind = excluded.bind, time = excluded.time RETURNING outcome, detail
                 """)[0]
             guard let outcome = Outcome(rawValue: try row.optional("outcome") ?? "") else {
@@ -51,20 +53,23 @@ struct RequestRelay: Sendable {
             let detail: String = try row.get("detail")
             if outcome == .accepted { return detail }
             try await services.database.query("DELETE FROM smpp_requests WHERE key = \(key)")
+            if outcome == .uncertain { throw ChannelFailure.uncertain(detail) }
             throw outcome == .rejected ? ChannelFailure.rejected(detail) : .unavailable(detail)
         }
         try Task.checkCancellation()
+        let unsent: SQL = "DELETE FROM smpp_requests WHERE key = \(key) AND session IS NULL RETURNING 1"
+        if ChannelFailure.isSentOnce, try await services.database.query(unsent).isEmpty { throw Self.unanswered }
         throw ChannelFailure.unavailable("The connection to the SMS centre is busy or not established.")
     }
 
     func arrivals() -> WakeUps { wakeUps(for: bind) }
 
-    /// Returns the oldest request that this session has not sent.
+    /// Returns the oldest request that this session has not sent. One that is sent at most once gets one session.
     func claim(session: String) async throws -> Request? {
         let rows = try await services.database.query(
             """
             UPDATE smpp_requests SET session = \(session) WHERE outcome IS NULL AND key = (
-                SELECT key FROM smpp_requests WHERE \(sql: isWaiting) AND session IS DISTINCT FROM \(session)
+                SELECT key FROM smpp_requests WHERE \(sql: isWaiting) AND (session IS NULL OR (session <> \(session) AND NOT is_once))
                 ORDER BY position LIMIT 1)
             RETURNING key, message
             """)
@@ -83,6 +88,7 @@ struct RequestRelay: Sendable {
     }
 
     func failWaiting(_ failure: ChannelFailure, includingTests: Bool) async throws {
+        try await finish(where: "\(sql: isWaiting) AND is_once AND session IS NOT NULL", .failure(Self.unanswered))
         try await finish(where: "\(sql: isWaiting) AND (message IS NOT NULL OR \(includingTests))", .failure(failure))
     }
 
@@ -96,6 +102,7 @@ struct RequestRelay: Sendable {
             switch result {
             case .success(let id): (.accepted, id)
             case .failure(.rejected(let reason)): (.rejected, reason)
+            case .failure(.uncertain(let reason)): (.uncertain, reason)
             case .failure(let failure): (.unavailable, "\(failure)")
             }
         let rows = try await services.database.query(

@@ -1,25 +1,18 @@
 import AppCore
 import Database
 import JSONDocuments
-import TandemSDK
 
-/// The checks that the kinds of telephony share.
-struct KindChecks {
-    let services: Services
-    let division: String?
-    private(set) var problems: [FieldProblem] = []
-
-    init(_ services: Services, division: String?) { (self.services, self.division) = (services, division) }
-
-    mutating func expect(_ isMet: Bool, _ pointer: String, _ detail: String) {
-        if !isMet { problems.append(FieldProblem(pointer, detail)) }
-    }
-
+extension KindChecks {
     /// Asterisk's configuration files and SIP's headers cannot hold every character.
     mutating func expectPassword(_ password: String?) {
         expect(
             password?.fits(pattern: "[!-:<-\\[\\]-~]+") != false, "/password",
             "must be ASCII, without spaces, semicolons or backslashes")
+    }
+
+    mutating func expectUser(_ id: String?) async throws {
+        guard let id else { return }
+        expect(try await services.sessions.currentPrincipal(id) != nil, "/user", "names no enabled user")
     }
 
     mutating func expectNumber(_ number: String?, at pointer: String) {
@@ -28,33 +21,6 @@ struct KindChecks {
             "must be an international number such as +442079460123, or an extension of 2 to 8 digits")
     }
 
-    mutating func expectDocument(_ kind: String, _ id: String?, at pointer: String) async throws {
-        guard let id else { return }
-        let owner = try await services.division(ofDocument: "\(kind)/\(id)")
-        let isUsable = owner.map { $0 == nil || $0 == division } ?? false
-        expect(
-            isUsable, pointer,
-            "names none of the \(kind.replacing("-", with: " ")) that are shared or in the same division")
-    }
-
-    mutating func expectUser(_ id: String?) async throws {
-        guard let id else { return }
-        expect(try await services.sessions.currentPrincipal(id) != nil, "/user", "names no enabled user")
-    }
-
-    /// Checks a document of the cluster, which may be part of the same batch.
-    mutating func expectInCluster(_ kind: String, _ id: String?, at pointer: String) async throws {
-        guard let id else { return }
-        let cluster = services.cluster.client(forChannel: Telephony.name)
-        var document = cluster.plannedChanges.first { $0.name == "\(kind)/\(id)" }?.document
-        do {
-            if document == nil { document = try await cluster.json("\(kind)/\(id)") }
-        } catch let error as TandemError where error.status == 404 {
-            return expect(false, pointer, "names none of the \(kind.replacing("-", with: " "))")
-        }
-        let owner = document?["division"]?.text
-        expect(division == nil || owner == nil || owner == division, pointer, "belongs to another division")
-    }
 }
 
 extension ConfigurationKind {

@@ -103,7 +103,7 @@ struct PhoneRelay: Sendable {
             "UPDATE phone_requests SET response = \(try seal(reply, id)) WHERE id = \(id)")
     }
 
-    private func wasSeen(within seconds: TimeInterval) async throws -> Bool {
+    func wasSeen(within seconds: TimeInterval) async throws -> Bool {
         try await !services.database.query("SELECT FROM phone_exchange WHERE seen_at > \(services.now - seconds)")
             .isEmpty
     }

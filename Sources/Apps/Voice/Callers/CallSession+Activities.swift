@@ -66,6 +66,8 @@ extension CallSession {
     private func run(_ task: CallState.CallerTask, on line: CallerLine) async throws -> CallState.CallerTask? {
         switch task {
         case .reception: return try await receive(on: line)
+        case .screening: return try await screen(on: line)
+        case .announcement: return try await announce(on: line)
         case .secureFlow(let flow, let inputs, let agent, let key):
             try await runSecureFlow(flow, inputs: inputs, agent: agent, key: key, on: line)
         case .voicemail(let queue):
@@ -203,6 +205,7 @@ private struct FlowLine: CallLine, Keypad {
         switch request {
         case .forward(let number):
             return try await session.forward(to: number, on: line).map(FlowResult.failure) ?? FlowResult()
+        case .optOut: return try await session.optOut() ? FlowResult() : .failure("The customer's number is withheld.")
         case .voicemail(let queue):
             return try await session.takeVoicemail(for: queue, on: line)
                 ? FlowResult() : .failure("The caller gave no number, or the queue refused the callback.")

@@ -90,7 +90,7 @@ extension CallSession {
                 throw error
             }
             stored.pendingRequest = nil
-            if state.task == .reception { state.task = nil }
+            if state.task == .reception || state.task == .screening { state.task = nil }
             wake(rereading: true)
         }.value
     }

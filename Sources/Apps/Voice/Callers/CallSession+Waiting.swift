@@ -11,6 +11,12 @@ extension CallSession {
     private static let numberAttempts = 3
 
     func wait(in queue: String, on line: CallerLine) async throws {
+        if let deadline = stored.campaign?.deadline {
+            try await Task.sleep(for: .seconds(max(0, deadline.timeIntervalSince(now))))
+            wake(rereading: true)
+            // Music follows only if the cluster does not let go of the call.
+            try await Task.sleep(for: .seconds(2))
+        }
         let began = ContinuousClock.now
         await line.play(music: exchange.music(of: queue))
         guard let id = state.conversation, let settings = exchange.plans.latest.queues[queue] else { return }

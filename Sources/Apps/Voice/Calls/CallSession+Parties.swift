@@ -19,6 +19,9 @@ extension CallSession {
     func handle(_ event: JSONValue, of channel: String) async {
         guard let seat = state.seat(ofChannel: channel), let party = state.parties[seat] else { return }
         switch event["type"]?.text {
+        case "StasisStart" where event["args"]?.list?.first == "heard":
+            (isInDialPlan, heard) = (false, event["args"]?.list?.dropFirst().compactMap(\.text) ?? [])
+            changes.notify()
         case "StasisStart" where !party.isUp: answered(seat)
         case "StasisEnd", "ChannelDestroyed":
             guard party.phase == .ringing, channel.hasPrefix(id) else {
@@ -72,7 +75,11 @@ extension CallSession {
             if need == .ring, state.parties[.agent(agent)]?.failure == .noAnswer { remove(.agent(agent)) }
             let party = state.parties[.agent(agent)]
             let ringsDesk = exchange.browsers.channel(of: agent) == nil && exchange.plans.latest.phone(of: agent) != nil
-            if party == nil, need == .join || ringsDesk { state.parties[.agent(agent)] = Party(user: agent, now: now) }
+            // A browser answers a campaign's call by itself.
+            let answers = stored.campaign?.deadline != nil && exchange.browsers.channel(of: agent) != nil
+            if party == nil, need == .join || ringsDesk || answers {
+                state.parties[.agent(agent)] = Party(user: agent, now: now)
+            }
             guard let party, party.phase == .ringing else { continue }
             if need == .ring { pickUpDeadlines[agent] = now + Self.pickUpSeconds }
             if now > pickUpDeadlines[agent] ?? party.since + Self.pickUpSeconds {
@@ -103,7 +110,7 @@ extension CallSession {
         guard let party = state.parties[seat] else { return }
         let age = now.timeIntervalSince(party.since)
         // Asterisk ends its own calls a little earlier, unless it never got the command.
-        if party.phase == .ringing, age > Double(Self.ringSeconds + (party.channel == nil ? 0 : 5)),
+        if party.phase == .ringing, age > Double(ringSeconds(of: seat) + (party.channel == nil ? 0 : 5)),
             party.channel?.hasPrefix(id) != false
         {
             state.parties[seat]?.enter(.gone, because: .noAnswer, now: now)
@@ -117,6 +124,7 @@ extension CallSession {
             let isOnLine = exchange.directory.withLock { $0.numbers.values.contains(party.number ?? "") }
             if isOnLine, state.direction == .callback, age < Self.hangUpWait { return }
         }
+        if seat == .customer, await !clearCampaignCall() { return }
         guard let user = party.user else { return try await dialOutside(seat) }
         let isCalled = !party.wasUp && (seat == .guest || (seat == .customer && state.conversation != nil))
         if let channel = exchange.browsers.channel(of: user) {
@@ -135,6 +143,10 @@ extension CallSession {
         }
     }
 
+    private func ringSeconds(of seat: Seat) -> Int {
+        (seat == .customer ? stored.campaign?.ringSeconds : nil) ?? Self.ringSeconds
+    }
+
     /// Returns false if another call uses the browser.
     func attach(_ channel: String, to seat: Seat) -> Bool {
         guard exchange.browsers.claim(channel, for: id) else { return false }
@@ -150,7 +162,8 @@ extension CallSession {
         }
         state.parties[seat]?.trunks.removeFirst()
         guard let trunk = exchange.plans.latest.trunks[name] else { return }
-        let callerID = state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
+        var callerID = state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
+        if let name = stored.campaign?.callerName { callerID = callerID.map { "\"\(name)\" <\($0)>" } }
         try await originate(trunk.dialString(name, number: number), for: seat, callerID: callerID, trunk: name)
     }
 
@@ -162,14 +175,16 @@ extension CallSession {
         state.parties[seat]?.channel = channel
         state.parties[seat]?.trunk = trunk
         state.parties[seat]?.enter(.ringing, now: now)
+        if seat == .customer { stored.campaign?.progress.legs += 1 }
         save()
-        var query = ["endpoint": endpoint, "app": ARIClient.application, "timeout": "\(Self.ringSeconds)"]
+        var query = ["endpoint": endpoint, "app": ARIClient.application, "timeout": "\(ringSeconds(of: seat))"]
         query["callerId"] = callerID
         do {
             try await exchange.ari.send("POST", "channels/\(channel)", query)
         } catch let refusal as ARIClient.Refusal {
             // 500 means that the peer is offline.
             if refusal.status != 500 { exchange.report("a call could not be placed", refusal) }
+            if seat == .customer { stored.campaign?.progress.legs -= 1 }
             exchange.vacate(channel)
             retry(seat)
         }

@@ -68,14 +68,14 @@ extension CallSession {
         return exchange.services.cluster.client(for: principal)
     }
 
-    private func detach(_ task: CallState.CallerTask?) {
+    func detach(_ task: CallState.CallerTask?) {
         if task != nil { remove(.guest) }
         (state.conversation, state.task) = (nil, task)
     }
 
     /// Returns false if the conversation has changed, so that the report no longer applies.
     @discardableResult
-    private func report(
+    func report(
         _ path: String, _ body: JSONValue = [:], method: String = "POST", by client: TandemClient? = nil
     ) async throws -> Bool {
         let response = try await (client ?? exchange.cluster).send(

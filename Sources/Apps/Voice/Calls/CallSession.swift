@@ -37,6 +37,9 @@ actor CallSession {
     /// The command for the latest press of a desk phone's hold key.
     var holdKey: Task<Void, Never>?
     var isRingingBack = false
+    /// Whether the dial plan listens to the customer's channel, and what it has reported.
+    var isInDialPlan = false
+    var heard: [String] = []
     var isOver = false
     private var saved: StoredCall?
     private var shown: [String: PhoneCall] = [:]
@@ -121,6 +124,7 @@ actor CallSession {
         guard !isOver, !Task.isCancelled, state.conversation == nil || routing != nil else { return }
         do {
             try await connectParties()
+            noteCampaignProgress()
             try await applyMedia()
         } catch {
             exchange.report("a call could not be changed in Asterisk", error)
@@ -135,6 +139,7 @@ actor CallSession {
         if wakeUp.withLock({ $0.rereads }) || readAt.map({ .now - $0 > Self.rereadInterval }) ?? true {
             try await reread()
         }
+        try await abandonIfOverdue()
         for _ in 0..<Self.stepLimit {
             await stopActivity(unless: layout.activity)
             if activity == nil { try await createConversation() }
@@ -153,13 +158,14 @@ actor CallSession {
 
     /// Hangs up every party, and forgets the call.
     func close(cause: Int) async throws {
-        let failure = state.direction == .inbound ? nil : state.customer.failure ?? state.guest?.failure
+        let failure =
+            [.inbound, .campaign].contains(state.direction) ? nil : state.customer.failure ?? state.guest?.failure
         let callers =
             state.direction == .direct ? [state.customer.user] : [routing?.owner] + state.parties.values.map(\.user)
         if let failure, let user = callers.compactMap(\.self).first, state.guest?.wasUp != true,
             !state.customer.wasUp || state.direction == .direct
         {
-            exchange.refreshPhone(of: user, notice: failure.text)
+            exchange.refreshPhone(of: user, notice: stored.campaign?.progress.refusal ?? failure.text)
         }
         if let channel = state.customer.channel, !Browsers.isBrowser(channel) {
             try await exchange.ari.hangUp(channel, cause: cause)
@@ -169,6 +175,7 @@ actor CallSession {
         leaving += state.parties.values.compactMap(\.channel)
         try await applyMedia()
         await reportDirectUsers()
+        try await finishCampaignCall()
         stored.record.finish(state, conversation?.attributes ?? [:], now: now)
         log()
         isOver = true

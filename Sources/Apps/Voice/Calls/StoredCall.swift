@@ -30,6 +30,7 @@ struct StoredCall: Codable, Equatable, Sendable {
     var pendingRequest: [UInt8]?
     var recording: Recording?
     var voicemail: Voicemail?
+    var campaign: CampaignCall?
     var record: CallRecord
     /// The conversation and the division under which the record is stored.
     var recordedUnder: [String] = []
@@ -72,6 +73,7 @@ struct StoredCall: Codable, Equatable, Sendable {
                 // The phone rings again if the offer still stands.
                 state.parties[seat] = nil
             } else if channels[channel] == nil {
+                if seat == .customer, party.phase == .ringing { campaign?.progress.isLost = true }
                 // Nobody knows whether an agent hung up, so a customer who is still there returns to the queue.
                 state.parties[seat]?.enter(.gone, because: seat == .customer && party.wasUp ? nil : .failed, now: now)
             } else if channels[channel] == true, !party.isUp {
@@ -81,6 +83,8 @@ struct StoredCall: Codable, Equatable, Sendable {
         media.listeners = media.listeners.filter { channels[$0.key] != nil }
         let actual = bridges.map { ($0["id"]?.text ?? "", Set($0["channels"]?.list?.compactMap(\.text) ?? [])) }
         media.bridges = Dictionary(actual.filter { media.bridges[$0.0] != nil }) { first, _ in first }
+        // A call that has not left yet is checked again.
+        if campaign?.progress.legs == 0 { campaign?.progress.isCleared = false }
         // A secure flow keeps nothing that would let it continue.
         if case .secureFlow = state.task { state.task = .secureStop }
     }

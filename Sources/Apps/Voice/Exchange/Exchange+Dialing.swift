@@ -55,6 +55,11 @@ extension Exchange {
         guard isCallback || (conversation.mediaType == "voice" && conversation.direction == "outbound"),
             let number = routing.callback?.number ?? conversation.customer?["phone"]
         else { throw Problem.conflict("The conversation has no customer to call now.") }
+        if !isCallback, let attempt = conversation.attributes[CampaignCall.attribute],
+            let call = try await dialer.preview(attempt, in: id, by: agent)
+        {
+            return try carry(StoredCall(call, in: plans.latest, now: services.now), for: conversation)
+        }
         return try open(isCallback ? .callback : .outbound, conversation, to: number, by: agent)
     }
 
@@ -100,10 +105,14 @@ extension Exchange {
             throw Problem.conflict("\(number) is one of the centre's own numbers.")
         }
         var stored = StoredCall(CallState(id: Self.newCallID(), direction, customer: customer), now: services.now)
-        let settings = plan.queues[conversation.queue]
+        stored.state.ownNumber = plan.queues[conversation.queue]?.callerId ?? plan.number(of: agent, isOutside: true)
+        return try carry(stored, for: conversation)
+    }
+
+    private func carry(_ call: StoredCall, for conversation: Conversation) throws -> CallSession {
+        var stored = call
         stored.state.conversation = conversation.id
-        stored.state.ownNumber = settings?.callerId ?? plan.number(of: agent, isOutside: true)
-        stored.state.recording = settings?.recordsOutbound == true ? .on : .off
+        stored.state.recording = plans.latest.queues[conversation.queue]?.recordsOutbound == true ? .on : .off
         stored.speech.division = conversation.division
         return try carry(stored)
     }

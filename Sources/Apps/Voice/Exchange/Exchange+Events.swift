@@ -118,6 +118,7 @@ extension Exchange {
             if type == "ApplicationReplaced" { throw Replaced() }
             return
         }
+        if type == "StasisEnd", await session(ofChannel: channel)?.isInDialPlan == true { return }
         if type == "StasisEnd" || type == "ChannelDestroyed" {
             vacate(channel)
             directory.withLock { _ = $0.arriving.remove(channel) }

@@ -43,6 +43,7 @@ final class Exchange: Sendable {
     let taskChanges = Changes()
     let dueTasks = Mutex<Set<PeriodicTask>>([])
     let offlineTrunks = Mutex<Set<String>>([])
+    private let source = Mutex<(any CallSource)?>(nil)
     /// They are honoured for as long as a browser's session is.
     private let principals = ExpiringCache<String, Principal?>(lifetime: 12 * 3_600, capacity: 50_000)
     /// The latest reason why each user's call has failed.
@@ -63,6 +64,19 @@ final class Exchange: Sendable {
                 id: "apps:voice", name: "voice", clusterRoles: [.integration, .supervisor], divisions: divisions,
                 permissions: []))
     }
+
+    var dialer: any CallSource {
+        source.withLock { source in
+            if let source { return source }
+            guard let feature = services.features.lazy.compactMap({ $0 as? any DialingFeature.Type }).first else {
+                preconditionFailure("No feature provides the dialer")
+            }
+            let made = feature.source(for: OutboundLine(exchange: self), services)
+            source = made
+            return made
+        }
+    }
+
     var isConnected: Bool { link.withLock { $0.version != nil } }
     var sessions: [CallSession] { directory.withLock { Array($0.calls.values) } }
 
@@ -70,6 +84,7 @@ final class Exchange: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.followAsterisk() }
             group.addTask { await self.followCluster() }
+            group.addTask { await self.dialer.run() }
             for task in PeriodicTask.allCases { group.addTask { await self.repeating(task) } }
         }
     }

@@ -1,0 +1,95 @@
+import AppCore
+import Expressions
+import Foundation
+
+/// The configuration of campaigns. Each value has its own caches, so create it once.
+package struct CampaignStores: Sendable {
+    package let services: Services
+    package let campaigns: ConfigurationStore<Campaign>
+    package let lists: ConfigurationStore<ContactList>
+    package let doNotContact: ConfigurationStore<DoNotContactList>
+    package let times: ConfigurationStore<CallableTimes>
+    let ruleSets: ConfigurationStore<CampaignRuleSet>
+    let providers: DoNotContactProviders
+
+    package init(_ services: Services) {
+        (self.services, campaigns, lists) = (services, ConfigurationStore(services), ConfigurationStore(services))
+        (doNotContact, times, ruleSets) = (
+            ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
+        )
+        providers = DoNotContactProviders(services: services)
+    }
+
+    var runners: [any CampaignRunner] {
+        services.features.compactMap { ($0 as? any CampaignFeature.Type)?.runner(self) }
+    }
+
+    /// Returns nil if there is no such campaign.
+    package func plan(_ id: String) async throws -> CampaignPlan? {
+        guard let campaign = try await cached(id, in: campaigns) else { return nil }
+        let list = try await required(campaign.list, in: lists)
+        var gate = try await gate(
+            on: campaign.channel, lists: campaign.doNotContactLists + [campaign.optOutList].compactMap(\.self),
+            times: campaign.callableTimes)
+        (gate.filter, gate.limits) = (try campaign.filter.map(CELExpression.init), campaign.limits)
+        if let ruleSet = campaign.ruleSet { gate.rules = try await required(ruleSet, in: ruleSets).compiled() }
+        var plan = CampaignPlan(id: id, campaign: campaign, list: list, gate: gate)
+        if let hours = campaign.schedule.times { plan.runTimes = try await required(hours, in: times) }
+        return plan
+    }
+
+    package func gate(on channel: OutboundChannel, lists: [String], times id: String?) async throws -> Gate {
+        var gate = Gate(channel: channel)
+        for list in lists { gate.lists[list] = try await required(list, in: doNotContact) }
+        if let id { gate.times = try await required(id, in: times) }
+        return gate
+    }
+
+    /// Returns the country of national numbers.
+    package func country(or own: String?) async throws -> String? {
+        if let own { return own }
+        return try await services.cluster.client(forChannel: Campaigns.name).json("organization")["country"]?.text
+    }
+
+    /// A miss is confirmed, because work can start before the signal of a new document has cleared the cache.
+    private func cached<Kind>(_ id: String, in store: ConfigurationStore<Kind>) async throws -> Kind? {
+        if let document = try await store.document(id) { return document }
+        return try await store.document(id, in: services.database)
+    }
+
+    private func required<Kind>(_ id: String, in store: ConfigurationStore<Kind>) async throws -> Kind {
+        guard let document = try await cached(id, in: store) else {
+            throw Problem.conflict("The \(Kind.info.singular) \"\(id)\" no longer exists.")
+        }
+        return document
+    }
+}
+
+/// A campaign with everything that it refers to.
+package struct CampaignPlan: Sendable {
+    package let id: String
+    package let campaign: Campaign
+    package let list: ContactList
+    package var gate: Gate
+    var runTimes: CallableTimes?
+
+    /// The start of the day over which the abandon rate is counted.
+    package func startOfDay(_ now: Date) -> Date { Calendar(zone: campaign.schedule.timeZone).startOfDay(for: now) }
+
+    /// Returns why a queue cannot take the campaign's conversations.
+    package func problem(ofQueue queue: String?, taking mediaType: String, _ services: Services) async throws -> String?
+    {
+        guard let queue else { return nil }
+        let media = try await services.cluster.client(forChannel: Campaigns.name).json("queues/\(queue)")["mediaTypes"]?
+            .list
+        return media?.contains(.text(mediaType)) == false
+            ? "The queue \"\(queue)\" does not take the medium \(mediaType)." : nil
+    }
+
+    /// Whether the campaign's own schedule allows attempts.
+    package func isScheduled(at now: Date) -> Bool {
+        let schedule = campaign.schedule
+        guard now >= schedule.startsAt ?? .distantPast, now < schedule.endsAt ?? .distantFuture else { return false }
+        return runTimes?.allows(now, in: Calendar(zone: schedule.timeZone)) ?? true
+    }
+}

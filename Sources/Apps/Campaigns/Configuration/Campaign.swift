@@ -1,0 +1,175 @@
+import AppCore
+import Database
+import Expressions
+import Foundation
+import JSONDocuments
+
+package enum OutboundChannel: String, Choice {
+    case voice, sms, email
+}
+
+/// A contact list, the way to reach its contacts, and the limits on doing so.
+package struct Campaign: ConfigurationKind {
+    struct Order: APIModel, Equatable {
+        static let schemaName = "CampaignOrder"
+        static let rules = ["column": FieldRule(.text(1...40)), "descending": FieldRule(standard: false)]
+        let column: String
+        let descending: Bool
+    }
+
+    struct Schedule: APIModel {
+        static let schemaName = "CampaignSchedule"
+        static let rules = [
+            "times": FieldRule(.identifier, title: "Running hours", references: "callable-times"),
+            "timeZone": FieldRule(
+                .text(1...64), note: "Of the running hours, and of the day for the abandon rate.", standard: "UTC"),
+        ]
+        let startsAt: Date?
+        let endsAt: Date?
+        let times: String?
+        let timeZone: String
+    }
+
+    package struct Limits: APIModel {
+        package static let schemaName = "AttemptLimits"
+        package static let rules = [
+            "perContact": FieldRule(.integer(1...100), title: "Attempts for each contact", standard: 3),
+            "perNumber": FieldRule(.integer(1...100), title: "Attempts for each number"),
+            "perDay": FieldRule(
+                .integer(1...100), title: "Attempts in 24 hours",
+                note: "For each number or address, by all campaigns on this channel."),
+        ]
+        let perContact: Int
+        let perNumber: Int?
+        let perDay: Int?
+    }
+
+    package static let info = KindInfo.outbound(
+        "campaigns", "Campaigns", "campaign", "Calls, SMS or email to the contacts of a list.")
+    package static let rules = [
+        "name": FieldRule(.text(1...200)), "list": FieldRule(.identifier, references: "contact-lists"),
+        "queue": FieldRule(.identifier, note: "Its agents take the calls, or the replies.", references: "queues"),
+        "script": FieldRule(.identifier, note: "By default the queue's.", references: "agent-scripts"),
+        "dialing": FieldRule(note: "For calls. Give this or messaging."),
+        "messaging": FieldRule(note: "For SMS and email."),
+        "filter": FieldRule(.text(1...2_000), note: "An expression over the list's columns, as balance > 100."),
+        "sort": FieldRule(note: "Contacts that are added later follow the earlier ones.", standard: [], count: 0...4),
+        "doNotContactLists": FieldRule(
+            .identifier, title: "Do-not-contact lists", standard: [], count: 0...20, unique: "",
+            references: "do-not-contact-lists"),
+        "optOutList": FieldRule(
+            .identifier, title: "Opt-out list",
+            note: "Takes opt-outs, and is checked too. Without it, they go on the suppression list.",
+            references: "do-not-contact-lists"),
+        "callableTimes": FieldRule(
+            .identifier, note: "Applied in each contact's time zone.", references: "callable-times"),
+        "ruleSet": FieldRule(.identifier, references: "campaign-rule-sets"), "schedule": FieldRule(standard: [:]),
+        "limits": FieldRule(standard: [:]),
+        "alwaysRunning": FieldRule(note: "Waits for new contacts instead of completing.", standard: false),
+        "division": FieldRule(.identifier),
+    ]
+
+    package let name: String
+    package let list: String
+    package let queue: String?
+    package let script: String?
+    package let dialing: DialingSettings?
+    package let messaging: MessagingSettings?
+    let filter: String?
+    let sort: [Order]
+    let doNotContactLists: [String]
+    let optOutList: String?
+    let callableTimes: String?
+    let ruleSet: String?
+    let schedule: Schedule
+    let limits: Limits
+    let alwaysRunning: Bool
+    package let division: String?
+
+    package var channel: OutboundChannel { messaging?.channel ?? .voice }
+
+    package func problems() -> [FieldProblem] {
+        var problems = CallableTimes.problems(ofZone: schedule.timeZone, at: "/schedule/timeZone")
+        if (dialing == nil) == (messaging == nil) {
+            problems.append(FieldProblem("/dialing", "or messaging is required, but not both"))
+        }
+        if let start = schedule.startsAt, let end = schedule.endsAt, end <= start {
+            problems.append(FieldProblem("/schedule/endsAt", "must be later than startsAt"))
+        }
+        return problems
+    }
+
+    package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
+        var checks = KindChecks(services, division: division)
+        try await checks.expectDocument("contact-lists", list, at: "/list")
+        guard checks.problems.isEmpty,
+            let list = try await ConfigurationStore<ContactList>(services).document(list, in: services.database)
+        else { return checks.problems }
+        try await checks.expectInCluster("queues", queue, at: "/queue")
+        try await checks.expectDocument("agent-scripts", script, at: "/script")
+        for (index, id) in doNotContactLists.enumerated() {
+            try await checks.expectDocument("do-not-contact-lists", id, at: "/doNotContactLists/\(index)")
+        }
+        try await checks.expectDocument("do-not-contact-lists", optOutList, at: "/optOutList")
+        try await checks.expectDocument("callable-times", callableTimes, at: "/callableTimes")
+        try await checks.expectDocument("callable-times", schedule.times, at: "/schedule/times")
+        try await checks.expectDocument("campaign-rule-sets", ruleSet, at: "/ruleSet")
+        checks.expect(
+            !addressColumns(of: list).isEmpty, "/list",
+            "has no column of the type \(channel == .email ? "email" : "phone")")
+        for (index, order) in sort.enumerated() {
+            checks.expect(
+                list.columns.contains { $0.name == order.column }, "/sort/\(index)/column",
+                "is not one of the list's columns")
+        }
+        if let filter {
+            checks.expect(at: "/filter", in: list, besides: ["attempt", "now"]) { try CELExpression(filter).references }
+        }
+        try await dialing?.check(&checks, list: list, hasQueue: queue != nil)
+        try await messaging?.check(&checks, list: list)
+        return checks.problems
+    }
+
+    func addressColumns(of list: ContactList) -> [String] {
+        let all = list.names(of: channel == .email ? .email : .phone)
+        return messaging?.addressColumn.map { chosen in all.filter { $0 == chosen } } ?? all
+    }
+
+    package static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {
+        let queue = ContactQueue(campaign: id)
+        guard let new else {
+            guard try await !CampaignRuns(services).isRunning(id, in: transaction) else {
+                throw Problem.conflict("Stop the campaign first.")
+            }
+            return try await queue.delete(in: transaction)
+        }
+        try await CampaignReports.campaign.setName(new.name, of: id, division: new.division, in: transaction)
+        guard let old, try await queue.hasStarted(in: transaction) else { return }
+        guard old.list == new.list, old.channel == new.channel else {
+            throw Problem.invalid(
+                old.list == new.list ? "/messaging" : "/list",
+                "cannot change once the campaign has started. Create a new campaign")
+        }
+        if (old.filter, old.sort, old.ruleSet, old.callableTimes) != (
+            new.filter, new.sort, new.ruleSet, new.callableTimes
+        ) {
+            try await queue.reconsider(in: transaction)
+        }
+    }
+}
+
+extension KindChecks {
+    /// Checks an expression or a template against a list's columns.
+    mutating func expect(
+        at pointer: String, in list: ContactList, besides others: [String],
+        _ references: () throws -> [VariableReference]
+    ) {
+        do {
+            if let problem = list.problem(of: try references(), besides: others) { expect(false, pointer, problem) }
+        } catch {
+            expect(false, pointer, "is not valid: \(error)")
+        }
+    }
+}

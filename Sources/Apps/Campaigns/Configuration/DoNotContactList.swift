@@ -1,0 +1,66 @@
+import AppCore
+import Channels
+import Database
+import Foundation
+import JSONDocuments
+
+/// Numbers and addresses that campaigns leave alone: stored here, or known to a provider.
+package struct DoNotContactList: ConfigurationKind {
+    package static let info = KindInfo.outbound(
+        "do-not-contact-lists", "Do-not-contact lists", "do-not-contact list",
+        "Numbers and email addresses that campaigns leave alone.")
+    package static let refusesDeletionInUse = true
+    package static let rules = [
+        "name": FieldRule(.text(1...200)),
+        "providerUrl": FieldRule(
+            .text(1...2_000), title: "Provider's URL",
+            note: "Also asks this service before each attempt. While it does not respond, nobody is contacted."),
+        "providerToken": FieldRule(
+            .text(1...4_000), title: "Provider's token", note: "Sent as a bearer token.", isSecret: true),
+        "country": FieldRule(.text(2...2), note: "Of national numbers, as DE; by default the organization's."),
+        "division": FieldRule(.identifier),
+    ]
+
+    let name: String
+    let providerUrl: String?
+    let providerToken: String?
+    let country: String?
+    package let division: String?
+
+    package var secretDestination: [String] { [providerUrl.map(OutboundClient.origin)].compactMap(\.self) }
+
+    package func problems(checkedWith services: Services) -> [FieldProblem] {
+        var problems = ContactList.problems(ofCountry: country)
+        if let problem = providerUrl.flatMap(services.outbound.policy.problem) {
+            problems.append(FieldProblem("/providerUrl", problem))
+        }
+        if providerToken?.fits(pattern: "[!-~]+") == false {
+            problems.append(FieldProblem("/providerToken", "must be ASCII, without spaces"))
+        }
+        return problems
+    }
+
+    package static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {
+        guard new == nil else { return }
+        try await transaction.query("DELETE FROM do_not_contact WHERE list = \(id)", timeout: ContactStore.bulkTime)
+    }
+
+    /// Adds addresses. An entry that exists keeps the later of the two expiries.
+    static func add(
+        _ entries: [(address: String, expiry: Date?)], to list: String, source: String, now: Date,
+        in database: some SQLExecutor
+    ) async throws {
+        try await database.query(
+            """
+            INSERT INTO do_not_contact AS old
+            SELECT id, \(list), address, nullif(max(expiry::timestamptz), 'infinity'), \(source), \(now)
+            FROM unnest(\(entries.map(\.address.digest))::text[], \(entries.map(\.address))::text[],
+                \(entries.map { $0.expiry?.sqlText ?? "infinity" })::text[]) AS entry (id, address, expiry)
+            GROUP BY id, address
+            ON CONFLICT (id, list) DO UPDATE SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
+            WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity')
+            """)
+    }
+}

@@ -1,0 +1,47 @@
+import AppCore
+import JSONDocuments
+
+/// How a campaign sends SMS or email.
+package struct MessagingSettings: APIModel {
+    package static let rules = [
+        "account": FieldRule(
+            .text(3...130), note: "The sender, as smpp-numbers/ID, twilio-numbers/ID or mailboxes/ID."),
+        "template": FieldRule(.identifier, note: "Give this or messageColumn.", references: "notification-templates"),
+        "messageColumn": FieldRule(.text(1...40), note: "The column with each contact's SMS."),
+        "addressColumn": FieldRule(
+            .text(1...40), note: "By default the contact's first number or address that may be used."),
+        "perMinute": FieldRule(.integer(1...3_000), title: "Messages each minute", standard: 60),
+        "replyHours": FieldRule(
+            .integer(0...720),
+            note: "A reply within this time, and within the queue's threading time, joins the message's conversation.",
+            standard: 72),
+    ]
+
+    package let account: String
+    package let template: String?
+    package let messageColumn: String?
+    let addressColumn: String?
+    package let perMinute: Int
+    package let replyHours: Int
+
+    var channel: OutboundChannel { account.hasPrefix("mailboxes/") ? .email : .sms }
+
+    func check(_ checks: inout KindChecks, list: ContactList) async throws {
+        let owner = try await checks.services.division(ofDocument: account)
+        checks.expect(
+            owner.map { $0 == nil || $0 == checks.division } == true, "/messaging/account",
+            "names no SMS number or mailbox that is shared or in the same division")
+        checks.expect(
+            (template == nil) != (messageColumn == nil), "/messaging/template",
+            "or messageColumn is required, but not both")
+        checks.expect(messageColumn == nil || channel == .sms, "/messaging/messageColumn", "is only for SMS")
+        checks.expect(
+            messageColumn.map(list.names(of: .text).contains) != false, "/messaging/messageColumn",
+            "is not one of the list's text columns")
+        checks.expect(
+            addressColumn.map(list.names(of: channel == .email ? .email : .phone).contains) != false,
+            "/messaging/addressColumn",
+            "is not one of the list's columns for this channel")
+        try await checks.expectDocument("notification-templates", template, at: "/messaging/template")
+    }
+}

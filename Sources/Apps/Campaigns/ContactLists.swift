@@ -1,0 +1,59 @@
+import AppCore
+
+/// Contact lists, do-not-contact lists, callable times and rules.
+package enum ContactLists: Feature {
+    package static let name = "contactLists"
+    package static let permissions: [Permission] = [.readContacts, .changeContacts, .changeDoNotContact]
+    package static let migrations = [
+        """
+        CREATE TABLE contacts (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            list text NOT NULL,
+            key text COLLATE "C" NOT NULL,
+            batch bigint NOT NULL,
+            is_first boolean NOT NULL,
+            cells jsonb NOT NULL,
+            addresses text[] COLLATE "C" NOT NULL,
+            is_callable boolean NOT NULL DEFAULT true,
+            attempts integer NOT NULL DEFAULT 0,
+            last_result text,
+            last_code text,
+            last_attempt_at timestamptz,
+            UNIQUE (list, key)
+        );
+        CREATE INDEX ON contacts (list, id);
+        CREATE INDEX ON contacts (batch);
+        CREATE INDEX ON contacts USING gin (addresses);
+        CREATE TABLE contact_batches (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, list text NOT NULL, position bigint);
+        CREATE INDEX ON contact_batches (list, position);
+        CREATE TABLE do_not_contact (
+            id text COLLATE "C",
+            list text,
+            address text,
+            expires_at timestamptz,
+            source text NOT NULL,
+            time timestamptz NOT NULL,
+            PRIMARY KEY (id, list)
+        );
+        CREATE INDEX ON do_not_contact (list, id);
+        """
+    ]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { ContactData(services: services) }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let stores = CampaignStores(services)
+        registry.add(stores.lists)
+        registry.add(stores.doNotContact)
+        registry.add(stores.times)
+        registry.add(stores.ruleSets)
+        registry.routes += ContactRoutes(stores: stores).routes + ContactFileRoutes(stores: stores).routes
+        registry.routes += DoNotContactRoutes(stores: stores).routes
+    }
+}
+
+extension Permission {
+    static let readContacts = Permission("contacts.read", roles: [.admin, .supervisor, .integration, .compliance])
+    static let changeContacts = Permission("contacts.change", roles: [.admin, .integration])
+    static let changeDoNotContact = Permission("doNotContact.change", roles: [.admin, .integration, .compliance])
+}

@@ -1,0 +1,56 @@
+import AppCore
+import Channels
+import Database
+
+/// Erases and exports the contacts and attempts that have the addresses of a customer's conversations.
+package struct ContactData: PersonalData {
+    let services: Services
+
+    package func conversations(after cursor: String, limit: Int) -> SQL {
+        "SELECT DISTINCT conversation FROM campaign_attempts WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    package func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await Self.erase(addresses: addresses(of: conversations, in: transaction), in: transaction)
+        try await expire(conversations, in: transaction)
+    }
+
+    package func expire(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query(
+            "UPDATE campaign_attempts SET conversation = NULL, address = NULL, detail = NULL WHERE conversation = ANY(\(conversations))"
+        )
+    }
+
+    package func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let addresses = try await addresses(of: conversations, in: services.database)
+        return [
+            "campaignContacts": """
+            SELECT json_build_object('list', list, 'values', cells) AS item FROM contacts
+            WHERE addresses && \(addresses)::text[] ORDER BY id LIMIT \(limit)
+            """,
+            "campaignAttempts": """
+            SELECT json_build_object('campaign', campaign, 'time', began, 'address', address, 'result', result) AS item
+            FROM campaign_attempts WHERE address = ANY(\(addresses)) ORDER BY position LIMIT \(limit)
+            """,
+        ]
+    }
+
+    /// Returns the number of deleted contacts. A do-not-contact entry goes on applying, by the hash of its address.
+    @discardableResult
+    package static func erase(addresses: [String], in transaction: Transaction) async throws -> Int {
+        guard !addresses.isEmpty else { return 0 }
+        try await transaction.query(
+            "UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE address = ANY(\(addresses))")
+        try await transaction.query(
+            "UPDATE do_not_contact SET address = NULL WHERE id = ANY(\(addresses.map(\.digest)))")
+        return try await ContactStore.delete(where: "addresses && \(addresses)::text[]", in: transaction)
+    }
+
+    private func addresses(of conversations: [String], in database: some SQLExecutor) async throws -> [String] {
+        let attempted: [String] = try await database.query(
+            "SELECT address FROM campaign_attempts WHERE conversation = ANY(\(conversations))"
+        )
+        .compactMap { try $0.optional("address") }
+        return try await attempted + ChannelConversation.among(conversations, in: database).map(\.thread.address)
+    }
+}

@@ -1,0 +1,35 @@
+import Expressions
+import JSONDocuments
+
+/// A text with a contact's values. `{{name}}` needs a value, and `{{contact.name}}` may be empty.
+package struct ContactTemplate: Sendable {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
+
+        package init(_ description: String) { self.description = description }
+    }
+
+    private let template: TextTemplate
+
+    package init(_ source: String) throws { template = try TextTemplate(source) }
+
+    package var references: [VariableReference] { template.references }
+
+    package func render(_ values: [String: String], escape: (String) -> String = { $0 }) throws(Failure) -> String {
+        var optional = values
+        for path in references.map(\.path) {
+            if path[0] != "contact" {
+                guard values[path[0]]?.isEmpty == false else { throw Failure("The value \"\(path[0])\" is missing.") }
+            } else if path.count > 1 {
+                optional[path[1]] = values[path[1]] ?? ""
+            }
+        }
+        var variables = values.mapValues(JSONValue.text)
+        variables["contact"] = .object(optional.map { .init($0, .text($1)) })
+        do {
+            return try template.render(ExpressionScope(variables)) { escape(TextTemplate.text(of: $0)) }
+        } catch {
+            throw Failure("The template failed at \(error).")
+        }
+    }
+}

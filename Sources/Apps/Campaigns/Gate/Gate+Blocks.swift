@@ -1,0 +1,79 @@
+import AppCore
+import Channels
+import Database
+import Foundation
+
+/// Reads what the gate needs from the database and from providers.
+extension Gate {
+    /// A number is looked at again this long after it was found in another call.
+    private static let busyPause: TimeInterval = 10
+
+    /// Decides on candidates in order, until `wanted` of them may be tried. Providers are asked only about those.
+    /// - Parameter attempt: is left out when other attempts are counted.
+    /// - Throws: ``ProviderFailure``.
+    func decide(
+        _ candidates: [Candidate], wanted: Int, except attempt: String = "", _ stores: CampaignStores
+    ) async throws -> [Verdict] {
+        var known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
+        var asked: Set<String> = []
+        while true {
+            let now = stores.services.now
+            var (blocks, verdicts, chosen): ([String: Verdict], [Verdict], [String]) = (known, [], [])
+            for candidate in candidates where chosen.count < wanted {
+                verdicts.append(decide(candidate, blocks: blocks, now: now))
+                guard case .attempt(let address)? = verdicts.last else { continue }
+                chosen.append(address)
+                if channel == .voice { blocks[address] = Self.busy(now) }
+            }
+            let unknown = chosen.filter { asked.insert($0).inserted }
+            var refusals: [String: Verdict] = [:]
+            for (id, list) in lists {
+                refusals.merge(try await stores.providers.blocks(of: unknown, on: channel, by: list, id: id)) { $1 }
+            }
+            if refusals.isEmpty { return verdicts }
+            known.merge(refusals) { $1 }
+        }
+    }
+
+    func blocks(
+        of addresses: [String], except attempt: String, _ services: Services, in transaction: Transaction?
+    ) async throws -> [String: Verdict] {
+        let (database, now): (any SQLExecutor, Date) = (transaction ?? services.database, services.now)
+        var blocks: [String: Verdict] = [:]
+        if channel == .voice || limits?.perDay != nil {
+            let rows = try await database.query(
+                """
+                SELECT address, bool_or(ended_at IS NULL) AS is_open,
+                    (array_agg(began ORDER BY began DESC) FILTER (WHERE is_placed AND began > \(now - 86_400)))[\(limits?.perDay ?? 0)] AS oldest
+                FROM campaign_attempts WHERE address = ANY(\(addresses)) AND channel = \(channel.rawValue) AND id <> \(attempt) GROUP BY address
+                """)
+            for row in rows {
+                if let oldest: Date = try row.optional("oldest") {
+                    blocks[try row.get("address")] = .wait(
+                        until: oldest + 86_400, .dailyLimit, "The contact has had all its attempts for 24 hours.")
+                } else if channel == .voice, try row.get("is_open") {
+                    blocks[try row.get("address")] = Self.busy(now)
+                }
+            }
+        }
+        for address in try await Consents(services, in: transaction).optedOut(among: addresses, on: channel.rawValue) {
+            blocks[address] = .skip(.optedOut, "The contact is on the suppression list.")
+        }
+        guard !lists.isEmpty else { return blocks }
+        let hashes = Dictionary(addresses.map { ($0.digest, $0) }) { first, _ in first }
+        let entries = try await database.query(
+            """
+            SELECT id, list FROM do_not_contact
+            WHERE id = ANY(\(Array(hashes.keys))) AND list = ANY(\(Array(lists.keys))) AND (expires_at IS NULL OR expires_at > \(now))
+            """)
+        for entry in entries {
+            guard let address = hashes[try entry.get("id")], let list = lists[try entry.get("list")] else { continue }
+            blocks[address] = .skip(.doNotContact, "The contact is on the do-not-contact list \"\(list.name)\".")
+        }
+        return blocks
+    }
+
+    private static func busy(_ now: Date) -> Verdict {
+        .wait(until: now + busyPause, .inProgress, "The number is in another call.")
+    }
+}

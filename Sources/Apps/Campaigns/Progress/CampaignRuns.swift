@@ -1,0 +1,117 @@
+import Alerts
+import AppCore
+import Database
+import Foundation
+
+/// Which campaigns are switched on, and what holds them up.
+package struct CampaignRuns: Sendable {
+    /// A problem's alert is resolved once it has not recurred for this long.
+    private static let quietTime: TimeInterval = 20
+
+    private let services: Services
+
+    package init(_ services: Services) { self.services = services }
+
+    private var isFree: SQL { "NOT is_complete AND (hold_until IS NULL OR hold_until <= \(services.now))" }
+
+    /// Returns the running campaigns that no problem holds up.
+    package func active() async throws -> [String] {
+        try await services.database.query("SELECT campaign FROM campaign_runs WHERE \(sql: isFree)").map {
+            try $0.get("campaign")
+        }
+    }
+
+    package func isRunning(_ id: String, in database: some SQLExecutor) async throws -> Bool {
+        try await !database.query("SELECT FROM campaign_runs WHERE campaign = \(id) AND NOT is_complete").isEmpty
+    }
+
+    func start(_ id: String, in transaction: Transaction) async throws {
+        try await transaction.query("INSERT INTO campaign_cursors VALUES (\(id), 0) ON CONFLICT DO NOTHING")
+        try await transaction.query(
+            "INSERT INTO campaign_runs VALUES (\(id)) ON CONFLICT (campaign) DO UPDATE SET is_complete = false, hold_until = \(services.now)"
+        )
+        try await CampaignJob.wake(id, services, in: transaction)
+    }
+
+    func stop(_ id: String, in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM campaign_runs WHERE campaign = \(id)")
+        try await AlertInbox(services).resolve(Self.alertKey(id), in: transaction)
+    }
+
+    /// Lets a completed campaign go on, because a rule has scheduled another attempt.
+    func reopen(_ id: String, in transaction: Transaction) async throws {
+        try await transaction.query("UPDATE campaign_runs SET is_complete = false WHERE campaign = \(id)")
+        try await CampaignJob.wake(id, services, in: transaction)
+    }
+
+    /// Returns the time from which the sending rate allows the next message.
+    package func nextSend(of id: String) async throws -> Date? {
+        try await services.database.query("SELECT next_send_at FROM campaign_runs WHERE campaign = \(id)").first?
+            .optional("next_send_at")
+    }
+
+    package func setNextSend(of id: String, to time: Date, in transaction: Transaction) async throws {
+        try await transaction.query("UPDATE campaign_runs SET next_send_at = \(time) WHERE campaign = \(id)")
+    }
+
+    /// Stores the dialer's view for the dashboard.
+    package func show(_ id: String, pacing: String?, agents: Int, idle: Int) async throws {
+        try await services.database.query(
+            """
+            UPDATE campaign_runs SET (pacing, agents, idle_agents) = (\(pacing), \(agents), \(idle))
+            WHERE campaign = \(id) AND (pacing, agents, idle_agents) IS DISTINCT FROM (\(pacing), \(agents), \(idle))
+            """)
+    }
+
+    /// Starts no attempt for a while, and raises an alert.
+    package func hold(_ id: String, seconds: TimeInterval, because problem: String) async throws {
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                "UPDATE campaign_runs SET problem = \(problem), hold_until = \(services.now + seconds) WHERE campaign = \(id) RETURNING 1"
+            )
+            guard !rows.isEmpty,
+                let campaign = try await ConfigurationStore<Campaign>(services).document(id, in: transaction)
+            else { return }
+            let alert = Alert(
+                key: Self.alertKey(id), severity: .critical, title: "The campaign \(campaign.name) is held up",
+                detail: problem,
+                link: "/outbound/campaigns/\(id)", audience: .permission(.runCampaigns, division: campaign.division))
+            try await AlertInbox(services).raise(alert, in: transaction)
+        }
+    }
+
+    /// Returns whether the campaign may start attempts, or nil if it is off. Ends a problem that has passed.
+    func isActive(_ id: String) async throws -> Bool? {
+        let rows = try await services.database.query(
+            """
+            SELECT \(sql: isFree) AS is_free, problem IS NOT NULL AND hold_until < \(services.now - Self.quietTime) AS has_passed
+            FROM campaign_runs WHERE campaign = \(id) AND NOT is_complete
+            """)
+        if try rows.first?.get("has_passed") == true { try await update(id, "problem = NULL", if: "true") }
+        return try rows.first?.get("is_free")
+    }
+
+    func completeIfDone(_ plan: CampaignPlan) async throws {
+        let isOver = services.now >= plan.campaign.schedule.endsAt ?? .distantFuture
+        guard isOver || !plan.campaign.alwaysRunning else { return }
+        let isEmpty: SQL = """
+            NOT \(sql: ContactQueue(campaign: plan.id).isBehind(plan.campaign.list)) AND NOT EXISTS (
+                SELECT FROM campaign_contacts WHERE campaign = \(plan.id) AND state IN ('ready', 'waiting', 'inProgress'))
+            """
+        let condition: SQL = isOver ? "true" : isEmpty
+        guard try await !services.database.query("SELECT WHERE \(sql: condition)").isEmpty else { return }
+        try await update(plan.id, "is_complete = true, problem = NULL", if: condition)
+    }
+
+    private func update(_ id: String, _ change: SQL, if condition: SQL) async throws {
+        try await services.database.transaction { transaction in
+            // The lock comes first, so that the condition sees a rule that has just reopened the campaign.
+            try await transaction.query("SELECT FROM campaign_runs WHERE campaign = \(id) FOR UPDATE")
+            try await transaction.query(
+                "UPDATE campaign_runs SET \(sql: change) WHERE campaign = \(id) AND \(sql: condition)")
+            try await AlertInbox(services).resolve(Self.alertKey(id), in: transaction)
+        }
+    }
+
+    private static func alertKey(_ id: String) -> String { "campaigns/\(id)" }
+}

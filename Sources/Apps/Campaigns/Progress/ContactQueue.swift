@@ -1,0 +1,183 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+
+/// The contacts of one campaign, in order, with the reason why each was or was not tried.
+struct ContactQueue {
+    enum State: String, Choice {
+        case ready, waiting, inProgress, done, skipped
+    }
+
+    /// The lane of the contacts that any agent may preview. Other lanes are an owner's id, or empty.
+    static let previewLane = "*"
+    /// Ranks are a batch's position times this, plus or minus the position within the batch.
+    private static let batchSpan = 1_000_000_000
+    private static let promotionLimit = 5_000
+    /// The reasons that a change of the contact or of the campaign can remove.
+    private static let revisable: [AttemptResult] = [
+        .filtered, .rule, .noAddress, .noRoute, .unknownTimeZone, .missingValue, .tooLong, .previewOnly, .outsideHours,
+    ]
+
+    let campaign: String
+
+    func hasStarted(in database: some SQLExecutor) async throws -> Bool {
+        try await !database.query("SELECT FROM campaign_cursors WHERE campaign = \(campaign)").isEmpty
+    }
+
+    /// Makes the next enrolment sort all contacts again, and look again at those that were left out.
+    func reconsider(in database: some SQLExecutor) async throws {
+        try await database.query(
+            "INSERT INTO campaign_cursors VALUES (\(campaign), 0) ON CONFLICT (campaign) DO UPDATE SET position = 0")
+    }
+
+    func delete(in transaction: Transaction) async throws {
+        for table in ["campaign_runs", "campaign_cursors", "campaign_contacts"] {
+            try await transaction.query(
+                "DELETE FROM \(raw: table) WHERE campaign = \(campaign)", timeout: ContactStore.bulkTime)
+        }
+    }
+
+    /// Returns a condition that holds while the list has batches that the campaign has not taken.
+    func isBehind(_ list: String) -> SQL {
+        """
+        EXISTS (SELECT FROM contact_batches
+            WHERE list = \(list) AND position > (SELECT position FROM campaign_cursors WHERE campaign = \(campaign)))
+        """
+    }
+
+    /// Takes the list's new and changed contacts.
+    func enrol(_ stores: CampaignStores, list id: String) async throws {
+        guard try await !stores.services.database.query("SELECT WHERE \(sql: isBehind(id))").isEmpty else { return }
+        try await stores.services.database.transaction { transaction in
+            let cursor = try await transaction.query(
+                """
+                SELECT position, (SELECT max(position) FROM contact_batches WHERE list = \(id)) AS newest
+                FROM campaign_cursors WHERE campaign = \(campaign) FOR UPDATE
+                """)
+            // Without the cache, because a change of the order has just reset the cursor.
+            guard let after: Int = try cursor.first?.get("position"),
+                let newest: Int = try cursor[0].optional("newest"),
+                let settings = try await stores.campaigns.document(campaign, in: transaction),
+                let list = try await stores.lists.document(id, in: transaction)
+            else { return }
+            let order: [SQL] = settings.sort.map { order in
+                let cell: SQL = "cells->>\(order.column)::text"
+                let value: SQL =
+                    list.names(of: .number).contains(order.column)
+                    ? "CASE WHEN \(sql: cell) ~ '^-?[0-9]*[.]?[0-9]+$' THEN (\(sql: cell))::numeric END" : cell
+                return "\(sql: value) \(raw: order.descending ? "DESC" : "") NULLS LAST"
+            }
+            let isRevised: SQL =
+                "old.state IN ('skipped', 'waiting') AND old.reason = ANY(\(Self.revisable.map(\.rawValue)))"
+            try await transaction.query(
+                """
+                INSERT INTO campaign_contacts AS old (contact, campaign, rank, lane)
+                SELECT contacts.id, \(campaign),
+                    row_number() OVER (ORDER BY \(sql: (order + ["contacts.id"]).joined(", ")))
+                        + CASE WHEN is_first THEN -position ELSE \(newest) END * \(Self.batchSpan),
+                    coalesce(cells->>\(list.names(of: .owner).first)::text,
+                        CASE WHEN cells->>\(list.names(of: .previewOnly).first)::text = 'yes' THEN \(Self.previewLane) ELSE '' END)
+                FROM contact_batches JOIN contacts ON batch = contact_batches.id
+                WHERE contact_batches.list = \(id) AND position > \(after) AND position <= \(newest)
+                ON CONFLICT (contact, campaign) DO UPDATE SET lane = excluded.lane,
+                    rank = CASE WHEN excluded.rank < 0 OR \(after == 0) THEN excluded.rank ELSE old.rank END,
+                    state = CASE WHEN \(sql: isRevised) THEN 'ready' ELSE old.state END,
+                    reason = CASE WHEN \(sql: isRevised) THEN NULL ELSE old.reason END
+                """, timeout: ContactStore.bulkTime)
+            try await transaction.query("UPDATE campaign_cursors SET position = \(newest) WHERE campaign = \(campaign)")
+        }
+    }
+
+    /// Makes the waiting contacts ready whose time has come.
+    func promote(now: Date, in database: Database) async throws {
+        try await database.query(
+            """
+            UPDATE campaign_contacts SET state = 'ready', reason = NULL WHERE campaign = \(campaign) AND state = 'waiting' AND contact = ANY(ARRAY(
+                SELECT contact FROM campaign_contacts WHERE campaign = \(campaign) AND state = 'waiting' AND due_at <= \(now)
+                ORDER BY due_at, rank LIMIT \(Self.promotionLimit)))
+            """)
+    }
+
+    /// Returns the first ready contacts.
+    /// - Parameter lanes: nil for all.
+    func first(
+        _ limit: Int, in lanes: [String]?, of plan: CampaignPlan, _ database: Database
+    ) async throws -> [Candidate] {
+        let ready: SQL =
+            "SELECT contact, rank, history FROM campaign_contacts WHERE campaign = \(campaign) AND state = 'ready'"
+        let parts: [SQL] =
+            lanes?.map { "(\(sql: ready) AND lane = \($0) ORDER BY rank LIMIT \(limit))" } ?? [
+                "(\(sql: ready) ORDER BY rank LIMIT \(limit))"
+            ]
+        return try await database.query(
+            """
+            SELECT contacts.*, to_json(addresses) AS known, history FROM (\(sql: parts.joined(" UNION ALL "))) AS next
+            JOIN contacts ON id = contact ORDER BY rank LIMIT \(limit)
+            """
+        ).map { try Candidate($0, plan) }
+    }
+
+    func candidate(_ contact: Int?, of plan: CampaignPlan, in database: some SQLExecutor) async throws -> Candidate? {
+        try await database.query(
+            """
+            SELECT contacts.*, to_json(addresses) AS known, history FROM campaign_contacts JOIN contacts ON id = contact
+            WHERE campaign = \(campaign) AND contact = \(contact)
+            """
+        ).first.map { try Candidate($0, plan) }
+    }
+
+    /// Stores verdicts for the contacts that are still in this state, and returns those contacts.
+    @discardableResult
+    func apply(
+        _ verdicts: [(candidate: Candidate, verdict: Gate.Verdict)], from state: State, in transaction: Transaction
+    ) async throws -> Set<Int> {
+        let rows: [JSONValue] = verdicts.map { candidate, verdict in
+            var fields: [String: String?] = ["contact": "\(candidate.contact)", "tried": "\(candidate.history.count)"]
+            switch verdict {
+            case .attempt: fields["state"] = State.inProgress.rawValue
+            case .preview(let owner):
+                (fields["state"], fields["lane"]) = (State.ready.rawValue, owner ?? Self.previewLane)
+            case .wait(let time, let reason, let detail):
+                (fields["state"], fields["reason"], fields["detail"], fields["due_at"]) = (
+                    State.waiting.rawValue, reason.rawValue, detail, time.sqlText
+                )
+            case .skip(let reason, let detail):
+                (fields["state"], fields["reason"], fields["detail"]) = (
+                    (reason == .attemptLimit ? State.done : .skipped).rawValue, reason.rawValue, detail
+                )
+            }
+            return .object(fields.compactMap { name, text in text.map { .init(name, .text($0)) } })
+        }
+        let changed = try await transaction.query(
+            """
+            UPDATE campaign_contacts old
+            SET state = new.state, reason = new.reason, detail = new.detail, due_at = new.due_at, lane = coalesce(new.lane, old.lane)
+            FROM json_to_recordset(\(JSONValue.list(rows).encodedText))
+                AS new (contact bigint, tried integer, state text, reason text, detail text, due_at timestamptz, lane text)
+            WHERE old.contact = ANY(\(verdicts.map { "\($0.candidate.contact)" })::bigint[]) AND old.contact = new.contact
+                AND campaign = \(campaign) AND old.state = \(state.rawValue) AND jsonb_array_length(history) = tried
+            RETURNING old.contact
+            """)
+        return Set(try changed.map { try $0.get("contact") })
+    }
+}
+
+extension Candidate {
+    fileprivate init(_ row: Row, _ plan: CampaignPlan) throws {
+        let (cells, known): ([String: String], [String]) = try (row.json("cells"), row.json("known"))
+        var seen: Set<String> = []
+        // A column that has become a phone column later holds unchecked text.
+        self.init(
+            addresses: plan.campaign.addressColumns(of: plan.list).compactMap { cells[$0] }.filter {
+                known.contains($0) && seen.insert($0).inserted
+            })
+        (contact, values, list, isCallable) = try (row.get("id"), cells, plan.list, row.get("is_callable"))
+        (history, lastResult, lastCode) = try (
+            row.json("history"), row.optional("last_result"), row.optional("last_code")
+        )
+        timeZone = plan.list.names(of: .timeZone).first.flatMap { cells[$0] }.flatMap {
+            CallableTimes.isZone($0) ? $0 : nil
+        }
+    }
+}

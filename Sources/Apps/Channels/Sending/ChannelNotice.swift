@@ -1,0 +1,139 @@
+import AppCore
+import Database
+import Foundation
+import TandemSDK
+
+/// The content of a message that the centre starts.
+package struct NoticeContent: Codable, Sendable {
+    package var text: String
+    package var subject: String?
+    package var html: String?
+    package var unsubscribeURL: String?
+
+    package init(text: String, subject: String? = nil, html: String? = nil) {
+        (self.text, self.subject, self.html) = (text, subject, html)
+    }
+}
+
+/// A message that a campaign or a program sends at most once.
+///
+/// It has a conversation of its own, which has ended before the message leaves. A reply reopens that conversation.
+package struct ChannelNotice: Codable, Sendable {
+    /// The conversation would enter its queue after this long, if nothing ended it.
+    private static let lease = NewLease(seconds: 86_400)
+    private static let concealedText = "[Sensitive message]"
+
+    /// Unique, and at most 40 letters and digits.
+    package let id: String
+    package let to: String
+    package var content: NoticeContent
+    /// For replies; by default the account's.
+    package var queue: String?
+    package var attributes: [String: String] = [:]
+    package var replySeconds: TimeInterval = 0
+    /// Keeps the text out of the transcript.
+    package var isSensitive = false
+
+    package init(id: String, to: String, content: NoticeContent) {
+        (self.id, self.to, self.content) = (id, to, content)
+    }
+
+    /// Makes a customer's message reopen the conversation of the newest notice that still takes replies.
+    static func aim(
+        _ request: inout NewConversation, atNoticeIn thread: ChannelThread, after previous: String?,
+        _ services: Services
+    ) async throws {
+        let rows = try await services.database.query(
+            """
+            SELECT * FROM channel_notices
+            WHERE thread = \(thread.id) AND (reply_until > \(services.now) OR conversation = \(previous))
+            ORDER BY time DESC LIMIT 1
+            """)
+        guard let notice = rows.first else { return }
+        (request.threadKey, request.queue, request.serviceLine) = try (notice.get("key"), notice.get("queue"), nil)
+    }
+
+    /// Creates the conversation with the message, and returns its id. It sends nothing, and is safe to repeat.
+    package func record(on context: ChannelContext) async throws -> String {
+        let (services, cluster, key) = (context.services, context.cluster, "notice-\(id)")
+        let thread = try await ChannelThread.ensure(
+            key: threadKey(context), address: to, name: nil, context, in: services.database)
+        var request = thread.conversationRequest(context)
+        (request.direction, request.automated, request.threadKey, request.lease) = ("outbound", true, key, Self.lease)
+        request.queue = queue ?? request.queue
+        request.attributes?.merge(attributes) { own, _ in own }
+        request.attributes?["subject"] = content.subject
+        let conversation = try await cluster.createConversation(request, key: key)
+        try await services.database.transaction { transaction in
+            try await ErasedConversations.refuse(conversation.id, in: transaction)
+            try await transaction.query(
+                "INSERT INTO channel_conversations VALUES (\(conversation.id), \(thread.id)) ON CONFLICT DO NOTHING")
+            // With this row, the feed does not queue the message as a reply.
+            try await transaction.query(
+                """
+                INSERT INTO channel_outgoing (thread, conversation, number, state, is_notice, is_public, time)
+                VALUES (\(thread.id), \(conversation.id), 1, 'sent', true, false, \(services.now)) ON CONFLICT DO NOTHING
+                """)
+        }
+        guard let lease = conversation.lease, lease.state == "active" else { return conversation.id }
+        var message = NewMessage(isSensitive ? Self.concealedText : content.text)
+        message.lease = lease.number
+        do {
+            try await cluster.postMessage(message, in: conversation.id, key: key)
+            try await cluster.endConversation(conversation.id, lease: lease.number, key: key)
+        } catch let error as TandemError where error.isLeaseLost {
+            // An earlier run has ended it.
+        }
+        return conversation.id
+    }
+
+    /// Sends the parts that are still missing, and returns the number of all parts.
+    /// - Throws: ``ChannelFailure``. After `uncertain`, it must not be called again.
+    package func send(in conversation: String, on context: ChannelContext) async throws -> Int {
+        let (database, now) = (context.services.database, context.services.now)
+        var message = OutgoingMessage(id: id, to: to, threadKey: threadKey(context), text: content.text, time: now)
+        (message.conversation, message.number, message.notice) = (conversation, 1, content)
+        let parts = try await context.account.parts(of: message, context)
+        let rows = try await database.query(
+            """
+            UPDATE channel_outgoing SET parts = \(parts.count) WHERE conversation = \(conversation) AND is_notice
+            RETURNING id, (SELECT count(*) FROM channel_parts WHERE outgoing = id) AS done
+            """)
+        guard let row = rows.first else { throw ChannelFailure.rejected("The customer was erased.") }
+        try await database.query(
+            """
+            INSERT INTO channel_notices
+            VALUES (\(conversation), \(context.threadID(message.threadKey)), \("notice-\(id)"),
+                \(queue ?? context.account.routing.queue), \(now), \(now + replySeconds))
+            ON CONFLICT (conversation) DO UPDATE SET time = excluded.time, reply_until = excluded.reply_until
+            """)
+        for (index, part) in parts.enumerated().dropFirst(try row.get("done")) {
+            let externalId = try await ChannelFailure.$isSentOnce.withValue(true) {
+                try await part.send("\(id)-\(index)")
+            }
+            try await database.query(
+                """
+                INSERT INTO channel_parts
+                SELECT id, \(index), \(context.key), \(externalId?.storable(ChannelContext.idLimit)) FROM channel_outgoing
+                WHERE id = \(row.get("id", as: Int.self)) ON CONFLICT DO NOTHING
+                """)
+        }
+        return parts.count
+    }
+
+    /// Shows the result in the conversation.
+    /// - Parameter mayHaveArrived: false keeps the customer's next message out of this conversation.
+    package static func report(
+        failure: String?, mayHaveArrived: Bool, in conversation: String, _ services: Services
+    ) async throws {
+        if !mayHaveArrived {
+            try await services.database.query("DELETE FROM channel_notices WHERE conversation = \(conversation)")
+        }
+        try await services.report(failure.map(DeliveryReport.failed) ?? DeliveryReport(.sent), of: 1, in: conversation)
+    }
+
+    /// Each mail is a thread of its own.
+    private func threadKey(_ context: ChannelContext) -> String {
+        context.account.mediaType == "email" ? id.digest : to
+    }
+}

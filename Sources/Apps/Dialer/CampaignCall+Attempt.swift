@@ -1,0 +1,64 @@
+import CallControl
+import Campaigns
+import Foundation
+
+/// Translates between a campaign's settings and results, and a call's instructions and progress.
+extension CampaignCall {
+    init(attempt: String, to number: String, of plan: CampaignPlan, now: Date) {
+        self.init(attempt: attempt, campaign: plan.id, number: number, now: now)
+        (division, queue) = (plan.campaign.division, plan.campaign.queue)
+        guard let dialing = plan.campaign.dialing else { return }
+        (callerId, callerName, ringSeconds) = (dialing.callerId, dialing.callerName, dialing.ringSeconds)
+        (language, speechProvider) = (dialing.language, dialing.speechProvider)
+        (transferNumber, abandonSeconds) = (dialing.transferNumber, Double(dialing.abandonSeconds))
+    }
+
+    /// Nil while it is open.
+    var result: AttemptResult? {
+        if isAbandoned { return .abandoned }
+        if progress.hasOptedOut { return .optOut }
+        if progress.isMachine == true { return .machine }
+        if progress.isTransferred { return .transferred }
+        if progress.connectedAt != nil || (progress.isMachine == false && !isUnassigned) { return .live }
+        guard progress.endedAt != nil else { return nil }
+        if progress.answeredAt != nil { return isPreview ? .live : .hungUp }
+        if progress.isLost { return .unknown }
+        if progress.isCancelled { return .cancelled }
+        switch progress.failure {
+        case .busy: return .busy
+        case .wrongNumber: return .badNumber
+        case .failed: return .failed
+        // Without a failure, the agent has hung up.
+        case .noAnswer, nil: return .noAnswer
+        }
+    }
+
+    var isReached: Bool { progress.connectedAt != nil || progress.flowAt != nil || progress.hasOptedOut }
+
+    var change: AttemptChange {
+        var change = AttemptChange(conversation: progress.conversation)
+        (change.agent, change.answeredAt, change.result) = (progress.agent, progress.answeredAt, result)
+        (change.waitingAt, change.flowAt) = (progress.waitingSince, progress.flowAt)
+        return change
+    }
+}
+
+extension DialingSettings {
+    /// Returns what a person and a machine get, and the message of an abandoned call.
+    func treatments(
+        _ values: [String: String]
+    ) throws -> (person: CampaignCall.Treatment, machine: CampaignCall.Treatment?, abandoned: String) {
+        func render(_ text: String?) throws -> String { try ContactTemplate(text ?? "").render(values) }
+        guard mode != .preview else { return (.agent, nil, "") }
+        let machine: CampaignCall.Treatment? =
+            switch detectsMachines ? onMachine : nil {
+            case nil: nil
+            case .hangUp: .hangUp
+            case .agent: .agent
+            case .message: .message(try render(machineMessage ?? message))
+            case .flow: .flow(machineFlow ?? flow ?? "")
+            }
+        guard mode == .agentless else { return (.agent, machine, try render(abandonMessage)) }
+        return (try flow.map(CampaignCall.Treatment.flow) ?? .message(render(message)), machine, "")
+    }
+}

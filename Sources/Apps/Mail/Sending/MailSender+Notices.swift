@@ -1,0 +1,30 @@
+import AppCore
+import Channels
+import MailFormat
+
+/// The mail of campaigns and programs, which is always signed.
+extension MailSender {
+    func signing() async throws -> @Sendable ([UInt8]) throws -> [UInt8] {
+        guard mailbox.smtp != nil else { throw Self.noServer }
+        return try await SendingDomain.signing(for: sender, context.services)
+    }
+
+    func part(of notice: NoticeContent, _ message: OutgoingMessage) async throws -> OutgoingPart {
+        let sign = try await signing()
+        var mail = envelope(message.id + sender.drop { $0 != "@" })
+        (mail.to, mail.subject, mail.text, mail.html) = ([message.to], notice.subject ?? "", notice.text, notice.html)
+        (mail.isGenerated, mail.unsubscribeURL) = (true, notice.unsubscribeURL)
+        return OutgoingPart { [mail] _ in
+            do {
+                try await MailConnection.using(.smtp, of: mailbox, context) {
+                    try await Submission($0, from: sender).send({ try sign(mail.encoded()) }, to: mail.to)
+                }
+            } catch ChannelFailure.rejected(let reason) where Bounce.namesBadAddress(reason) {
+                try await Consents(context.services).set(
+                    .optedOut, for: message.to, on: context.channel, source: "bounce")
+                throw ChannelFailure.rejected(reason)
+            }
+            return mail.messageId
+        }
+    }
+}

@@ -1,0 +1,96 @@
+import AppCore
+import Campaigns
+import Channels
+import Foundation
+
+/// Puts a campaign's messages into the outbox at its sending rate.
+struct CampaignSender: CampaignRunner {
+    /// An account that is down holds up a campaign after this many messages.
+    private static let backlogLimit = 50
+    /// The rate's unused time is saved up for this long.
+    private static let burst: TimeInterval = 1
+    private static let lifetime: TimeInterval = 24 * 3_600
+
+    private let outbox: Outbox
+    private var services: Services { outbox.services }
+
+    init(_ outbox: Outbox) { self.outbox = outbox }
+
+    func problem(starting plan: CampaignPlan) async throws -> String? {
+        guard let messaging = plan.campaign.messaging else { return nil }
+        do {
+            let account = try await prepare(plan, messaging).context.account
+            return try await plan.problem(
+                ofQueue: plan.campaign.queue ?? account.routing.queue, taking: account.mediaType, services)
+        } catch let failure as ChannelFailure {
+            return "\(failure)"
+        }
+    }
+
+    func work(on campaign: CampaignPlan) async throws {
+        guard let messaging = campaign.campaign.messaging else { return }
+        let (runs, now, pause) = (CampaignRuns(services), services.now, 60 / Double(messaging.perMinute))
+        var next = max(try await runs.nextSend(of: campaign.id) ?? now, now - Self.burst)
+        guard next <= now else { return }
+        let count = min(
+            1 + Int(now.timeIntervalSince(next) / pause),
+            Self.backlogLimit - (try await outbox.backlog(of: campaign.id)))
+        guard count > 0 else { return }
+        let (context, composer): (ChannelContext, Composer)
+        do { (context, composer) = try await prepare(campaign, messaging) } catch let failure as ChannelFailure {
+            throw Problem.conflict("\(failure)")
+        }
+        var (plan, model) = (campaign, NewAttempt(campaign.campaign.channel, mode: "campaign"))
+        model.sender = context.account.ownAddress
+        let channel = model.channel
+        @Sendable func content(for candidate: Candidate, attempt: String) throws -> NoticeContent {
+            try composer.content(
+                candidate.values, unsubscribeURL: channel == .email ? outbox.unsubscribeURL(of: attempt) : nil)
+        }
+        plan.gate.objection = { candidate, _ in
+            do {
+                return Composer.excess(of: try content(for: candidate, attempt: "0"), on: channel).map {
+                    .skip(.tooLong, $0)
+                }
+            } catch {
+                return .skip(.missingValue, "\(error)")
+            }
+        }
+        let taken = try await outbox.ledger.take(count, of: plan, like: model) { taken, transaction in
+            for (attempt, candidate) in taken {
+                var notice = ChannelNotice(
+                    id: attempt.id, to: attempt.address ?? "", content: try content(for: candidate, attempt: attempt.id)
+                )
+                (notice.queue, notice.replySeconds) = (plan.campaign.queue, 3_600 * Double(messaging.replyHours))
+                notice.attributes = plan.attributes(of: candidate, attempt: attempt.id)
+                try await outbox.add(
+                    .init(account: context.key, notice: notice, expiresAt: now + Self.lifetime), campaign: plan.id,
+                    in: transaction)
+            }
+            next += pause * Double(taken.count)
+            try await runs.setNextSend(of: plan.id, to: next, in: transaction)
+        }
+        if !taken.isEmpty { outbox.announce() }
+    }
+
+    /// - Throws: ``ChannelFailure`` if the account or the template cannot be used.
+    private func prepare(
+        _ plan: CampaignPlan, _ messaging: MessagingSettings
+    ) async throws -> (context: ChannelContext, composer: Composer) {
+        let (context, channel) = try await outbox.sender(messaging.account)
+        if let column = messaging.messageColumn { return (context, try Composer(column: column)) }
+        guard let template = try await outbox.templates.document(messaging.template ?? "", in: services.database) else {
+            throw ChannelFailure.rejected("Its template no longer exists.")
+        }
+        guard channel == .sms || template.subject != nil else {
+            throw ChannelFailure.rejected("Its template has no subject, which email needs.")
+        }
+        let composer = try Composer(template, for: channel)
+        if let problem = plan.list.problem(
+            of: composer.references, besides: channel == .email ? [Composer.unsubscribeName] : [])
+        {
+            throw ChannelFailure.rejected("Its template \(problem).")
+        }
+        return (context, composer)
+    }
+}

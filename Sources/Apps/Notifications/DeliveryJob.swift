@@ -1,0 +1,160 @@
+import AppCore
+import Campaigns
+import Channels
+import Database
+import Foundation
+import TandemSDK
+
+/// Sends one message at most once. The job is repeated, but `is_sending` is committed before the provider is called, and is
+/// cleared only when the provider has certainly not taken the message.
+struct DeliveryJob: Sendable {
+    static let name = "notifications.send"
+    /// The pause while a message's campaign is stopped, or a provider of do-not-contact lists is down.
+    private static let pause: TimeInterval = 3
+    private static let interrupted = "Sending was interrupted. The message may have been sent, and is not repeated."
+
+    let outbox: Outbox
+    private var services: Services { outbox.services }
+    private var ledger: AttemptLedger { outbox.ledger }
+
+    var kind: JobKind {
+        JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 8, timeLimit: 600, isInteractive: true) { job in
+            do {
+                if let time = try await advance(job.key) { return .again(at: time) }
+                try await conclude(job.key)
+                return .done
+            } catch  where !Task.isCancelled && job.attempt > 3 {
+                // Restarts the back-off, which would otherwise delay messages long after an outage has ended.
+                services.failures.report("a notification could not be processed", error)
+                return .again(at: services.now + 15)
+            }
+        }
+    }
+
+    /// Returns the time of the next try, or nil once the attempt has ended.
+    private func advance(_ id: String) async throws -> Date? {
+        guard let attempt = try await Attempt.read(id, in: services.database), attempt.endedAt == nil else {
+            return nil
+        }
+        let row = try await services.database.query("SELECT * FROM notification_outbox WHERE attempt = \(id)").first
+        guard let row, try !row.get("is_sending"), let parcel = try outbox.parcel(in: row) else {
+            // A receipt can have shown that it was sent.
+            try await ledger.settle(
+                id, as: attempt.result ?? .unknown, detail: attempt.result == nil ? Self.interrupted : nil)
+            return nil
+        }
+        guard attempt.address != nil else {
+            try await ledger.release(id, .skip(.noAddress, "The contact was deleted."))
+            return nil
+        }
+        guard let context = try await outbox.directory.account(parcel.account) else {
+            try await ledger.settle(id, as: .rejected, detail: "The sending account was deleted.")
+            return nil
+        }
+        do {
+            return try await send(parcel, attempt, on: context)
+        } catch let failure as ChannelFailure {
+            return try await handle(failure, number: row.get("failures") + 1, parcel, attempt, context)
+        }
+    }
+
+    private func send(_ parcel: Outbox.Parcel, _ attempt: Attempt, on context: ChannelContext) async throws -> Date? {
+        if let campaign = attempt.campaign, attempt.conversation == nil,
+            try await !CampaignRuns(services).isRunning(campaign, in: services.database)
+        {
+            try await ledger.release(attempt.id, .wait(until: services.now, .withdrawn, "The campaign is not running."))
+            return nil
+        }
+        var change = AttemptChange(conversation: attempt.conversation)
+        if change.conversation == nil {
+            do { change.conversation = try await parcel.notice.record(on: context) } catch TandemError.refused(
+                let refusal) where [409, 422].contains(refusal.status)
+            {
+                throw ChannelFailure.unavailable("The cluster refuses its conversation: \(refusal.detail)")
+            }
+            try await ledger.note(attempt.id, change)
+        }
+        switch try await verdict(on: parcel, attempt) {
+        case .attempt: break
+        case .wait(let time, let reason, _)
+        where (attempt.campaign == nil || reason == .withdrawn) && time < parcel.expiresAt:
+            return max(time, services.now + Self.pause)
+        case let verdict:
+            try await ledger.release(attempt.id, verdict)
+            return nil
+        }
+        let claimed = try await services.database.query(
+            "UPDATE notification_outbox SET is_sending = true WHERE attempt = \(attempt.id) AND NOT is_sending RETURNING 1"
+        )
+        guard !claimed.isEmpty else { return services.now + Self.pause }
+        // A shutdown lets the provider respond.
+        try await Task { [change] in
+            var change = change
+            change.parts = try await parcel.notice.send(in: change.conversation ?? "", on: context)
+            try await ledger.note(attempt.id, change)
+            try await ledger.settle(attempt.id, as: .sent)
+        }.value
+        try await context.health.didSucceed(.sending)
+        return nil
+    }
+
+    private func verdict(on parcel: Outbox.Parcel, _ attempt: Attempt) async throws -> Gate.Verdict {
+        guard services.now < parcel.expiresAt else {
+            return .wait(until: services.now, .withdrawn, "The message has expired.")
+        }
+        if let campaign = attempt.campaign { return try await ledger.clear(attempt, ledger.stores.plan(campaign)) }
+        var candidate = Candidate(addresses: [parcel.notice.to])
+        candidate.timeZone = parcel.timeZone
+        do {
+            return try await ledger.clear(
+                attempt, for: candidate,
+                through: ledger.stores.gate(on: attempt.channel, lists: parcel.lists, times: parcel.times))
+        } catch let failure as ProviderFailure {
+            return .wait(until: services.now, .withdrawn, "\(failure)")
+        } catch let problem as Problem where problem.status == 409 {
+            return .skip(.withdrawn, problem.detail)
+        }
+    }
+
+    private func handle(
+        _ failure: ChannelFailure, number: Int, _ parcel: Outbox.Parcel, _ attempt: Attempt, _ context: ChannelContext
+    ) async throws -> Date? {
+        let next = services.now + failure.pause(attempt: number, jitter: .random(in: 0...1))
+        var (result, isDeferred): (AttemptResult?, Bool) = (next < parcel.expiresAt ? nil : .rejected, false)
+        switch failure {
+        case .uncertain: result = .unknown
+        case .rejected, .held: result = .rejected
+        case .optedOut:
+            try await Consents(services).set(.optedOut, for: parcel.notice.to, on: context.channel, source: "provider")
+            result = .rejected
+        case .deferred: isDeferred = attempt.channel == .email
+        case .unavailable, .unauthorized: try await context.health.didFail(.sending, failure, hiding: parcel.notice.to)
+        }
+        if let result {
+            try await ledger.settle(attempt.id, as: result, detail: "\(failure)")
+            return nil
+        }
+        try await services.database.query(
+            "UPDATE notification_outbox SET is_sending = false, is_deferred = \(isDeferred), failures = \(number) WHERE attempt = \(attempt.id)"
+        )
+        if let campaign = attempt.campaign, number > 1, !isDeferred {
+            let reason = "\(failure)".replacing(parcel.notice.to, with: "the recipient")
+            try await CampaignRuns(services).hold(
+                campaign, seconds: min(60, next.timeIntervalSince(services.now)),
+                because: "Messages cannot be sent. \(reason)")
+        }
+        return next
+    }
+
+    /// Shows the result in the conversation, and deletes the message.
+    private func conclude(_ id: String) async throws {
+        if let attempt = try await Attempt.read(id, in: services.database), let conversation = attempt.conversation {
+            let isSent = [.sent, .delivered, .undelivered].contains(attempt.result)
+            try await ChannelNotice.report(
+                failure: isSent ? nil : attempt.detail ?? "It was not sent.",
+                mayHaveArrived: isSent || attempt.result == .unknown,
+                in: conversation, services)
+        }
+        try await services.database.query("DELETE FROM notification_outbox WHERE attempt = \(id)")
+    }
+}

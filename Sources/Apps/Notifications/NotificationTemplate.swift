@@ -1,0 +1,96 @@
+import AppCore
+import Campaigns
+import Channels
+import Expressions
+import Foundation
+import JSONDocuments
+
+/// The text of an SMS or a mail, with placeholders.
+struct NotificationTemplate: ConfigurationKind {
+    static let info = KindInfo.outbound(
+        "notification-templates", "Message templates", "message template", "The texts of SMS and email notifications.")
+    static let refusesDeletionInUse = true
+    static let rules = [
+        "name": FieldRule(.text(1...200)), "subject": FieldRule(.text(1...500), note: "Required for email."),
+        "text": FieldRule(
+            .text(1...16_000), note: "{{name}} needs a value, and {{contact.name}} may be empty.", widget: .multiline),
+        "html": FieldRule(
+            .text(1...60_000), title: "HTML", note: "For email, besides the text. Values are escaped.",
+            widget: .multiline),
+        "division": FieldRule(.identifier),
+    ]
+
+    let name: String
+    let subject: String?
+    let text: String
+    let html: String?
+    let division: String?
+
+    func problems() -> [FieldProblem] {
+        [("subject", subject), ("text", text), ("html", html)].compactMap { field, source in
+            do { _ = try source.map(ContactTemplate.init) } catch {
+                return FieldProblem("/\(field)", "is not a valid template: \(error)")
+            }
+            return nil
+        }
+    }
+}
+
+/// Fills a template for one channel.
+struct Composer: Sendable {
+    static let unsubscribeName = "unsubscribeUrl"
+    private static let (smsLimit, mailLimit) = (1_600, 32_000)
+
+    private let text: ContactTemplate
+    private var subject: ContactTemplate?
+    private var html: ContactTemplate?
+
+    init(_ template: NotificationTemplate, for channel: OutboundChannel) throws {
+        text = try ContactTemplate(template.text)
+        if channel == .email {
+            (subject, html) = try (template.subject.map(ContactTemplate.init), template.html.map(ContactTemplate.init))
+        }
+    }
+
+    init(column: String) throws { text = try ContactTemplate("{{\(column)}}") }
+
+    var references: [VariableReference] { [text, subject, html].flatMap { $0?.references ?? [] } }
+
+    func content(_ given: [String: String], unsubscribeURL: String?) throws(ContactTemplate.Failure) -> NoticeContent {
+        var values = given
+        values[Self.unsubscribeName] = unsubscribeURL
+        var content = try NoticeContent(
+            text: text.render(values), subject: subject?.render(values),
+            html: html?.render(values, escape: \.htmlEscaped))
+        guard content.text.nonBlank != nil else { throw .init("The message is empty.") }
+        content.addUnsubscribeLink(unsubscribeURL)
+        return content
+    }
+
+    /// Returns why the channel cannot carry the message.
+    static func excess(of content: NoticeContent, on channel: OutboundChannel) -> String? {
+        let (length, limit) =
+            channel == .sms ? (content.text.utf16.count, smsLimit) : (content.text.utf8.count, mailLimit)
+        return length > limit ? "The text is longer than \(limit) \(channel == .sms ? "characters" : "bytes")." : nil
+    }
+}
+
+extension NoticeContent {
+    /// Sets the headers' link, and appends it to a body that lacks it.
+    mutating func addUnsubscribeLink(_ url: String?) {
+        guard let url else { return }
+        unsubscribeURL = url
+        if !text.contains(url) { text += "\n\nUnsubscribe: \(url)" }
+        guard var body = html, !body.contains(url.htmlEscaped) else { return }
+        let end = body.range(of: "</body>", options: [.caseInsensitive, .backwards])?.lowerBound ?? body.endIndex
+        body.insert(contentsOf: "<p><a href=\"\(url.htmlEscaped)\">Unsubscribe</a></p>", at: end)
+        html = body
+    }
+}
+
+extension String {
+    var htmlEscaped: String {
+        let entities: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;"]
+        return unicodeScalars.map { entities[$0] ?? String($0) }.joined()
+    }
+}

@@ -1,0 +1,71 @@
+import AppCore
+import Campaigns
+import Channels
+import Database
+import Foundation
+import Mail
+import TandemSDK
+
+/// Stores messages, encrypted, from their attempt's commit until they have left.
+struct Outbox: Sendable {
+    struct Parcel: Codable {
+        let account: String
+        let notice: ChannelNotice
+        let expiresAt: Date
+        /// The restrictions of a message without a campaign.
+        var lists: [String] = []
+        var times: String?
+        var timeZone: String?
+    }
+
+    private static let owner = "notification-outbox"
+
+    let ledger: AttemptLedger
+    let directory: ChannelDirectory
+    let templates: ConfigurationStore<NotificationTemplate>
+
+    init(_ stores: CampaignStores) {
+        (ledger, directory, templates) = (
+            AttemptLedger(stores), ChannelDirectory(stores.services), ConfigurationStore(stores.services)
+        )
+    }
+
+    var services: Services { ledger.stores.services }
+
+    func add(_ parcel: Parcel, campaign: String?, in transaction: Transaction) async throws {
+        let sealed = services.secrets.seal(
+            String(decoding: try TandemJSON.encode(parcel), as: UTF8.self), for: Self.owner)
+        try await transaction.query(
+            "INSERT INTO notification_outbox VALUES (\(parcel.notice.id), \(campaign), \(sealed))")
+        try await services.jobs.schedule(DeliveryJob.name, key: parcel.notice.id, at: services.now, in: transaction)
+    }
+
+    func announce() { services.hub.publish(JobKind.dueSignal(DeliveryJob.name)) }
+
+    func parcel(in row: Row) throws -> Parcel? {
+        try services.secrets.open(row.get("content"), for: Self.owner).map {
+            try TandemJSON.decode(from: Array($0.utf8))
+        }
+    }
+
+    /// Returns the messages of a campaign that wait for its account. Those that one recipient's server defers do not count.
+    func backlog(of campaign: String) async throws -> Int {
+        try await services.database.query(
+            "SELECT count(*) FROM notification_outbox WHERE campaign = \(campaign) AND NOT is_deferred")[0].get("count")
+    }
+
+    /// Returns an account that can send notifications.
+    /// - Throws: ``ChannelFailure/rejected(_:)`` with the reason.
+    func sender(_ key: String) async throws -> (context: ChannelContext, channel: OutboundChannel) {
+        guard let context = try await directory.account(key), let channel = OutboundChannel(rawValue: context.channel)
+        else {
+            throw ChannelFailure.rejected("\"\(key)\" is not an SMS number or a mailbox.")
+        }
+        if let problem = try await SendingDomain.problem(of: context) { throw ChannelFailure.rejected(problem) }
+        return (context, channel)
+    }
+
+    func unsubscribeURL(of attempt: String) -> String {
+        "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/\(attempt)"
+    }
+}
