@@ -7,6 +7,7 @@ import { journeysArea } from "./journeys";
 import { listeningArea } from "./listening";
 import { mailReviewArea } from "./mail";
 import { filteredMailArea } from "./mailfolder";
+import { outboundArea } from "./outbound";
 import { reportsArea } from "./reports";
 import type { Area } from "./shell";
 import { liveArea } from "./supervision";
@@ -21,6 +22,7 @@ export const areas: readonly Area[] = [
   tasksArea,
   filteredMailArea,
   customersArea,
+  outboundArea,
   reportsArea,
   journeysArea,
   listeningArea,

@@ -1,14 +1,9 @@
 import icon from "icons/diagram-3.svg";
-import type { Area } from "../shell";
-import { AutomationPage } from "./AutomationPage";
+import { sectionedArea } from "../shell";
 import { sections } from "./sections";
 import { t } from "./texts";
 
-export const automationArea: Area = {
-  path: "/automation",
-  label: t("area"),
-  shortLabel: t("areaShort"),
-  icon,
-  allows: (session) => sections.some(({ allows }) => allows(session)),
-  Page: AutomationPage,
-};
+export const automationArea = sectionedArea(
+  { path: "/automation", label: t("area"), shortLabel: t("areaShort"), icon },
+  sections,
+);

@@ -8,6 +8,6 @@ export {
   useQueryParameter,
   useSearch,
 } from "./location";
-export { isWithin, matchPath } from "./match";
+export { closestTo, isWithin, matchPath } from "./match";
 export { fromSearch, type SearchParameters, toSearch, withSearch } from "./search";
 export { usePageTitle } from "./usePageTitle";

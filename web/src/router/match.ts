@@ -22,6 +22,15 @@ export function isWithin(parent: string, path: string): boolean {
   return path === parent || path.startsWith(`${parent}/`);
 }
 
+/** Returns the item with the longest path that `path` is within. */
+export function closestTo<Item>(
+  path: string,
+  items: readonly Item[],
+  pathOf: (item: Item) => string,
+): Item | undefined {
+  return items.filter((item) => isWithin(pathOf(item), path)).sort((a, b) => pathOf(b).length - pathOf(a).length)[0];
+}
+
 /** A malformed escape stays as it is, and so names nothing that exists. */
 function decode(part: string): string {
   try {

@@ -1,7 +1,7 @@
 import commandIcon from "icons/command.svg";
 import { PhoneButton } from "../phone";
 import { isWithin, Link, usePath } from "../router";
-import { Icon, openCommandPalette, paletteShortcut, Tooltip } from "../ui";
+import { Icon, openCommandPalette, paletteShortcut, Tooltip, useCurrentInView } from "../ui";
 import type { Area } from "./area";
 import { Logo } from "./Logo";
 import { RailButton } from "./RailButton";
@@ -12,6 +12,7 @@ import "./Rail.css";
 /** The navigation at the left edge, which becomes a bottom bar at phone width. */
 export function Rail({ areas }: { areas: readonly Area[] }) {
   const path = usePath();
+  const rail = useCurrentInView(path);
   const link = (area: Area) => (
     <Link
       key={area.path}
@@ -27,7 +28,7 @@ export function Rail({ areas }: { areas: readonly Area[] }) {
     </Link>
   );
   return (
-    <nav className="shell-rail" aria-label={t("mainNavigation")}>
+    <nav ref={rail} className="shell-rail" aria-label={t("mainNavigation")}>
       <Logo size={28} />
       <div className="shell-rail-areas">{areas.filter(({ isAtFoot }) => !isAtFoot).map(link)}</div>
       {areas.filter(({ isAtFoot }) => isAtFoot).map(link)}

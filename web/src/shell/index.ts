@@ -5,4 +5,5 @@ export { EntryCard } from "./EntryCard";
 export { NoAccessPage, NotFoundPage } from "./MessagePages";
 export { passwordLength, passwordProblem } from "./password";
 export { RailButton } from "./RailButton";
+export { sectionedArea } from "./sectionedArea";
 export { useEventStream } from "./useEventStream";

@@ -1,8 +1,9 @@
 import menuIcon from "icons/list.svg";
 import { type ReactNode, useState } from "react";
-import { isWithin, Link, usePath } from "../router";
+import { closestTo, Link, usePath } from "../router";
 import { Button } from "./Button";
 import { Icon } from "./Icon";
+import { useCurrentInView } from "./useCurrentInView";
 import "./SideNavigation.css";
 
 interface SideNavigationProps {
@@ -17,9 +18,15 @@ interface SideNavigationProps {
 export function SideNavigation({ label, groups, children }: SideNavigationProps) {
   const path = usePath();
   const [isOpen, setOpen] = useState(false);
+  const current = closestTo(
+    path,
+    groups.flatMap(({ links }) => links.map(({ to }) => to)),
+    (to) => to.replace(/\?.*/, ""),
+  );
+  const navigation = useCurrentInView(`${current} ${isOpen}`);
   return (
     <div className="ui-side-layout">
-      <nav className="ui-side-navigation" aria-label={label}>
+      <nav ref={navigation} className="ui-side-navigation" aria-label={label}>
         <p>{label}</p>
         <Button variant="ghost" icon={menuIcon} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {label}
@@ -33,7 +40,7 @@ export function SideNavigation({ label, groups, children }: SideNavigationProps)
                 <Link
                   key={to}
                   to={to}
-                  aria-current={isWithin(to.replace(/\?.*/, ""), path) ? "page" : undefined}
+                  aria-current={to === current ? "page" : undefined}
                   onClick={() => setOpen(false)}
                 >
                   <Icon icon={icon} />

@@ -44,4 +44,5 @@ export { Tabs } from "./Tabs";
 export { Toasts, toast, toastError } from "./Toast";
 export { Tooltip } from "./Tooltip";
 export { chooseTheme, restoreTheme, theme, themes } from "./theme";
+export { useCurrentInView } from "./useCurrentInView";
 export { useFloating } from "./useFloating";

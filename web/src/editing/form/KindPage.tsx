@@ -33,7 +33,7 @@ interface Props<Row, Draft, References> {
 /** The list of a kind, or the editor that the path names. With `?copy=ID`, a new document starts as a copy. */
 export function KindPage<Row extends Listed, Draft, References>(props: Props<Row, Draft, References>) {
   const session = useSession();
-  const id = matchPath("/automation/{kind}/{id}", usePath())?.id;
+  const id = matchPath("/{area}/{kind}/{id}", usePath())?.id;
   if (id === newId && !props.kind.canManage(session)) return <NoAccessPage />;
   return id ? <EditorLoader key={id} id={id} {...props} /> : <List {...props} />;
 }
