@@ -11,7 +11,20 @@ from pathlib import Path
 
 from figures import Figure, progress
 
-PARTS = ["chat", "intents", "knowledge", "lists", "mail", "reports", "rules", "speech", "voice", "whatif", "work"]
+PARTS = [
+    "chat",
+    "dialer",
+    "intents",
+    "knowledge",
+    "lists",
+    "mail",
+    "reports",
+    "rules",
+    "speech",
+    "voice",
+    "whatif",
+    "work",
+]
 
 
 def main() -> int:

@@ -8,9 +8,9 @@ import base64
 import os
 import subprocess
 import time
-from pathlib import Path
 
 from figures import Figure, progress, setting
+from memory import PeakGrowth
 from support.centre import Centre
 from support.feed import postgres_client
 from support.inbox import Inbox, raw_mail
@@ -48,19 +48,13 @@ def wait_until_routed(stack: Stack, inbox: Inbox, count: int) -> int:
 
 def large_mail_memory(stack: Stack, centre: Centre) -> float:
     """Returns how far one mail raises the peak resident size of a new instance, in MB."""
-    inbox, process = Inbox(centre, "large"), Path(f"/proc/{stack.process('apps').pid}")
-
-    def peak() -> int:
-        return int((process / "status").read_text().split("VmHWM:")[1].split()[0]) * 1_024
-
+    inbox = Inbox(centre, "large")
     content = base64.encodebytes(os.urandom(LARGE_BYTES * 57 // 78)).decode()
     body = f"--a\n\nA film\n--a\nContent-Type: video/mp4\nContent-Transfer-Encoding: base64\n\n{content}--a--"
-    # Resets the peak to the present size.
-    (process / "clear_refs").write_text("5")
-    before = peak()
+    memory = PeakGrowth(stack.process("apps").pid)
     inbox.deliver(raw_mail(body, Content_Type="multipart/mixed; boundary=a"))
     inbox.expect("A film")
-    return (peak() - before) / 1e6
+    return memory.megabytes()
 
 
 def run() -> list[Figure]:
