@@ -63,6 +63,15 @@ package struct JobQueue: Sendable {
         try await transaction.query("DELETE FROM jobs WHERE conversation = ANY(\(conversations))")
     }
 
+    func dueKinds() async throws -> Set<String> {
+        let now = clock.now
+        let rows = try await database.query(
+            """
+            SELECT DISTINCT kind FROM jobs WHERE state = 'pending' AND run_at <= \(now) AND (lease_until IS NULL OR lease_until <= \(now))
+            """)
+        return Set(try rows.map { try $0.get("kind") })
+    }
+
     /// Leases due jobs. The lease is committed before they run.
     package func claim(kinds: [String], limit: Int, lease: TimeInterval = lease) async throws -> [Job] {
         let now = clock.now

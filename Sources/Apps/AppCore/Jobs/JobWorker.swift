@@ -22,6 +22,7 @@ package final class JobWorker: Sendable {
     private let slots: Int
     private let failures: FailureLog
     private let running = Atomic(0)
+    private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
     package init(queue: JobQueue, kinds: [JobKind], slots: Int = sharedSlots, failures: FailureLog) {
         self.slots = slots
@@ -38,17 +39,32 @@ package final class JobWorker: Sendable {
         }
     }
 
-    func run(wokenBy hub: Hub) async {
-        let (wakeUps, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    /// Runs the workers. One query finds the due kinds for all of them, so that an idle instance costs little.
+    static func run(_ workers: [JobWorker], _ services: Services) async {
+        await withDiscardingTaskGroup { group in
+            for worker in workers { group.addTask { await worker.run(wokenBy: services.hub) } }
+            repeat {
+                do {
+                    let due = try await services.jobs.dueKinds()
+                    for worker in workers where worker.kinds.keys.contains(where: due.contains) {
+                        worker.wakeUps.continuation.yield()
+                    }
+                } catch {
+                    services.failures.report("jobs cannot be claimed", error)
+                }
+            } while (try? await Task.sleep(for: pollInterval)) != nil
+        }
+    }
+
+    private func run(wokenBy hub: Hub) async {
+        let (wakeUps, wake) = wakeUps
         let subscriptions = kinds.values.filter(\.isInteractive).map { kind in
             hub.subscribe(to: JobKind.dueSignal(kind.name).topic) { _ in wake.yield() }
         }
         defer { withExtendedLifetime(subscriptions) {} }
         let lease = kinds.values.map { $0.isInteractive ? Self.shortLease : $0.timeLimit + Self.leaseMargin }.max() ?? 0
         await withDiscardingTaskGroup { group in
-            group.addTask {
-                repeat { wake.yield() } while (try? await Task.sleep(for: Self.pollInterval)) != nil
-            }
+
             for await _ in wakeUps where !Task.isCancelled {
                 let free = slots - running.load(ordering: .relaxed)
                 var jobs: [Job] = []

@@ -93,9 +93,8 @@ package struct AppInstance: Service {
         services.batchKinds.withLock { [kinds = registry.batchKinds] in $0 = kinds }
         registry.routes += BatchRoutes(kinds: registry.batchKinds).routes
         registry.routes.append(OpenAPIDocument.route(describing: registry.routes))
-        for worker in JobWorker.workers(for: registry.jobs, services) {
-            registry.backgroundTasks.append { await worker.run(wokenBy: services.hub) }
-        }
+        let workers = JobWorker.workers(for: registry.jobs, services)
+        registry.backgroundTasks.append { await JobWorker.run(workers, services) }
         let runners = registry.feedConsumers.map { FeedRunner($0, services) }
         for runner in runners { registry.backgroundTasks.append(runner.run) }
         services.metrics.register { FeedRunner.metrics(of: runners) }
