@@ -33,7 +33,8 @@ package struct AsteriskFolder: Sendable {
         res_stasis_playback res_stasis_recording res_stasis_snoop res_ari_model res_ari_events res_ari_channels \
         res_ari_bridges res_ari_playbacks res_ari_recordings res_ari_endpoints res_ari_asterisk res_ari_applications \
         chan_pjsip chan_rtp chan_websocket app_stasis bridge_simple bridge_softmix format_sln format_pcm pbx_config \
-        codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence
+        codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence \
+        res_pjsip_header_funcs
         """.split(separator: " ").map { "\($0).so" }
 
     package let settings: Settings.Voice

@@ -14,13 +14,21 @@ package enum ContactLists: Feature {
             is_first boolean NOT NULL,
             cells jsonb NOT NULL,
             addresses text[] COLLATE "C" NOT NULL,
+            UNIQUE (list, key)
+        );
+        -- Apart from the contacts, so that an attempt never waits for an import.
+        CREATE TABLE contact_results (
+            contact bigint PRIMARY KEY REFERENCES contacts ON DELETE CASCADE,
             is_callable boolean NOT NULL DEFAULT true,
             attempts integer NOT NULL DEFAULT 0,
             last_result text,
             last_code text,
-            last_attempt_at timestamptz,
-            UNIQUE (list, key)
+            last_attempt_at timestamptz
         );
+        CREATE VIEW contact_rows AS
+            SELECT id, list, cells, addresses, coalesce(is_callable, true) AS is_callable, coalesce(attempts, 0) AS attempts,
+                last_result, last_code, last_attempt_at
+            FROM contacts LEFT JOIN contact_results ON contact = id;
         CREATE INDEX ON contacts (list, id);
         CREATE INDEX ON contacts (batch);
         CREATE INDEX ON contacts USING gin (addresses);

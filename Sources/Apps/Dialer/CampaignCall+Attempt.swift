@@ -18,6 +18,9 @@ extension CampaignCall {
         if isAbandoned { return .abandoned }
         if progress.hasOptedOut { return .optOut }
         if progress.isMachine == true { return .machine }
+        if case .flow = onPerson, progress.isMachine == false, progress.endedAt != nil, progress.conversation == nil {
+            return .failed
+        }
         if progress.isTransferred { return .transferred }
         if progress.connectedAt != nil || (progress.isMachine == false && !isUnassigned) { return .live }
         guard progress.endedAt != nil else { return nil }

@@ -2,23 +2,23 @@ import AppCore
 import CallControl
 import Campaigns
 import Foundation
-import Synchronization
+
 import TandemSDK
 import Telephony
 import Voice
 
 /// Connects calls with their attempts: the last check, the progress, and the result.
 final class CampaignCalls: CallSource {
-    /// After this many calls in a row have failed, a campaign pauses, so that an outage does not use up its list.
-    private static let failureLimit = 5
+
     private static let failurePause: TimeInterval = 30
+    private static let abandonPause: TimeInterval = 300
 
     let line: OutboundLine
     let ledger: AttemptLedger
     let cluster: TandemClient
     /// Cleared by each abandoned call.
     let recent = ExpiringCache<String, RecentCalls>(lifetime: 2, capacity: 1_000)
-    private let failures = Mutex<[String: Int]>([:])
+    private let (failures, abandons) = (Streaks(limit: 5), Streaks(limit: 3))
 
     init(line: OutboundLine, ledger: AttemptLedger) {
         (self.line, self.ledger, cluster) = (
@@ -96,16 +96,25 @@ final class CampaignCalls: CallSource {
             try await ledger.settle(
                 call.attempt, as: call.result ?? .unknown, detail: detail, isReached: call.isReached)
         }
-        guard progress.isCleared else { return }
-        let isBroken = failures.withLock { counts in
-            counts[call.campaign] = call.result == .failed ? counts[call.campaign, default: 0] + 1 : nil
-            return counts[call.campaign] ?? 0 >= Self.failureLimit
-        }
-        if isBroken {
+        if progress.isCleared { try await holdIfNeeded(after: call) }
+    }
+
+    /// Pauses a campaign whose calls keep failing, or that keeps abandoning calls above its cap.
+    private func holdIfNeeded(after call: CampaignCall) async throws {
+        let runs = CampaignRuns(services)
+        if failures.add(isBad: call.result == .failed, to: call.campaign) {
             let problem =
-                "The last \(Self.failureLimit) calls have failed: the trunks are down or full, or the carrier refuses the calls."
-            try await CampaignRuns(services).hold(call.campaign, seconds: Self.failurePause, because: problem)
+                "The last \(failures.limit) calls have failed: the trunks are down or full, the carrier refuses the calls, or their flow cannot start."
+            try await runs.hold(call.campaign, seconds: Self.failurePause, because: problem)
         }
+        guard call.progress.waitingSince != nil, abandons.add(isBad: call.isAbandoned, to: call.campaign),
+            let plan = try await ledger.stores.plan(call.campaign), let dialing = plan.campaign.dialing
+        else { return }
+        let day = try await RecentCalls(of: plan, count: 0, now: services.now, in: services.database)
+        guard 100 * Double(day.abandoned) > dialing.abandonPercent * Double(day.liveAnswers) else { return }
+        let problem =
+            "The last \(abandons.limit) people who answered got no agent in time, and the day is above its abandon cap. Check that agents' phones answer at once."
+        try await runs.hold(call.campaign, seconds: Self.abandonPause, because: problem)
     }
 
     /// The feed's event can have passed before the attempt knew its conversation.

@@ -15,11 +15,14 @@ actor DialLoop {
     /// A campaign that dials ahead keeps its agents this long before another of the same priority gets them.
     private static let turn: TimeInterval = 120
     private static let longestCall: TimeInterval = 4 * 3_600
+    /// A round that has waited longer, for example for a provider, places no more calls for agents.
+    private static let rosterLifetime = Duration.seconds(3)
 
     let calls: CampaignCalls
     /// The calls at the start of this round, and those that it has placed.
     private var current: [CampaignCall] = []
     private var rosters: [String: Roster] = [:]
+    private var roundStart = ContinuousClock.now
     /// The agents whom an earlier campaign of this round uses or waits for.
     var taken: Set<String> = []
     private var noted: [String: AttemptChange] = [:]
@@ -58,7 +61,7 @@ actor DialLoop {
 
     /// Returns whether there is work. Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
     private func round() async throws -> Bool {
-        (current, rosters, taken) = (await calls.line.calls(), [:], [])
+        (current, rosters, taken, roundStart) = (await calls.line.calls(), [:], [], .now)
         for call in current where noted[call.attempt] != call.change { try await calls.note(call) }
         noted = Dictionary(current.map { ($0.attempt, $0.change) }) { first, _ in first }
         connections = connections.filter { now < $0.value + Self.longestCall }
@@ -130,7 +133,8 @@ actor DialLoop {
             }
         }
         // Later campaigns wait while this one has contacts and lines for these agents.
-        if maker != nil, lines > 0 { taken.formUnion(roster.staff.map(\.id)) }
+        let isKeptBack = dialing.reservedAgents > 0 && free.count <= dialing.reservedAgents && waiting.isEmpty
+        if maker != nil, lines > 0, !isKeptBack { taken.formUnion(roster.staff.map(\.id)) }
         try await CampaignRuns(calls.services).show(
             plan.id, pacing: fallback?.rawValue, agents: roster.staff.count, idle: roster.free.count)
     }
@@ -167,6 +171,12 @@ actor DialLoop {
     private func place(_ count: Int, of plan: CampaignPlan, roster: Roster?) async throws -> Bool {
         guard count > 0, let dialing = plan.campaign.dialing else { return false }
         let started = try await ledger.take(count, of: plan, like: NewAttempt(dialing, mode: dialing.mode))
+        if roster != nil, .now > roundStart + Self.rosterLifetime {
+            for (attempt, _) in started {
+                try await ledger.release(attempt.id, .wait(until: now, .withdrawn, "The agents may have changed."))
+            }
+            return false
+        }
         for (attempt, candidate) in started {
             var call = CampaignCall(attempt: attempt.id, to: attempt.address ?? "", of: plan, now: now)
             (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(candidate.values)

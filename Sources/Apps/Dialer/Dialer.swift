@@ -9,7 +9,7 @@ package enum Dialer: DialingFeature, CampaignFeature {
     package static let name = "dialer"
     package static let migrations: [String] = []
 
-    package static func personalData(_ services: Services) -> (any PersonalData)? { CalledContacts() }
+    package static func personalData(_ services: Services) -> (any PersonalData)? { CalledContacts(services: services) }
     package static func install(in registry: inout Registry, _ services: Services) {}
     package static func runner(_ stores: CampaignStores) -> any CampaignRunner { StartCheck(services: stores.services) }
 
@@ -37,11 +37,13 @@ private struct StartCheck: CampaignRunner {
 
 /// Erases the contacts who have the number of an erased customer's call.
 private struct CalledContacts: PersonalData {
+    let services: Services
+
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
     func expire(_ conversations: [String], in transaction: Transaction) {}
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        try await ContactData.erase(addresses: Voice.numbers(in: conversations, transaction), in: transaction)
+        try await ContactData.erase(addresses: Voice.numbers(in: conversations, transaction), services, in: transaction)
     }
 }

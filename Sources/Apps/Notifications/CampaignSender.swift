@@ -43,13 +43,13 @@ struct CampaignSender: CampaignRunner {
         var (plan, model) = (campaign, NewAttempt(campaign.campaign.channel, mode: "campaign"))
         model.sender = context.account.ownAddress
         let channel = model.channel
-        @Sendable func content(for candidate: Candidate, attempt: String) throws -> NoticeContent {
-            try composer.content(
-                candidate.values, unsubscribeURL: channel == .email ? outbox.unsubscribeURL(of: attempt) : nil)
+        @Sendable func content(for candidate: Candidate, at address: String) throws -> NoticeContent {
+            let link = channel == .email ? UnsubscribeLink(address: address, campaign: campaign.id).url(services) : nil
+            return try composer.content(candidate.values, unsubscribeURL: link)
         }
-        plan.gate.objection = { candidate, _ in
+        plan.gate.objection = { candidate, address in
             do {
-                return Composer.excess(of: try content(for: candidate, attempt: "0"), on: channel).map {
+                return Composer.excess(of: try content(for: candidate, at: address), on: channel).map {
                     .skip(.tooLong, $0)
                 }
             } catch {
@@ -59,7 +59,8 @@ struct CampaignSender: CampaignRunner {
         let taken = try await outbox.ledger.take(count, of: plan, like: model) { taken, transaction in
             for (attempt, candidate) in taken {
                 var notice = ChannelNotice(
-                    id: attempt.id, to: attempt.address ?? "", content: try content(for: candidate, attempt: attempt.id)
+                    id: attempt.id, to: attempt.address ?? "",
+                    content: try content(for: candidate, at: attempt.address ?? "")
                 )
                 (notice.queue, notice.replySeconds) = (plan.campaign.queue, 3_600 * Double(messaging.replyHours))
                 notice.attributes = plan.attributes(of: candidate, attempt: attempt.id)

@@ -13,14 +13,17 @@ struct DeliveryJob: Sendable {
     private static let pause: TimeInterval = 3
     private static let interrupted = "Sending was interrupted. The message may have been sent, and is not repeated."
 
+    private static let failurePause: TimeInterval = 300
+
     let outbox: Outbox
+    let failures = Streaks(limit: 10)
     private var services: Services { outbox.services }
     private var ledger: AttemptLedger { outbox.ledger }
 
     var kind: JobKind {
         JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 8, timeLimit: 600, isInteractive: true) { job in
             do {
-                if let time = try await advance(job.key) { return .again(at: time) }
+                if let time = try await advance(job.key, isFirstRun: job.attempt == 1) { return .again(at: time) }
                 try await conclude(job.key)
                 return .done
             } catch  where !Task.isCancelled && job.attempt > 3 {
@@ -32,7 +35,7 @@ struct DeliveryJob: Sendable {
     }
 
     /// Returns the time of the next try, or nil once the attempt has ended.
-    private func advance(_ id: String) async throws -> Date? {
+    private func advance(_ id: String, isFirstRun: Bool) async throws -> Date? {
         guard let attempt = try await Attempt.read(id, in: services.database), attempt.endedAt == nil else {
             return nil
         }
@@ -44,7 +47,14 @@ struct DeliveryJob: Sendable {
             return nil
         }
         guard attempt.address != nil else {
-            try await ledger.release(id, .skip(.noAddress, "The contact was deleted."))
+            try await ledger.release(id, .skip(.noAddress, "The contact was erased."))
+            return nil
+        }
+        // After an earlier run there may be a conversation, which must be ended.
+        if isFirstRun, attempt.conversation == nil, let campaign = attempt.campaign,
+            try await !CampaignRuns(services).isRunning(campaign, in: services.database)
+        {
+            try await ledger.release(id, .wait(until: services.now, .withdrawn, "The campaign is not running."))
             return nil
         }
         guard let context = try await outbox.directory.account(parcel.account) else {
@@ -59,12 +69,7 @@ struct DeliveryJob: Sendable {
     }
 
     private func send(_ parcel: Outbox.Parcel, _ attempt: Attempt, on context: ChannelContext) async throws -> Date? {
-        if let campaign = attempt.campaign, attempt.conversation == nil,
-            try await !CampaignRuns(services).isRunning(campaign, in: services.database)
-        {
-            try await ledger.release(attempt.id, .wait(until: services.now, .withdrawn, "The campaign is not running."))
-            return nil
-        }
+
         var change = AttemptChange(conversation: attempt.conversation)
         if change.conversation == nil {
             do { change.conversation = try await parcel.notice.record(on: context) } catch TandemError.refused(
@@ -95,6 +100,7 @@ struct DeliveryJob: Sendable {
             try await ledger.settle(attempt.id, as: .sent)
         }.value
         try await context.health.didSucceed(.sending)
+        if let campaign = attempt.campaign { _ = failures.add(isBad: false, to: campaign) }
         return nil
     }
 
@@ -130,16 +136,21 @@ struct DeliveryJob: Sendable {
         case .deferred: isDeferred = attempt.channel == .email
         case .unavailable, .unauthorized: try await context.health.didFail(.sending, failure, hiding: parcel.notice.to)
         }
+        let (runs, reason) = (CampaignRuns(services), "\(failure)".replacing(parcel.notice.to, with: "the recipient"))
         if let result {
             try await ledger.settle(attempt.id, as: result, detail: "\(failure)")
+            if let campaign = attempt.campaign, failures.add(isBad: true, to: campaign) {
+                try await runs.hold(
+                    campaign, seconds: Self.failurePause,
+                    because: "The last \(failures.limit) messages have failed. \(reason)")
+            }
             return nil
         }
         try await services.database.query(
             "UPDATE notification_outbox SET is_sending = false, is_deferred = \(isDeferred), failures = \(number) WHERE attempt = \(attempt.id)"
         )
         if let campaign = attempt.campaign, number > 1, !isDeferred {
-            let reason = "\(failure)".replacing(parcel.notice.to, with: "the recipient")
-            try await CampaignRuns(services).hold(
+            try await runs.hold(
                 campaign, seconds: min(60, next.timeIntervalSince(services.now)),
                 because: "Messages cannot be sent. \(reason)")
         }

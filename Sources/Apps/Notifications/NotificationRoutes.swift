@@ -134,9 +134,8 @@ struct NotificationRoutes: Sendable {
         guard address.contains("@") == (attempt.channel == .email) else {
             throw Problem.invalid("/to", "is not an address of the account's channel")
         }
-        // The id is also the unsubscribe token, so it must not follow from the key alone.
         if let key = call.request.headers[.named("Idempotency-Key")] {
-            attempt.id = String(try services.signer.sign([user.id, key], for: "notifications").digest.prefix(32))
+            attempt.id = String("\(user.id) \(key)".digest.prefix(32))
         }
         let queueDivision = try await check(input, context, user)
         (attempt.address, attempt.sender, attempt.tag) = (address, context.account.ownAddress, input.tag)
@@ -198,7 +197,9 @@ struct NotificationRoutes: Sendable {
         of input: NewNotification, _ attempt: NewAttempt, _ user: Principal
     ) async throws -> NoticeContent {
         let isMail = attempt.channel == .email
-        let link = isMail && input.unsubscribe ? outbox.unsubscribeURL(of: attempt.id) : nil
+        let link =
+            isMail && input.unsubscribe
+            ? UnsubscribeLink(address: attempt.address ?? "", campaign: nil).url(services) : nil
         var content = NoticeContent(
             text: input.text ?? "", subject: isMail ? input.subject : nil, html: isMail ? input.html : nil)
         content.addUnsubscribeLink(link)
@@ -235,7 +236,8 @@ struct NotificationRoutes: Sendable {
         do {
             let content = try composer.content(
                 draft.values,
-                unsubscribeURL: names.contains(Composer.unsubscribeName) ? outbox.unsubscribeURL(of: "example") : nil)
+                unsubscribeURL: names.contains(Composer.unsubscribeName)
+                    ? "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/example" : nil)
             let length = Composer.excess(of: content, on: .sms) == nil ? SMSLength(content.text) : nil
             (preview.text, preview.subject, preview.html) = (content.text, content.subject, content.html)
             (preview.characters, preview.parts, preview.isUnicode) = (

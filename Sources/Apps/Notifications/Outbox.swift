@@ -64,8 +64,4 @@ struct Outbox: Sendable {
         if let problem = try await SendingDomain.problem(of: context) { throw ChannelFailure.rejected(problem) }
         return (context, channel)
     }
-
-    func unsubscribeURL(of attempt: String) -> String {
-        "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/\(attempt)"
-    }
 }

@@ -669,6 +669,7 @@ export type Campaign = {
   schedule?: CampaignSchedule | null;
   script?: string | null;
   sort?: CampaignOrder[] | null;
+  sortsDynamically?: boolean | null;
 };
 
 export type CampaignAttempt = {
@@ -728,6 +729,7 @@ export type CampaignDay = {
   attempts: number;
   inProgress: number;
   liveAnswers: number;
+  previewAnswers: number;
   results: Record<string, number>;
   wrapUpCodes: Record<string, number>;
 };
@@ -750,6 +752,7 @@ export type CampaignInput = {
   schedule?: CampaignSchedule | null;
   script?: string | null;
   sort?: CampaignOrder[] | null;
+  sortsDynamically?: boolean | null;
 };
 
 export type CampaignList = { items: Campaign[]; nextCursor?: string | null };

@@ -65,6 +65,10 @@ struct AgentRoutes: Sendable {
     private func view(_ conversation: String) async throws -> ConversationCampaign {
         let (attempt, plan, candidate) = try await load(conversation)
         var view = ConversationCampaign(attempt: attempt, campaignName: plan?.campaign.name)
+        let (address, gate) = (attempt.address ?? "", plan?.gate ?? Gate(channel: attempt.channel))
+        if case .skip? = try await gate.blocks(of: [address], except: attempt.id, stores.services, in: nil)[address] {
+            view.isBlocked = true
+        }
         guard let plan, let candidate else { return view }
         view.values = plan.list.columns.compactMap { column in
             candidate.values[column.name].map { .init(label: column.heading ?? column.name, value: $0) }
@@ -76,12 +80,7 @@ struct AgentRoutes: Sendable {
         if view.isPreview {
             view.dialsAt = plan.campaign.dialing?.previewSeconds.map { attempt.startedAt + Double($0) }
         }
-        let address = attempt.address ?? ""
-        if case .skip? = try await plan.gate.blocks(of: [address], except: attempt.id, stores.services, in: nil)[
-            address]
-        {
-            view.isBlocked = true
-        }
+
         return view
     }
 
@@ -90,8 +89,13 @@ struct AgentRoutes: Sendable {
     ) async throws -> ConversationCampaign {
         try await call.services.cluster.client(for: reader.user).conversation(reader.conversation).requireHandled(
             by: reader.user.id)
-        guard case (let attempt, let plan?, let candidate?) = try await load(reader.conversation) else {
-            throw Problem.conflict("The conversation has no contact in a list.")
+        let (attempt, plan, candidate) = try await load(reader.conversation)
+        guard let plan, let candidate else {
+            guard input.action == .doNotContact, let address = attempt.address else {
+                throw Problem.conflict("The conversation has no contact in a list.")
+            }
+            try await AttemptLedger(stores).optOut(address, on: attempt.channel, of: attempt.campaign)
+            return try await view(reader.conversation)
         }
         try await call.services.database.transaction { transaction in
             try await FollowUp(

@@ -35,7 +35,10 @@ struct CampaignRoutes: Sendable {
         }
 
         static let rules = [
-            "contacts": FieldRule(note: "With unreached and all, the contacts get all their attempts again.")
+            "contacts": FieldRule(
+                note:
+                    "Unreached are those whose attempts are used up, or whose message was rejected. With unreached and all, the contacts get all their attempts again."
+            )
         ]
         let contacts: Scope
     }
@@ -118,9 +121,12 @@ struct CampaignRoutes: Sendable {
         if let problem = problems.first { throw Problem.conflict("The campaign cannot start. \(problem)") }
         return try await change(plan, "start", by: user) { transaction in
             try await CampaignRuns(services).start(plan.id, in: transaction)
-            // The callable times may have changed.
+            // The callable times, the routes and the list's time zone may have changed.
             try await transaction.query(
-                "UPDATE campaign_contacts SET due_at = \(services.now) WHERE campaign = \(plan.id) AND state = 'waiting' AND reason = 'outsideHours'",
+                """
+                UPDATE campaign_contacts SET state = 'ready', reason = NULL
+                WHERE campaign = \(plan.id) AND state IN ('waiting', 'skipped') AND reason IN ('outsideHours', 'noRoute', 'unknownTimeZone')
+                """,
                 timeout: ContactStore.bulkTime)
         }
     }
@@ -132,7 +138,7 @@ struct CampaignRoutes: Sendable {
         let condition: SQL =
             switch input.contacts {
             case .skipped: "state = 'skipped'"
-            case .unreached: "reason = 'attemptLimit'"
+            case .unreached: "reason IN ('attemptLimit', 'rejected')"
             case .all: "state <> 'inProgress'"
             }
         return try await change(plan, "recycle \(input.contacts)", by: user) { transaction in
@@ -163,6 +169,7 @@ struct CampaignRoutes: Sendable {
 
     @Sendable private func contacts(_ call: Call, _ user: Principal) async throws -> ItemList<CampaignContact> {
         let plan = try await plan(call, user)
+        _ = try await stores.lists.document(plan.campaign.list, for: user)
         var conditions = [try await ContactRoutes(stores: stores).matching(call.query["q"], in: plan.list)]
         if let state = call.query["state"] {
             conditions.append(state == "ready" ? "coalesce(state, 'ready') = 'ready'" : "state = \(state)")
@@ -175,6 +182,7 @@ struct CampaignRoutes: Sendable {
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
         let plan = try await plan(call, user)
+        _ = try await stores.lists.document(plan.campaign.list, for: user)
         let header =
             ListContact.header(plan.list) + [
                 "campaign.state", "campaign.reason", "campaign.detail", "campaign.attempts",
@@ -191,8 +199,8 @@ struct CampaignRoutes: Sendable {
 
     private static func page(of plan: CampaignPlan, where condition: SQL, after cursor: Int, _ limit: Int) -> SQL {
         """
-        SELECT contacts.*, id AS position, state, reason, detail, due_at, jsonb_array_length(history) AS tried
-        FROM contacts LEFT JOIN campaign_contacts ON contact = id AND campaign = \(plan.id)
+        SELECT contact_rows.*, id AS position, state, reason, detail, due_at, jsonb_array_length(history) AS tried
+        FROM contact_rows LEFT JOIN campaign_contacts ON contact = id AND campaign = \(plan.id)
         WHERE list = \(plan.campaign.list) AND id > \(cursor) AND \(sql: condition) ORDER BY id LIMIT \(limit)
         """
     }

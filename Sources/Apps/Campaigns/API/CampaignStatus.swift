@@ -20,6 +20,33 @@ struct CampaignStatus: APIModel {
         var blocked = 0
         var states: [String: Int] = [:]
         var reasons: [String: Int] = [:]
+
+        /// The counts of a list this large are a few seconds old.
+        private static let largeList = 20_000
+        private static let recent = ExpiringCache<String, ContactCounts>(lifetime: 10, capacity: 1_000)
+
+        init(_ plan: CampaignPlan, _ services: Services) async throws {
+            if let known = Self.recent.value(for: plan.id, now: services.now) {
+                self = known
+                return
+            }
+            total = try await services.database.query(
+                "SELECT count(*) FROM contacts WHERE list = \(plan.campaign.list)")[0].get("count")
+            for row in try await services.database.query(
+                "SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(plan.id) GROUP BY 1, 2")
+            {
+                let (state, reason, count): (String, String?, Int) = try (
+                    row.get("state"), row.optional("reason"), row.get("count")
+                )
+                states[state, default: 0] += count
+                if let reason { reasons[reason, default: 0] += count }
+                if state == "done" || state == "skipped" { processed += count }
+                if reason == AttemptResult.doNotContact.rawValue || reason == AttemptResult.optedOut.rawValue {
+                    blocked += count
+                }
+            }
+            if total >= Self.largeList { Self.recent.set(self, for: plan.id, now: services.now) }
+        }
     }
 
     struct Today: APIModel {
@@ -27,10 +54,12 @@ struct CampaignStatus: APIModel {
         static let rules = [
             "attempts": FieldRule(note: "Calls or messages that have left."),
             "inProgress": FieldRule(note: "Includes previews."),
+            "previewAnswers": FieldRule(note: "The live answers that the abandon cap leaves out."),
         ]
         var attempts = 0
         var inProgress = 0
         var liveAnswers = 0
+        var previewAnswers = 0
         var abandoned = 0
         var results: [String: Int] = [:]
         var wrapUpCodes: [String: Int] = [:]
@@ -60,7 +89,7 @@ struct CampaignStatus: APIModel {
     let pacing: String?
     let agents: Int?
     let idleAgents: Int?
-    var contacts = ContactCounts()
+    let contacts: ContactCounts
     var today = Today()
 
     init(_ plan: CampaignPlan, _ services: Services) async throws {
@@ -74,8 +103,7 @@ struct CampaignStatus: APIModel {
         let run = try await database.query(
             """
             SELECT is_complete, CASE WHEN hold_until > \(now - Self.grace) THEN problem END AS problem, pacing, agents, idle_agents,
-                EXISTS (SELECT FROM campaign_cursors WHERE campaign = \(plan.id)) AS has_started,
-                (SELECT count(*) FROM contacts WHERE list = \(campaign.list)) AS total
+                EXISTS (SELECT FROM campaign_cursors WHERE campaign = \(plan.id)) AS has_started
             FROM (SELECT) AS one LEFT JOIN campaign_runs ON campaign = \(plan.id)
             """)[0]
         let isComplete: Bool? = try run.optional("is_complete")
@@ -84,23 +112,10 @@ struct CampaignStatus: APIModel {
         (problem, pacing, agents, idleAgents) = try (
             live?.optional("problem"), live?.optional("pacing"), live?.optional("agents"), live?.optional("idle_agents")
         )
-        contacts.total = try run.get("total")
-        for row in try await database.query(
-            "SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(id) GROUP BY 1, 2")
-        {
-            let (state, reason, count): (String, String?, Int) = try (
-                row.get("state"), row.optional("reason"), row.get("count")
-            )
-            contacts.states[state, default: 0] += count
-            if let reason { contacts.reasons[reason, default: 0] += count }
-            if state == "done" || state == "skipped" { contacts.processed += count }
-            if reason == AttemptResult.doNotContact.rawValue || reason == AttemptResult.optedOut.rawValue {
-                contacts.blocked += count
-            }
-        }
+        contacts = try await ContactCounts(plan, services)
         let attempts = try await database.query(
             """
-            SELECT result, code, count(*), count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
+            SELECT result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews, count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
             FROM campaign_attempts WHERE campaign = \(id) AND began >= \(plan.startOfDay(now)) GROUP BY 1, 2
             """)
         for row in attempts {
@@ -112,7 +127,10 @@ struct CampaignStatus: APIModel {
             if !code.isEmpty { today.wrapUpCodes[code, default: 0] += count }
             guard let result else { continue }
             today.results[result.rawValue, default: 0] += count
-            if AttemptResult.liveAnswers.contains(result) { today.liveAnswers += count }
+            if AttemptResult.liveAnswers.contains(result) {
+                today.liveAnswers += count
+                today.previewAnswers += try row.get("previews")
+            }
             if result == .abandoned { today.abandoned += count }
         }
     }

@@ -89,9 +89,9 @@ struct ContactRoutes: Sendable {
             },
             Route(.patch, "\(path)/contacts/{contact}", "Make a contact callable or uncallable", access: change) {
                 (call, user, input: ContactChange) in
-                let rows = try await call.services.database.query(
-                    "UPDATE contacts SET is_callable = \(input.callable) WHERE \(sql: isContact(call, user)) RETURNING *"
-                )
+                let condition = try await isContact(call, user)
+                try await ContactStore.setCallable(input.callable, where: condition, in: call.services.database)
+                let rows = try await call.services.database.query("SELECT * FROM contact_rows WHERE \(sql: condition)")
                 guard let row = rows.first else { throw Problem.notFound("such contact") }
                 return try ListContact(row)
             },
@@ -133,7 +133,7 @@ struct ContactRoutes: Sendable {
         let list = try await stores.lists.document(call["id"], for: user)
         let rows = try await call.services.database.query(
             """
-            SELECT * FROM contacts WHERE list = \(call["id"]) AND id > \(call.ascendingCursor()) AND \(sql: matching(call.query["q"], in: list))
+            SELECT * FROM contact_rows WHERE list = \(call["id"]) AND id > \(call.ascendingCursor()) AND \(sql: matching(call.query["q"], in: list))
             ORDER BY id LIMIT \(call.limit + 1)
             """)
         return ItemList(try rows.map(ListContact.init), limit: call.limit) { "\($0.id)" }
@@ -168,7 +168,7 @@ struct ContactRoutes: Sendable {
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
         let (id, list) = (call["id"], try await stores.lists.document(call["id"], for: user))
         return Response(csv: id, header: ListContact.header(list), from: call.services.database) {
-            "SELECT *, id AS position FROM contacts WHERE list = \(id) AND id > \($0) ORDER BY id LIMIT \($1)"
+            "SELECT *, id AS position FROM contact_rows WHERE list = \(id) AND id > \($0) ORDER BY id LIMIT \($1)"
         } cells: {
             try ListContact($0).cells(list)
         }
@@ -182,7 +182,7 @@ struct ContactRoutes: Sendable {
         let address = try await stores.address(input.address, country: nil, at: "/address")
         return ContactCount(
             contacts: try await call.services.database.transaction {
-                try await ContactData.erase(addresses: [address], in: $0)
+                try await ContactData.erase(addresses: [address], call.services, in: $0)
             })
     }
 

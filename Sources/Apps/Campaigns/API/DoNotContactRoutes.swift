@@ -100,6 +100,9 @@ struct DoNotContactRoutes: Sendable {
                 try await DoNotContactList.add(
                     entries, to: call["id"], source: "import:\(user.id)", now: call.services.now, in: transaction)
             }
+            guard result.added + result.refused > 0 else {
+                throw Problem.unreadable(TextFileError("the file has no phone number or email address"))
+            }
             return result
         }
     }
@@ -119,8 +122,10 @@ struct DoNotContactRoutes: Sendable {
                         "The expiry “\(cell.prefix(60))” is not a date such as 2027-12-31, so the entry does not expire."
                     )
                 }
-            } else if cell.wholeMatch(of: #/[0-9]{4}-[0-9]{2}-[0-9]{2}.*|[0-9]{1,2}[./][0-9]{1,2}[./][0-9]{4}/#) == nil
-            {
+            } else if cell.wholeMatch(
+                of:
+                    #/(?:19|20)[0-9]{2}-[0-9]{2}-[0-9]{2}(?:[T ][0-9]{2}:.*)?|[0-9]{1,2}[./][0-9]{1,2}[./](?:19|20)[0-9]{2}/#
+            ) == nil {
                 do { addresses.append(try ContactReader.address(cell, country: country)) } catch {
                     if cell.contains("@") || cell.count(where: \.isNumber) >= 5 {
                         problems.append("The cell is “\(cell.prefix(60))”, which \(error.reason).")

@@ -53,7 +53,11 @@ package struct Campaign: ConfigurationKind {
         "dialing": FieldRule(note: "For calls. Give this or messaging."),
         "messaging": FieldRule(note: "For SMS and email."),
         "filter": FieldRule(.text(1...2_000), note: "An expression over the list's columns, as balance > 100."),
-        "sort": FieldRule(note: "Contacts that are added later follow the earlier ones.", standard: [], count: 0...4),
+        "sort": FieldRule(standard: [], count: 0...4),
+        "sortsDynamically": FieldRule(
+            title: "Sort dynamically",
+            note: "Sorts the whole list again whenever contacts are added or changed. Otherwise new ones go last.",
+            standard: false),
         "doNotContactLists": FieldRule(
             .identifier, title: "Do-not-contact lists", standard: [], count: 0...20, unique: "",
             references: "do-not-contact-lists"),
@@ -77,6 +81,7 @@ package struct Campaign: ConfigurationKind {
     package let messaging: MessagingSettings?
     let filter: String?
     let sort: [Order]
+    let sortsDynamically: Bool
     let doNotContactLists: [String]
     let optOutList: String?
     let callableTimes: String?

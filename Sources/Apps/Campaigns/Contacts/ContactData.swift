@@ -11,7 +11,7 @@ package struct ContactData: PersonalData {
     }
 
     package func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        try await Self.erase(addresses: addresses(of: conversations, in: transaction), in: transaction)
+        try await Self.erase(addresses: addresses(of: conversations, in: transaction), services, in: transaction)
         try await expire(conversations, in: transaction)
     }
 
@@ -37,8 +37,11 @@ package struct ContactData: PersonalData {
 
     /// Returns the number of deleted contacts. A do-not-contact entry goes on applying, by the hash of its address.
     @discardableResult
-    package static func erase(addresses: [String], in transaction: Transaction) async throws -> Int {
+    package static func erase(
+        addresses: [String], _ services: Services, in transaction: Transaction
+    ) async throws -> Int {
         guard !addresses.isEmpty else { return 0 }
+        try await Consents(services, in: transaction).erase(addresses)
         try await transaction.query(
             "UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE address = ANY(\(addresses))")
         try await transaction.query(

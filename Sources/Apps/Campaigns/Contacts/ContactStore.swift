@@ -46,14 +46,20 @@ struct ContactStore {
             """)
     }
 
-    /// Deletes contacts with their progress. Their attempts stay for reports, without the address.
+    static func setCallable(_ isCallable: Bool, where condition: SQL, in database: some SQLExecutor) async throws {
+        try await database.query(
+            """
+            INSERT INTO contact_results (contact, is_callable) SELECT id, \(isCallable) FROM contacts WHERE \(sql: condition)
+            ON CONFLICT (contact) DO UPDATE SET is_callable = excluded.is_callable
+            """)
+    }
+
+    /// Deletes contacts with their progress. Their attempts stay, for reports, daily limits and late opt-outs.
     @discardableResult
     static func delete(where condition: SQL, in transaction: Transaction) async throws -> Int {
         try await transaction.query(
             """
-            WITH gone AS (DELETE FROM contacts WHERE \(sql: condition) RETURNING id),
-            cleared AS (UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE contact IN (SELECT id FROM gone))
-            SELECT count(*) FROM gone
+            WITH gone AS (DELETE FROM contacts WHERE \(sql: condition) RETURNING id) SELECT count(*) FROM gone
             """, timeout: bulkTime)[0].get("count")
     }
 }

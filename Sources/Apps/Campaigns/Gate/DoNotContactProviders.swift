@@ -7,6 +7,8 @@ import TandemSDK
 /// A provider gave no usable response, so nobody may be contacted.
 package struct ProviderFailure: Error, CustomStringConvertible {
     package let description: String
+    /// Longer after a timeout, which delays other campaigns too.
+    var pause: TimeInterval = 5
 }
 
 /// Asks the services behind do-not-contact lists.
@@ -69,7 +71,7 @@ struct DoNotContactProviders: Sendable {
             response = try await services.outbound.post(
                 body.encoded, to: url, headers: headers, timeoutSeconds: Self.timeoutSeconds)
         } catch let error as OutboundClient.Failure {
-            throw failure("\(error)")
+            throw ProviderFailure(description: failure("\(error)").description, pause: error.isTimeout ? 30 : 5)
         }
         guard response.status == 200 else { throw failure("it responded with status \(response.status)") }
         guard let reply = try? TandemJSON.decode(Reply.self, from: response.body),

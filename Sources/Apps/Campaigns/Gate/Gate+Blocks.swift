@@ -7,21 +7,24 @@ import Foundation
 extension Gate {
     /// A number is looked at again this long after it was found in another call.
     private static let busyPause: TimeInterval = 10
+    private static let aheadLimit = 100
 
-    /// Decides on candidates in order, until `wanted` of them may be tried. Providers are asked only about those.
+    /// Decides on candidates in order, until `wanted` of them may be tried. Providers are asked about those, and about some
+    /// more once they have refused one.
     /// - Parameter attempt: is left out when other attempts are counted.
     /// - Throws: ``ProviderFailure``.
     func decide(
         _ candidates: [Candidate], wanted: Int, except attempt: String = "", _ stores: CampaignStores
     ) async throws -> [Verdict] {
         var known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
-        var asked: Set<String> = []
+        var (asked, ahead): (Set<String>, Int) = ([], 0)
         while true {
             let now = stores.services.now
             var (blocks, verdicts, chosen): ([String: Verdict], [Verdict], [String]) = (known, [], [])
-            for candidate in candidates where chosen.count < wanted {
-                verdicts.append(decide(candidate, blocks: blocks, now: now))
-                guard case .attempt(let address)? = verdicts.last else { continue }
+            for candidate in candidates where chosen.count < wanted + ahead {
+                let verdict = decide(candidate, blocks: blocks, now: now)
+                if chosen.count < wanted { verdicts.append(verdict) }
+                guard case .attempt(let address) = verdict else { continue }
                 chosen.append(address)
                 if channel == .voice { blocks[address] = Self.busy(now) }
             }
@@ -32,6 +35,7 @@ extension Gate {
             }
             if refusals.isEmpty { return verdicts }
             known.merge(refusals) { $1 }
+            ahead = min(2 * ahead + refusals.count, Self.aheadLimit)
         }
     }
 

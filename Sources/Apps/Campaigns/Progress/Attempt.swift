@@ -9,7 +9,7 @@ package struct Attempt: APIModel {
     package static let rules = [
         "campaign": FieldRule(note: "Absent for a message that was sent by the API."),
         "mode": FieldRule(note: "The dialing mode, campaign for a campaign's message, or api."),
-        "address": FieldRule(note: "Absent once the contact is deleted."),
+        "address": FieldRule(note: "Absent after an erasure, and after its conversation's retention."),
         "sender": FieldRule(note: "The caller ID, or the sending number or address."),
         "placed": FieldRule(note: "Whether the call or message has left, or may have."),
         "result": FieldRule(note: "Absent while it is in progress."),

@@ -72,7 +72,7 @@ struct AttemptConsumer: FeedConsumer {
             """)
         guard !rows.isEmpty else { return }
         try await transaction.query(
-            "UPDATE contacts SET last_result = \(result.rawValue) WHERE id = \(attempt.contact)")
+            "UPDATE contact_results SET last_result = \(result.rawValue) WHERE contact = \(attempt.contact)")
         try await transaction.query(
             "UPDATE campaign_contacts SET reason = \(result.rawValue) WHERE contact = \(attempt.contact) AND campaign = \(attempt.campaign) AND state = 'done'"
         )

@@ -13,7 +13,6 @@ package struct AttemptLedger: Sendable {
     private static let pageLimit = 500
     /// The pages that one call reads. The next call goes on from there.
     private static let pages = 4
-    private static let providerPause: TimeInterval = 5
 
     package let stores: CampaignStores
     var services: Services { stores.services }
@@ -36,12 +35,14 @@ package struct AttemptLedger: Sendable {
             do { verdicts = try await plan.gate.decide(candidates, wanted: wanted - taken.count, stores) } catch let
                 failure as ProviderFailure
             {
-                try await CampaignRuns(services).hold(plan.id, seconds: Self.providerPause, because: "\(failure)")
+                try await CampaignRuns(services).hold(plan.id, seconds: failure.pause, because: "\(failure)")
                 break
             }
+            var isBlocked = false
             taken += try await services.database.transaction { transaction in
                 let decided = zip(candidates, verdicts).map { (candidate: $0, verdict: $1) }
                 let changed = try await queue.apply(decided, from: .ready, in: transaction)
+                isBlocked = changed.isEmpty
                 let new = decided.filter { changed.contains($0.candidate.contact) }.compactMap {
                     plan.attempt(like: model, for: $0.candidate, $0.verdict)
                 }
@@ -50,7 +51,7 @@ package struct AttemptLedger: Sendable {
                 try await started(open, transaction)
                 return open
             }
-            if candidates.count < limit { break }
+            if candidates.count < limit || isBlocked { break }
         }
         return taken
     }
@@ -84,7 +85,7 @@ package struct AttemptLedger: Sendable {
         guard isRunning, plan.isScheduled(at: services.now) else {
             return .wait(until: services.now, .withdrawn, "The campaign is not running.")
         }
-        let again = Gate.Verdict.wait(until: services.now, .withdrawn, "The contact has changed.")
+        let again = Gate.Verdict.wait(until: services.now, .spacing, "The contact has changed.")
         guard candidate.addresses.contains(address) else { return again }
         let hasOthers = candidate.addresses.count > 1
         candidate.addresses = [address]
@@ -92,9 +93,9 @@ package struct AttemptLedger: Sendable {
             let verdict = try await clear(attempt, for: candidate, through: plan.gate)
             // The next selection tries the contact's other numbers.
             return hasOthers && verdict.refusal != nil
-                ? .wait(until: services.now, .withdrawn, verdict.refusal) : verdict
+                ? .wait(until: services.now, .spacing, verdict.refusal) : verdict
         } catch let failure as ProviderFailure {
-            try await CampaignRuns(services).hold(plan.id, seconds: Self.providerPause, because: "\(failure)")
+            try await CampaignRuns(services).hold(plan.id, seconds: failure.pause, because: "\(failure)")
             return .wait(until: services.now, .withdrawn, "\(failure)")
         }
     }
@@ -155,13 +156,14 @@ package struct AttemptLedger: Sendable {
                 """)
             try await transaction.query(
                 """
-                UPDATE contacts SET attempts = attempts + 1, last_result = \(result.rawValue), last_code = \(attempt.wrapUpCode), last_attempt_at = \(now)
-                WHERE id = \(attempt.contact)
+                INSERT INTO contact_results AS old (contact, attempts, last_result, last_code, last_attempt_at)
+                SELECT id, 1, \(result.rawValue), \(attempt.wrapUpCode), \(now) FROM contacts WHERE id = \(attempt.contact)
+                ON CONFLICT (contact) DO UPDATE SET attempts = old.attempts + 1, last_result = excluded.last_result,
+                    last_code = excluded.last_code, last_attempt_at = excluded.last_attempt_at
                 """)
-            guard let plan,
-                var candidate = try await ContactQueue(campaign: plan.id).candidate(
-                    attempt.contact, of: plan, in: transaction)
-            else { return }
+            guard let plan else { return }
+            var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
+            (candidate.lastResult, candidate.lastCode) = (result.rawValue, attempt.wrapUpCode)
             candidate.history.append(.init(address: attempt.address ?? "", result: result))
             var followUp = FollowUp(
                 attempt: attempt, candidate: candidate, plan: plan, stores: stores, transaction: transaction)

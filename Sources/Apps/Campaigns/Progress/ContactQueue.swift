@@ -68,22 +68,28 @@ struct ContactQueue {
                     ? "CASE WHEN \(sql: cell) ~ '^-?[0-9]*[.]?[0-9]+$' THEN (\(sql: cell))::numeric END" : cell
                 return "\(sql: value) \(raw: order.descending ? "DESC" : "") NULLS LAST"
             }
+            let sortsAll = after == 0 || settings.sortsDynamically
             let isRevised: SQL =
-                "old.state IN ('skipped', 'waiting') AND old.reason = ANY(\(Self.revisable.map(\.rawValue)))"
+                "is_changed AND state IN ('skipped', 'waiting') AND reason = ANY(\(Self.revisable.map(\.rawValue)))"
+            let rank: SQL = "CASE WHEN new.rank < 0 OR \(sortsAll) THEN new.rank ELSE old.rank END"
+            // Attempts in progress are left unlocked, so that their results need not wait.
             try await transaction.query(
                 """
-                INSERT INTO campaign_contacts AS old (contact, campaign, rank, lane)
-                SELECT contacts.id, \(campaign),
-                    row_number() OVER (ORDER BY \(sql: (order + ["contacts.id"]).joined(", ")))
-                        + CASE WHEN is_first THEN -position ELSE \(newest) END * \(Self.batchSpan),
-                    coalesce(cells->>\(list.names(of: .owner).first)::text,
-                        CASE WHEN cells->>\(list.names(of: .previewOnly).first)::text = 'yes' THEN \(Self.previewLane) ELSE '' END)
-                FROM contact_batches JOIN contacts ON batch = contact_batches.id
-                WHERE contact_batches.list = \(id) AND position > \(after) AND position <= \(newest)
-                ON CONFLICT (contact, campaign) DO UPDATE SET lane = excluded.lane,
-                    rank = CASE WHEN excluded.rank < 0 OR \(after == 0) THEN excluded.rank ELSE old.rank END,
-                    state = CASE WHEN \(sql: isRevised) THEN 'ready' ELSE old.state END,
-                    reason = CASE WHEN \(sql: isRevised) THEN NULL ELSE old.reason END
+                WITH new AS (
+                    SELECT contacts.id, position > \(after) AS is_changed,
+                        row_number() OVER (ORDER BY \(sql: (order + ["contacts.id"]).joined(", ")))
+                            + CASE WHEN is_first THEN -position ELSE \(sortsAll ? 0 : newest) END * \(Self.batchSpan) AS rank,
+                        coalesce(cells->>\(list.names(of: .owner).first)::text,
+                            CASE WHEN cells->>\(list.names(of: .previewOnly).first)::text = 'yes' THEN \(Self.previewLane) ELSE '' END) AS lane
+                    FROM contact_batches JOIN contacts ON batch = contact_batches.id
+                    WHERE contact_batches.list = \(id) AND position > \(sortsAll ? 0 : after) AND position <= \(newest)),
+                changed AS (
+                    UPDATE campaign_contacts old SET rank = \(sql: rank), lane = CASE WHEN is_changed THEN new.lane ELSE old.lane END,
+                        state = CASE WHEN \(sql: isRevised) THEN 'ready' ELSE state END,
+                        reason = CASE WHEN \(sql: isRevised) THEN NULL ELSE reason END
+                    FROM new WHERE contact = new.id AND campaign = \(campaign) AND state <> 'inProgress'
+                        AND (old.rank <> \(sql: rank) OR (is_changed AND old.lane <> new.lane) OR \(sql: isRevised)))
+                INSERT INTO campaign_contacts (contact, campaign, rank, lane) SELECT id, \(campaign), rank, lane FROM new ON CONFLICT DO NOTHING
                 """, timeout: ContactStore.bulkTime)
             try await transaction.query("UPDATE campaign_cursors SET position = \(newest) WHERE campaign = \(campaign)")
         }
@@ -112,8 +118,8 @@ struct ContactQueue {
             ]
         return try await database.query(
             """
-            SELECT contacts.*, to_json(addresses) AS known, history FROM (\(sql: parts.joined(" UNION ALL "))) AS next
-            JOIN contacts ON id = contact ORDER BY rank LIMIT \(limit)
+            SELECT contact_rows.*, to_json(addresses) AS known, history FROM (\(sql: parts.joined(" UNION ALL "))) AS next
+            JOIN contact_rows ON id = contact ORDER BY rank LIMIT \(limit)
             """
         ).map { try Candidate($0, plan) }
     }
@@ -121,13 +127,21 @@ struct ContactQueue {
     func candidate(_ contact: Int?, of plan: CampaignPlan, in database: some SQLExecutor) async throws -> Candidate? {
         try await database.query(
             """
-            SELECT contacts.*, to_json(addresses) AS known, history FROM campaign_contacts JOIN contacts ON id = contact
+            SELECT contact_rows.*, to_json(addresses) AS known, history FROM campaign_contacts JOIN contact_rows ON id = contact
             WHERE campaign = \(campaign) AND contact = \(contact)
             """
         ).first.map { try Candidate($0, plan) }
     }
 
-    /// Stores verdicts for the contacts that are still in this state, and returns those contacts.
+    /// Returns the contact of an attempt, or only its address if it was deleted, so that opt-outs still apply.
+    func subject(of attempt: Attempt, _ plan: CampaignPlan, in database: some SQLExecutor) async throws -> Candidate {
+        var deleted = Candidate(addresses: [attempt.address].compactMap(\.self))
+        deleted.list = plan.list
+        return try await candidate(attempt.contact, of: plan, in: database) ?? deleted
+    }
+
+    /// Stores verdicts for the contacts that are still in this state, and returns those contacts. Ready ones that are
+    /// being sorted are left out.
     @discardableResult
     func apply(
         _ verdicts: [(candidate: Candidate, verdict: Gate.Verdict)], from state: State, in transaction: Transaction
@@ -155,7 +169,10 @@ struct ContactQueue {
             SET state = new.state, reason = new.reason, detail = new.detail, due_at = new.due_at, lane = coalesce(new.lane, old.lane)
             FROM json_to_recordset(\(JSONValue.list(rows).encodedText))
                 AS new (contact bigint, tried integer, state text, reason text, detail text, due_at timestamptz, lane text)
-            WHERE old.contact = ANY(\(verdicts.map { "\($0.candidate.contact)" })::bigint[]) AND old.contact = new.contact
+            WHERE old.contact = new.contact AND old.contact = ANY(ARRAY(
+                    SELECT contact FROM campaign_contacts
+                    WHERE campaign = \(campaign) AND contact = ANY(\(verdicts.map { "\($0.candidate.contact)" })::bigint[])
+                    FOR UPDATE \(raw: state == .ready ? "SKIP LOCKED" : "")))
                 AND campaign = \(campaign) AND old.state = \(state.rawValue) AND jsonb_array_length(history) = tried
             RETURNING old.contact
             """)

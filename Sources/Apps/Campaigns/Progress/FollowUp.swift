@@ -41,7 +41,7 @@ struct FollowUp {
                     in: transaction)
             }
         case .uncallable:
-            try await transaction.query("UPDATE contacts SET is_callable = false WHERE id = \(candidate.contact)")
+            try await ContactStore.setCallable(false, where: "id = \(candidate.contact)", in: transaction)
         case .addToList:
             guard let target, let list = try await stores.lists.document(target, in: transaction) else { return }
             var reader = ContactReader(list, country: nil)
@@ -81,15 +81,12 @@ extension AttemptLedger {
         guard let attempt = try rows.first.map(Attempt.init), attempt.endedAt != nil, let result = attempt.result,
             let plan
         else { return }
-        try await transaction.query("UPDATE contacts SET last_code = \(code) WHERE id = \(attempt.contact)")
+        try await transaction.query("UPDATE contact_results SET last_code = \(code) WHERE contact = \(attempt.contact)")
         let state: String? = try await transaction.query(
             "SELECT state FROM campaign_contacts WHERE campaign = \(plan.id) AND contact = \(attempt.contact) FOR UPDATE"
         ).first?.get("state")
-        guard
-            var candidate = try await ContactQueue(campaign: plan.id).candidate(
-                attempt.contact, of: plan, in: transaction)
-        else { return }
-        candidate.lastResult = result.rawValue
+        var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
+        (candidate.lastResult, candidate.lastCode) = (result.rawValue, code)
         var followUp = FollowUp(
             attempt: attempt, candidate: candidate, plan: plan, stores: stores, transaction: transaction)
         // A later attempt that is in progress decides for itself.

@@ -51,8 +51,8 @@ struct ConsentRoutes: Sendable {
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<ChannelConsent> {
         try Self.requireAllDivisions(user)
         let text = call.query["q"] ?? ""
-        let exact = directory.kinds.compactMap { kind in
-            kind.type.normalized(text).map { Consents.id(of: $0, on: kind.type.channel) }
+        let exact = normalizers.compactMap { channel, normalized in
+            normalized(text).map { Consents.id(of: $0, on: channel) }
         }
         let rows = try await call.services.database.query(
             """
@@ -73,11 +73,11 @@ struct ConsentRoutes: Sendable {
 
     @Sendable private func record(_ call: Call, _ user: Principal, _ input: NewChannelConsent) async throws -> NoContent
     {
-        guard let kind = directory.kinds.first(where: { $0.type.channel == input.channel }) else {
-            let names = Set(directory.kinds.map { $0.type.channel }).sorted().joined(separator: ", ")
+        guard let normalized = normalizers[input.channel] else {
+            let names = normalizers.keys.sorted().joined(separator: ", ")
             throw Problem.invalid("/channel", "must be one of \(names)")
         }
-        guard let address = kind.type.normalized(input.address) else {
+        guard let address = normalized(input.address) else {
             throw Problem.invalid("/address", "is not an address of this channel")
         }
         let consents = Consents(call.services)
@@ -89,6 +89,14 @@ struct ConsentRoutes: Sendable {
         }
         try await consents.set(input.state, for: address, on: input.channel, source: "user:\(user.id)")
         return NoContent()
+    }
+
+    /// By channel. Calls have no account, and spell numbers as SMS does.
+    private var normalizers: [String: (String) -> String?] {
+        var all: [String: (String) -> String?] = [:]
+        for kind in directory.kinds { all[kind.type.channel] = kind.type.normalized }
+        all["voice"] = all["sms"]
+        return all
     }
 
     private static func requireAllDivisions(_ user: Principal) throws {

@@ -46,6 +46,12 @@ package struct Consents: Sendable {
         try await announceChange(for: address, on: channel)
     }
 
+    /// Removes addresses from the list. Their opt-outs go on applying.
+    package func erase(_ addresses: [String]) async throws {
+        try await database.query("DELETE FROM consents WHERE state = 'optedIn' AND address = ANY(\(addresses))")
+        try await database.query("UPDATE consents SET address = NULL WHERE address = ANY(\(addresses))")
+    }
+
     /// Makes the desktops that show one of the address's newest conversations read its consent again.
     func announceChange(for address: String?, on channel: String) async throws {
         let rows = try await database.query(

@@ -50,7 +50,10 @@ package struct ChannelNotice: Codable, Sendable {
             ORDER BY time DESC LIMIT 1
             """)
         guard let notice = rows.first else { return }
-        (request.threadKey, request.queue, request.serviceLine) = try (notice.get("key"), notice.get("queue"), nil)
+        request.threadKey = try notice.get("key")
+        if try notice.get("reply_until") > services.now {
+            (request.queue, request.serviceLine) = (try notice.get("queue"), nil)
+        }
     }
 
     /// Creates the conversation with the message, and returns its id. It sends nothing, and is safe to repeat.
@@ -62,7 +65,7 @@ package struct ChannelNotice: Codable, Sendable {
         (request.direction, request.automated, request.threadKey, request.lease) = ("outbound", true, key, Self.lease)
         request.queue = queue ?? request.queue
         request.attributes?.merge(attributes) { own, _ in own }
-        request.attributes?["subject"] = content.subject
+        request.attributes?["subject"] = isSensitive ? nil : content.subject
         let conversation = try await cluster.createConversation(request, key: key)
         try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(conversation.id, in: transaction)

@@ -19,10 +19,12 @@ extension MailSender {
                 try await MailConnection.using(.smtp, of: mailbox, context) {
                     try await Submission($0, from: sender).send({ try sign(mail.encoded()) }, to: mail.to)
                 }
-            } catch ChannelFailure.rejected(let reason) where Bounce.namesBadAddress(reason) {
-                try await Consents(context.services).set(
-                    .optedOut, for: message.to, on: context.channel, source: "bounce")
-                throw ChannelFailure.rejected(reason)
+            } catch let refusal as Submission.RefusedRecipient {
+                if Bounce.namesBadAddress(refusal.reason) {
+                    try await Consents(context.services).set(
+                        .optedOut, for: message.to, on: context.channel, source: "bounce")
+                }
+                throw ChannelFailure.rejected(refusal.reason)
             }
             return mail.messageId
         }

@@ -5,10 +5,16 @@ import Foundation
 
 /// Submits one mail to an SMTP server. If the server refuses any recipient, no recipient gets it.
 struct Submission: Sendable {
+    /// The failure of a mail that is sent at most once.
+    struct RefusedRecipient: Error {
+        let reason: String
+    }
+
     /// The state of libcurl's callbacks during one transfer.
     private final class Exchange {
         var unsent: ArraySlice<UInt8> = []
         var refusal = SubmissionRefusal()
+        var stage = SubmissionRefusal.Stage.connection
 
         static func at(_ context: UnsafeMutableRawPointer?) -> Exchange? {
             context.map { Unmanaged.fromOpaque($0).takeUnretainedValue() }
@@ -56,6 +62,8 @@ struct Submission: Sendable {
             }
             do {
                 try perform(exchange, within: Self.timeLimit)
+            } catch ChannelFailure.rejected(let reason) where isSentOnce && exchange.stage == .recipient {
+                throw RefusedRecipient(reason: reason)
             } catch  where isSentOnce && exchange.unsent.isEmpty && exchange.refusal.failure(at: .mail) == nil {
                 throw ChannelFailure.uncertain("The mail server did not confirm the mail: \(error)")
             }
@@ -86,7 +94,8 @@ struct Submission: Sendable {
         }
         let transfer = try connection.session.perform(within: limit, responseLimit: Self.responseLimit)
         guard transfer.code != CURLE_OK else { return }
-        if let failure = exchange.refusal.failure(at: Self.stage(transfer.code, String(cString: detail), exchange)) {
+        exchange.stage = Self.stage(transfer.code, String(cString: detail), exchange)
+        if let failure = exchange.refusal.failure(at: exchange.stage) {
             throw failure
         }
         try connection.check(transfer)

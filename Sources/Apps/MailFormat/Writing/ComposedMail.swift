@@ -60,7 +60,7 @@ package struct ComposedMail: Sendable {
         guard let bytes = message_bytes(message) else { return [] }
         defer { g_byte_array_unref(bytes) }
         // GMime would fold or encode a long URL.
-        let unsubscribe = unsubscribeURL.map { "List-Unsubscribe: <\(HeaderText.line($0))>\r\n" } ?? ""
+        let unsubscribe = unsubscribeURL.map { "List-Unsubscribe: <\($0.filter { !$0.isWhitespace })>\r\n" } ?? ""
         return Array(unsubscribe.utf8)
             + Array(UnsafeBufferPointer(start: bytes.pointee.data, count: Int(bytes.pointee.len)))
     }

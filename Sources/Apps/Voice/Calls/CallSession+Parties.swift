@@ -11,6 +11,8 @@ extension CallSession {
     private static let browserWait: TimeInterval = 6
     private static let reloadWait: TimeInterval = 15
     private static let ringSeconds = 45
+    /// A trunk that does not respond is given up a little before this.
+    private static let trunkWait: TimeInterval = 9
     /// An agent who has accepted in the desktop gets this long to pick up the desk phone.
     private static let pickUpSeconds: TimeInterval = 20
     /// A callback waits this long for its customer's earlier call to end.
@@ -27,7 +29,13 @@ extension CallSession {
             guard party.phase == .ringing, channel.hasPrefix(id) else {
                 return state.parties[seat]?.enter(.gone, now: now) ?? ()
             }
-            if let failure = Party.Failure(status: Int(event["tech_cause"]?.integer ?? 0)) {
+            let status = Int(event["tech_cause"]?.integer ?? 0)
+            var failure = Party.Failure(status: status)
+            // A campaign's call that may have rung is not repeated on another trunk.
+            if failure == nil, seat == .customer, stored.campaign != nil, now > party.since + Self.trunkWait {
+                failure = status == 408 ? .noAnswer : .failed
+            }
+            if let failure {
                 state.parties[seat]?.enter(.gone, because: failure, now: now)
             } else {
                 retry(seat)
@@ -180,7 +188,11 @@ extension CallSession {
         var query = ["endpoint": endpoint, "app": ARIClient.application, "timeout": "\(ringSeconds(of: seat))"]
         query["callerId"] = callerID
         do {
-            try await exchange.ari.send("POST", "channels/\(channel)", query)
+            // Desk phones that allow it answer a campaign's call by themselves.
+            let answers = seat != .customer && trunk == nil && stored.campaign?.deadline != nil
+            let body: JSONValue? =
+                answers ? ["variables": ["PJSIP_HEADER(add,Call-Info)": "<sip:tandem>;answer-after=0"]] : nil
+            try await exchange.ari.send("POST", "channels/\(channel)", query, body: body)
         } catch let refusal as ARIClient.Refusal {
             // 500 means that the peer is offline.
             if refusal.status != 500 { exchange.report("a call could not be placed", refusal) }

@@ -44,6 +44,7 @@ extension CallSession {
             state.conversation ?? progress.conversation, state.customer.failure
         )
         if state.customer.wasUp { progress.answeredAt = progress.answeredAt ?? now }
+        if layout.activity == .flow { progress.flowAt = progress.flowAt ?? now }
         if progress.connectedAt == nil, layout.isWithAgent {
             (progress.connectedAt, progress.agent) = (now, layout.owner)
             progress.isOverdue = progress.isOverdue || call.deadline.map { now > $0 } == true
@@ -96,7 +97,6 @@ extension CallSession {
             return isMachine ? .farewell(text) : .announcement
         case .flow(let flow):
             (stored.flow, request.lease) = (flow, FlowChannel.lease)
-            stored.campaign?.progress.flowAt = now
         case .agent:
             request.priority = Self.priority
             request.excludedAgents = Array(

@@ -105,17 +105,23 @@ struct MachineFiles {
             # nginx would weaken the ETag of a response that it compresses, and If-Match needs a strong one.
             gzip off;
 
+            proxy_http_version 1.1;
+            proxy_set_header Host $http_host;
+            proxy_set_header X-Forwarded-For $remote_addr;
+            proxy_set_header Upgrade $http_upgrade;
+            proxy_set_header Connection $tandem_connection;
+            proxy_buffering off;
+            proxy_buffer_size 16k;
+            proxy_buffers 4 16k;
+            proxy_read_timeout 120s;
+
             location / {
                 proxy_pass http://tandem_apps;
-                proxy_http_version 1.1;
-                proxy_set_header Host $http_host;
-                proxy_set_header X-Forwarded-For $remote_addr;
-                proxy_set_header Upgrade $http_upgrade;
-                proxy_set_header Connection $tandem_connection;
-                proxy_buffering off;
-                proxy_buffer_size 16k;
-                proxy_buffers 4 16k;
-                proxy_read_timeout 120s;
+            }
+            location ~ ^/api/v1/(contact|do-not-contact)-lists/[^/]+/imports$ {
+                proxy_pass http://tandem_apps;
+                client_max_body_size 1g;
+                proxy_read_timeout 660s;
             }
         }
 
