@@ -1,7 +1,6 @@
 """Time and memory of a contact list's import at two sizes, and the start of a campaign over each."""
 
 import random
-import statistics
 import tempfile
 import time
 from typing import IO
@@ -27,7 +26,8 @@ COLUMNS = {
 FIRST_NAMES = ["Anna", "Jörg", "Mehmet", "Sofia", "Lukas", "Zoë", "Piotr", "Amira"]
 LAST_NAMES = ["Müller", "Schmidt", "Yılmaz", "Nowak", "Rossi", "Becker", "Groß"]
 CITIES = {"Berlin": "030", "Hamburg": "040", "Frankfurt": "069", "München": "089"}
-STATUS_REQUESTS = 11
+# The server caches the counts of a large list for ten seconds.
+CACHE_SECONDS = 11
 TIMEOUT_SECONDS = 1_800
 
 
@@ -58,19 +58,18 @@ def load(outbound: Outbound, contact_list: str, count: int) -> tuple[float, floa
 
 
 def start_campaign(outbound: Outbound, contact_list: str, smsc: Smsc) -> tuple[float, float]:
-    """Returns the seconds until the first message has left, and the median milliseconds of a status request."""
+    """Returns the seconds until the first message has left, and the milliseconds of an uncached status request."""
     smsc.connect(outbound.centre.queue())
     order = [{"column": "balance", "descending": True}]
     campaign = outbound.messaging(contact_list, smsc, "Hello {{name}}", {"perMinute": 1}, sort=order)
     start = time.monotonic()
     campaign.start()
     until(lambda: any(one["placed"] for one in campaign.attempts()), "the first attempt", TIMEOUT_SECONDS)
-    first, times = time.monotonic() - start, []
-    for _ in range(STATUS_REQUESTS):
-        start = time.monotonic()
-        campaign.status()
-        times.append(1_000 * (time.monotonic() - start))
-    return first, statistics.median(times)
+    first = time.monotonic() - start
+    time.sleep(CACHE_SECONDS)
+    start = time.monotonic()
+    campaign.status()
+    return first, 1_000 * (time.monotonic() - start)
 
 
 def measure() -> list[Figure]:
