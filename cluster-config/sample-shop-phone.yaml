@@ -1,5 +1,5 @@
-# Fernway's hotline, which the demo shop's "Call us" button dials. `tandemctl dev --sample` loads this last.
-# It gets calls only with --voice, and needs no speech model. There is no trunk, so outside numbers cannot be called.
+# Fernway's hotline, which the demo shop's "Call us" button dials. `tandemctl dev --sample` loads this once the users exist.
+# It gets calls only with --voice, and needs no speech model. There is no carrier, so outside numbers cannot be called.
 #
 # After a change: tandemctl apply -f cluster-config/sample-shop-phone.yaml --server http://127.0.0.1:8080
 

@@ -140,8 +140,11 @@ struct DevStack: Sendable {
             try await waitUntilReady(apps, at: url)
         }
         let logins = try await applications.createUsers(sample.people.users)
-        // Its extensions name the users.
-        if state.sample == .pending { try await applications.apply(sample.phone) }
+        if state.sample == .pending {
+            // Its extensions name the users.
+            try await applications.apply(sample.phone)
+            try await applications.createCampaigns(of: sample)
+        }
         try PrivateFile.replace(layout.loginsFile, with: try logins.json(pretty: true))
         var loaded = state
         loaded.sample = .loaded

@@ -38,6 +38,9 @@ package struct Sample: Sendable {
     static let helpFile = "sample-shop-help.yaml"
     static let articlesFile = "sample-shop-articles.csv"
     static let phoneFile = "sample-shop-phone.yaml"
+    static let outboundFile = "sample-shop-outbound.yaml"
+    static let contactsFile = "sample-shop-contacts.csv"
+    static let doNotContactFile = "sample-shop-do-not-contact.csv"
     static let backOfficeFile = "sample-back-office.yaml"
     static let peopleFile = "sample-shop-people.yaml"
 
@@ -46,6 +49,10 @@ package struct Sample: Sendable {
     package let people: People
     let backOffice: CentreFile
     let phone: CentreFile
+    let outbound: CentreFile
+    /// The CSV of the shop's contact list, and that of its do-not-contact list.
+    let contacts: String
+    let doNotContact: String
     /// The CSV of the shop's knowledge base.
     let articles: String
     /// The CSV for each capture point of the back office.
@@ -56,6 +63,9 @@ package struct Sample: Sendable {
         shop = try CentreFile(paths: [Self.shopFile, Self.helpFile].map { "\(directory)/\($0)" }).checked()
         articles = try String(contentsOfFile: "\(directory)/\(Self.articlesFile)", encoding: .utf8)
         phone = try CentreFile(paths: ["\(directory)/\(Self.phoneFile)"]).checked()
+        outbound = try CentreFile(paths: ["\(directory)/\(Self.outboundFile)"]).checked()
+        contacts = try String(contentsOfFile: "\(directory)/\(Self.contactsFile)", encoding: .utf8)
+        doNotContact = try String(contentsOfFile: "\(directory)/\(Self.doNotContactFile)", encoding: .utf8)
         backOffice = try CentreFile(paths: ["\(directory)/\(Self.backOfficeFile)"]).checked()
         tasks = try ["refunds", "repairs"].map {
             ($0, try String(contentsOfFile: "\(directory)/sample-tasks/\($0).csv", encoding: .utf8))

@@ -48,6 +48,16 @@ struct SampleLoader: Sendable {
         try await upload(csv, from: Sample.articlesFile, to: path, key: "articles")
     }
 
+    /// Creates the campaigns, which stay off, and fills their lists.
+    func createCampaigns(of sample: Sample) async throws {
+        try await apply(sample.outbound)
+        try await upload(
+            sample.contacts, from: Sample.contactsFile, to: "contact-lists/shop-customers/imports", key: "contacts")
+        try await upload(
+            sample.doNotContact, from: Sample.doNotContactFile, to: "do-not-contact-lists/shop-opt-outs/imports",
+            key: "do-not-contact")
+    }
+
     private func upload(_ csv: String, from file: String, to path: String, key: String) async throws {
         let response = try await api.send(
             "POST", "/api/v1/" + path, body: Array(csv.utf8),
