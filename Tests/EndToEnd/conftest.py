@@ -11,6 +11,7 @@ from support.calls import Calls, require_asterisk
 from support.capture import Capture
 from support.centre import Centre
 from support.crm import Crm
+from support.dialer import Dialer
 from support.ivr import Ivr
 from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
@@ -147,6 +148,13 @@ def calls(centre):
     """Needs `pytestmark = pytest.mark.voice` in the test's module, or a stack of its own with voice."""
     with Calls(centre) as calls:
         yield calls
+
+
+@pytest.fixture
+def dialer(calls, centre):
+    # Campaigns stop before their carrier and phones do.
+    with Outbound(centre) as outbound:
+        yield Dialer(calls, outbound)
 
 
 @pytest.fixture

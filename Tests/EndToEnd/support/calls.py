@@ -151,9 +151,9 @@ class Calls:
         until(lambda: self.health("phones", id)["state"] == "online", "the phone to be online")
         return Colleague(user, phone)
 
-    def agent(self, name, *queues, tone=Tone.AGENT, on_queue=True, **fields):
+    def agent(self, name, *queues, tone=Tone.AGENT, on_queue=True, auto_answer=False, **fields):
         """Creates an agent with a desk phone and an open desktop."""
-        agent = self.desk_phone(self.centre.agent(name, *queues, **fields), tone)
+        agent = self.desk_phone(self.centre.agent(name, *queues, **fields), tone, auto_answer=auto_answer)
         self.centre.connect(agent.user)
         if on_queue:
             agent.go_on_queue()

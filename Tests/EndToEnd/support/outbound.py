@@ -7,6 +7,7 @@ import io
 from support.waiting import until, until_equal
 
 CALLER_ID = "+494012345678"
+DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
 
 
 class Campaign:
@@ -31,6 +32,13 @@ class Campaign:
 
     def contacts(self, **filters):
         return self.api.get(f"{self.path}/contacts", limit=500, **filters)["items"]
+
+    def reasons(self):
+        """Returns why each contact waits, is done or was skipped, by its phone number."""
+        return {one["contact"]["values"]["phone"]: one.get("reason") for one in self.contacts()}
+
+    def recycle(self, contacts):
+        self.api.post(f"{self.path}/recycle", {"contacts": contacts})
 
     def results(self):
         return dict(collections.Counter(one["result"] for one in self.attempts() if one.get("endedAt")))
@@ -86,6 +94,22 @@ class Outbound:
         if addresses:
             self.admin.post(f"/do-not-contact-lists/{id}/entries", {"addresses": addresses, "expiresAt": expires_at})
         return id
+
+    def entries(self, do_not_contact_list):
+        items = self.admin.get(f"/do-not-contact-lists/{do_not_contact_list}/entries")["items"]
+        return sorted(one["address"] for one in items)
+
+    def callable_times(self, start="09:00", end="17:00", name="Office hours", **fields):
+        """Creates callable times that are the same on every day."""
+        return self.create("callable-times", name, windows=[{"days": DAYS, "from": start, "to": end}], **fields)
+
+    def rule_set(self, *rules):
+        """Creates a rule set. A rule is its moment, its condition, its action, and optionally further fields."""
+        documents = [
+            {"name": f"Rule {number}", "when": when, "condition": condition, "action": action, **dict(*more)}
+            for number, (when, condition, action, *more) in enumerate(rules, 1)
+        ]
+        return self.create("campaign-rule-sets", "Rules", rules=documents)
 
     def campaign(self, contact_list, name, **fields):
         self._campaigns.append(Campaign(self.admin, self.create("campaigns", name, list=contact_list, **fields)))

@@ -76,6 +76,9 @@ class Media(tones.Listener):
         self._speech = collections.deque(_frames(samples))
         return len(samples) / tones.RATE
 
+    def is_speaking(self):
+        return bool(self._speech)
+
     def press(self, digits):
         """Starts to send digits as RFC 4733 events, 180 ms apart."""
         for digit in digits:

@@ -1,0 +1,55 @@
+"""Answered calls of a campaign with agents: machines, and people who get no agent."""
+
+import pytest
+
+from support.dialer import GREETING, OPT_OUT_OFFER
+from support.telephony.carrier import RING
+from support.telephony.tones import Tone
+
+pytestmark = [pytest.mark.voice, pytest.mark.slow]
+
+
+def test_a_machine_is_hung_up_on_and_a_person_gets_the_agent(dialer):
+    ann = dialer.agent("Ann")
+    dialer.carrier.tone = None
+    machine, person = dialer.numbers(2, RING)
+    campaign = dialer.campaign([machine, person], "progressive", {"detectsMachines": True}).start()
+
+    mailbox = dialer.answer_with(machine, GREETING)
+    mailbox.wait_ended()
+    dialer.talk(dialer.answer_with(person, "Hello?"))
+
+    campaign.wait_complete()
+    assert not mailbox.heard_audio()
+    assert [(one["result"], one.get("agent")) for one in campaign.attempts()] == [("machine", None), ("live", ann.id)]
+
+
+def test_a_machine_can_go_to_an_agent_and_is_no_live_answer(dialer):
+    dialer.agent("Ann")
+    dialer.carrier.tone = None
+    [machine] = dialer.numbers(1, RING)
+    campaign = dialer.campaign([machine], "progressive", {"detectsMachines": True, "onMachine": "agent"}).start()
+
+    dialer.talk(dialer.answer_with(machine, GREETING))
+
+    today = campaign.wait_complete()["today"]
+    assert (today["results"], today["liveAnswers"]) == ({"machine": 1}, 0)
+
+
+def test_a_person_whose_agent_does_not_pick_up_is_abandoned_and_can_opt_out(dialer, calls, outbound):
+    calls.prompt("Sorry, Ben.")
+    calls.prompt(OPT_OUT_OFFER, Tone.MUSIC, seconds=30)
+    ann = dialer.agent("Ann", auto_answer=False)
+    [number] = dialer.numbers(1, 200)
+    dialing = {"abandonSeconds": 2, "abandonMessage": "Sorry, {{name}}."}
+    opt_outs = outbound.do_not_contact("Opt-outs")
+    campaign = dialer.campaign([{"phone": number, "name": "Ben"}], "progressive", dialing, optOutList=opt_outs).start()
+    call = dialer.call_to(number)
+
+    call.wait_heard(Tone.PROMPT, Tone.MUSIC)
+    assert not ann.phone.is_ringing()
+    call.press("9")
+
+    call.wait_ended()
+    campaign.wait_complete()
+    assert (campaign.results(), outbound.entries(opt_outs)) == ({"abandoned": 1}, [number])
