@@ -45,6 +45,14 @@ import Testing
                 == true)
     }
 
+    @Test func `a list's entry for one number blocks the whole contact`() {
+        let block = Gate.Verdict.skip(.doNotContact, nil)
+        #expect(
+            Gate(channel: .voice).decide(
+                Candidate(addresses: [Self.home, Self.mobile]), blocks: [Self.mobile: block], now: .distantPast)
+                == block)
+    }
+
     @Test func `no blocked, bad or exhausted number is ever chosen`() throws {
         var (gate, random) = (Gate(channel: .voice), SeededRandom(seed: 5))
         gate.limits = try Campaign.Limits(json: ["perContact": 4, "perNumber": 2])
@@ -53,7 +61,7 @@ import Testing
             var candidate = Candidate(addresses: numbers)
             let blocked = numbers.filter { _ in Bool.random(using: &random) }
             let blocks = Dictionary(uniqueKeysWithValues: blocked.map { ($0, Gate.Verdict.skip(.doNotContact, nil)) })
-            while case .attempt(let number) = gate.decide(candidate, blocks: blocks, now: .distantPast) {
+            while case .attempt(let number) = gate.decide(candidate, blocks: [:], refusals: blocks, now: .distantPast) {
                 let earlier = candidate.history.filter { $0.address == number }
                 try #require(
                     !blocked.contains(number) && earlier.count < 2 && earlier.last?.result != .badNumber,

@@ -114,7 +114,8 @@ struct ContactRoutes: Sendable {
                 .get, "\(path)/export", "Download a list with its results as CSV", access: read, output: .bytes,
                 handler: export),
             Route(
-                .post, "/contact-erasures", "Delete the contacts that have an address from all lists", access: change,
+                .post, "/contact-erasures", "Delete the contacts that have an address from all lists",
+                access: .permission(.changeDoNotContact),
                 handler: erase),
         ]
     }

@@ -16,13 +16,14 @@ extension Gate {
     func decide(
         _ candidates: [Candidate], wanted: Int, except attempt: String = "", _ stores: CampaignStores
     ) async throws -> [Verdict] {
-        var known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
+        var refused: [String: Verdict] = [:]
+        let known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
         var (asked, ahead): (Set<String>, Int) = ([], 0)
         while true {
             let now = stores.services.now
             var (blocks, verdicts, chosen): ([String: Verdict], [Verdict], [String]) = (known, [], [])
             for candidate in candidates where chosen.count < wanted + ahead {
-                let verdict = decide(candidate, blocks: blocks, now: now)
+                let verdict = decide(candidate, blocks: blocks, refusals: refused, now: now)
                 if chosen.count < wanted { verdicts.append(verdict) }
                 guard case .attempt(let address) = verdict else { continue }
                 chosen.append(address)
@@ -34,7 +35,7 @@ extension Gate {
                 refusals.merge(try await stores.providers.blocks(of: unknown, on: channel, by: list, id: id)) { $1 }
             }
             if refusals.isEmpty { return verdicts }
-            known.merge(refusals) { $1 }
+            refused.merge(refusals) { $1 }
             ahead = min(2 * ahead + refusals.count, Self.aheadLimit)
         }
     }

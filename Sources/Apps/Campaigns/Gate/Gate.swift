@@ -20,6 +20,8 @@ package struct Candidate: Sendable {
     /// The attempts of this campaign, oldest first.
     package var history: [Past] = []
     var list: ContactList?
+    /// The address of an attempt that has started.
+    var chosen: String?
     /// Of the newest attempt by any campaign.
     var lastResult: String?
     var lastCode: String?
@@ -83,12 +85,17 @@ package struct Gate: Sendable {
 
     package init(channel: OutboundChannel) { self.channel = channel }
 
-    /// - Parameter blocks: the verdicts of do-not-contact lists and of other attempts, by address.
-    package func decide(_ candidate: Candidate, blocks: [String: Verdict], now: Date) -> Verdict {
+    /// - Parameters:
+    ///   - blocks: the verdicts of the stored lists and of other attempts, by address. A list's entry blocks the whole contact.
+    ///   - refusals: those of providers, which can concern the kind of number, and so block only that.
+    package func decide(
+        _ candidate: Candidate, blocks: [String: Verdict], refusals: [String: Verdict] = [:], now: Date
+    ) -> Verdict {
         guard candidate.isCallable else { return .skip(.uncallable, "The contact is marked as uncallable.") }
         var needsPreview = candidate.isPreviewOnly
         if let verdict = applyRules(to: candidate, needsPreview: &needsPreview, now: now) { return verdict }
         guard !isExhausted(candidate) else { return .skip(.attemptLimit, "The contact has had all its attempts.") }
+        for case let block? in candidate.addresses.map({ blocks[$0] }) { if case .skip = block { return block } }
         switch maker {
         case .agentless where needsPreview: return .skip(.previewOnly, "The contact may only be called in a preview.")
         case .dialer where needsPreview || candidate.owner != nil: return .preview(owner: candidate.owner)
@@ -96,8 +103,8 @@ package struct Gate: Sendable {
         default: break
         }
         var (first, soonest): (Verdict?, (time: Date, verdict: Verdict)?)
-        for address in remaining(candidate) {
-            let verdict = check(address, of: candidate, block: blocks[address], now: now)
+        for address in remaining(candidate) where address == candidate.chosen ?? address {
+            let verdict = check(address, of: candidate, block: refusals[address] ?? blocks[address], now: now)
             if case .attempt = verdict { return verdict }
             if case .wait(let time, _, _) = verdict, time < soonest?.time ?? .distantFuture {
                 soonest = (time, verdict)

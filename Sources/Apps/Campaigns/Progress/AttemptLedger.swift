@@ -88,7 +88,7 @@ package struct AttemptLedger: Sendable {
         let again = Gate.Verdict.wait(until: services.now, .spacing, "The contact has changed.")
         guard candidate.addresses.contains(address) else { return again }
         let hasOthers = candidate.addresses.count > 1
-        candidate.addresses = [address]
+        candidate.chosen = address
         do {
             let verdict = try await clear(attempt, for: candidate, through: plan.gate)
             // The next selection tries the contact's other numbers.
@@ -107,7 +107,7 @@ package struct AttemptLedger: Sendable {
         guard case .attempt(let address) = verdict else { return verdict }
         return try await services.database.transaction { transaction in
             try await transaction.lock("attempts/\(address)")
-            let blocks = try await gate.blocks(of: [address], except: attempt.id, services, in: transaction)
+            let blocks = try await gate.blocks(of: candidate.addresses, except: attempt.id, services, in: transaction)
             let (verdict, now) = (gate.decide(candidate, blocks: blocks, now: services.now), services.now)
             guard case .attempt = verdict else { return verdict }
             let rows = try await transaction.query(
