@@ -56,6 +56,8 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "webSessions": 1,
         "unsentUploads": 1,
     }
+    assert [each["values"]["name"] for each in lists.pop("campaignContacts")] == [marker]
+    assert [each["address"] for each in lists.pop("campaignAttempts")] == [centre.email(marker)] * 2
     assert marker in lists.pop("searchIndex")[0]["text"]
     assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "bot", "agent"]]
     [bot], [summary] = lists.pop("botSessions"), lists.pop("summaries")

@@ -22,6 +22,9 @@ ROLES_BY_PERMISSION = {
     "bots.edit": {"admin", "rulesAuthor"},
     "bots.read": {"admin", "rulesAuthor", "supervisor", "reporting"},
     "calls.read": {"admin", "supervisor", "reporting"},
+    "campaigns.manage": {"admin"},
+    "campaigns.read": {"admin", "supervisor", "reporting", "integration", "compliance"},
+    "campaigns.run": {"admin", "supervisor", "integration"},
     "caseSystems.manage": {"admin"},
     "caseSystems.read": {"admin", "supervisor", "integration"},
     "caseSystems.route": {"admin", "integration"},
@@ -31,6 +34,8 @@ ROLES_BY_PERMISSION = {
     "channels.manage": {"admin"},
     "channels.use": {"admin", "supervisor", "agent", "integration"},
     "consents.manage": {"admin"},
+    "contacts.change": {"admin", "integration"},
+    "contacts.read": {"admin", "supervisor", "integration", "compliance"},
     "conversations.notes": {"admin", "supervisor", "agent"},
     "copilots.edit": {"admin", "rulesAuthor"},
     "copilots.read": {"admin", "rulesAuthor", "supervisor", "reporting"},
@@ -40,6 +45,7 @@ ROLES_BY_PERMISSION = {
     "dataActions.read": {"admin", "supervisor", "rulesAuthor"},
     "deployments.manage": {"admin"},
     "desktop.use": {"agent"},
+    "doNotContact.change": {"admin", "integration", "compliance"},
     "flows.edit": {"admin", "rulesAuthor"},
     "flows.publish": {"admin", "rulesAuthor"},
     "flows.read": {"admin", "rulesAuthor", "supervisor", "reporting"},
@@ -58,6 +64,7 @@ ROLES_BY_PERMISSION = {
     "mail.review": {"admin", "supervisor"},
     "modelProviders.manage": {"admin"},
     "modelProviders.read": {"admin", "rulesAuthor", "supervisor"},
+    "notifications.send": {"admin", "integration"},
     "paymentApplications.manage": {"admin"},
     "paymentApplications.read": {"admin", "supervisor", "rulesAuthor"},
     "payments.read": {"admin", "supervisor", "reporting"},
@@ -184,6 +191,12 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
             continue
         if role == "integration" and operation.spec.get("x-permission") == "caseSystems.route":
             refused(user.api.request(**examples.request(operation)), 403)  # Only the case system's own client may.
+            continue
+        if role == "integration" and operation.path == "/contact-erasures":
+            refused(user.api.request(**examples.request(operation)), 403)  # It needs access to all divisions.
+            continue
+        if role == "supervisor" and str(operation) == "GET /desk-phones/{id}":
+            refused(user.api.request(**examples.request(operation)), 404)  # A desk phone is in no division.
             continue
         response = user.api.request(**examples.request(operation, user if role in operation.spec["x-roles"] else None))
         if role in operation.spec["x-roles"]:

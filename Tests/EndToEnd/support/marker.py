@@ -10,13 +10,16 @@ from support.exports import download, start
 from support.feed import postgres_client
 from support.flow_runs import Customer, publish_flow, step
 from support.knowledge import Knowledge, intent, slot
+from support.notifications import Notification, signing_mailbox
+from support.outbound import Outbound
 from support.scripts import create_script, page
 from support.stack import Stack
 from support.waiting import until
 
 # The places of a marker before its erasure.
-STORED = (
+STORED = sorted(
     ["assist_examples", "assist_summaries", "bot_sessions", "bot_turns", "captured_tasks", "customer_index"]
+    + ["campaign_attempts", "campaign_contacts", "channel_threads", "contacts", "do_not_contact"]
     + ["file content"] * 3
     + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
 )
@@ -68,10 +71,21 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     until(lambda: "ending" in agent.api.get(f"{chat.path}/summaries")["botSessions"][0], "the bot's summary")
     learned = f"SELECT code FROM assist_examples WHERE conversation = '{chat.id}'"
     until(lambda: code in postgres_client(centre.stack, "psql", "-c", learned), "the code to be learned")
+    notify(centre, name, queue, marker)
     until(lambda: centre.admin.get("/customer-search", q=marker)["items"], "the customer to be indexed")
     until(lambda: agent.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the chat to be reported")
     assert chat.id.encode() in download(agent.api, start(agent.api, columns=["conversation"]))
     return chat, marker, f"/customers/{customer}"
+
+
+def notify(centre: Centre, name: str, queue: str, marker: str) -> None:
+    """Puts the customer on both kinds of list, and sends them a campaign's mail and one by the API."""
+    address = centre.email(marker)
+    with signing_mailbox(centre, queue) as mail, Outbound(centre) as outbound:
+        contacts = outbound.contact_list([{"email": address, "name": marker}], name)
+        outbound.messaging(contacts, mail, "Hello {{name}}", name=name, subject="For {{name}}").start().wait_complete()
+        Notification(mail, address, text=marker, subject=marker, attributes={"order": marker}).expect_accepted()
+        outbound.do_not_contact(name, address)
 
 
 def traces(stack: Stack, marker: str) -> list[str]:

@@ -8,6 +8,7 @@ from support.case_system import CaseSystem
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
 from support.knowledge import ARTICLES, Knowledge
+from support.outbound_examples import OutboundExamples
 from support.scripts import field, page
 from support.telephony import tones
 from support.triggers import call_trigger, item_flow, runs
@@ -20,6 +21,8 @@ from support.work import Work
 MAIL_ROUTES = re.compile(r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|\{fileId\}/mail)")
 # These need a call. The tests in the folder `voice` call them, also as other users.
 CALL_ROUTES = re.compile(r"/phone/|/conversations/\{id\}/recordings/")
+# These need a reply to a campaign. `outbound/test_notification_replies.py` calls them, also as other users.
+CAMPAIGN_ROUTES = re.compile(r"/conversations/\{id\}/campaign")
 # These are about a chat that has ended in a queue with a copilot.
 ASSIST_ROUTES = re.compile(r"/conversations/\{id\}/(suggestions|summar|wrap-up-proposal)")
 AUDIO = tones.wav_of(tones.tone(tones.Tone.PROMPT, 0.1))
@@ -73,6 +76,7 @@ class Examples:
         messenger = {"name": "Example", "division": division, "routing": {"queue": unstaffed}}
         named = {"name": "Example", "division": division}
         topic = centre.create("social-topics", "Brand", division=division)
+        self.outbound = OutboundExamples(centre, unstaffed, receiver.url)
         self.documents = {
             account.kind: account.settings() | named | {"routing": {"queue": unstaffed}},
             "social-escalation-rules": named | {"keywords": ["refund"], "queue": unstaffed},
@@ -113,6 +117,7 @@ class Examples:
             "webhooks": receiver.document(),
             "payment-applications": named | {"url": receiver.url, "secretKey": "sk_test", "currency": "EUR"},
             **self._telephony_documents(named, unstaffed),
+            **self.outbound.documents,
         }
 
     def _telephony_documents(self, named, queue):
@@ -145,13 +150,17 @@ class Examples:
     def can_succeed(self, operation):
         """All kinds of channel account share their routes' code, so one kind stands for them."""
         is_other_account = operation.path.split("/")[1] in self.other_accounts and "{" in operation.path
-        return not (is_other_account or MAIL_ROUTES.match(operation.path) or CALL_ROUTES.match(operation.path))
+        needs_more = any(routes.match(operation.path) for routes in (MAIL_ROUTES, CALL_ROUTES, CAMPAIGN_ROUTES))
+        return not (is_other_account or needs_more)
 
     def request(self, operation, owner=None):
         """Returns the arguments of `Api.request`. Creates the document that the request is about."""
         kind = operation.path.split("/")[1]
         if operation.path.startswith("/case-systems/{id}/"):
             return self.case_system.example(operation.method, operation.path, prepares=owner is not None)
+        types = operation.spec.get("requestBody", {}).get("content", {})
+        if self.outbound.covers(operation.path):
+            return self.outbound.request(operation.method, operation.path, types)
         id = self.chat.id
         if kind in ("dashboards", "listening-views", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
@@ -207,7 +216,6 @@ class Examples:
         request = {"method": operation.method, "path": path}
         if operation.path == "/flows/{id}/draft":
             request["headers"] = {"If-Match": "*"}
-        types = operation.spec.get("requestBody", {}).get("content", {})
         if "application/octet-stream" in types and kind == "capture-points":
             return request | {"content": b"name\nExample"}
         if "application/octet-stream" in types and kind == "voice-prompts":
@@ -228,6 +236,7 @@ class Examples:
 
     def _bodies(self):
         return {
+            **self.outbound.bodies,
             "/agent-script-preview": {"id": "example", **self.documents["agent-scripts"]},
             "/alerts/acknowledge": {"alerts": ["0"]},
             "/analysis-events/batch": {"events": [{"id": "1", "type": "botSessionEnd", "conversation": self.chat.id}]},

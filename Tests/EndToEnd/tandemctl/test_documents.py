@@ -33,6 +33,9 @@ def test_an_export_of_every_kind_rebuilds_an_empty_installation(ctl):
         instagramAccounts: [{{id: shop, accessToken: {client}, appSecret: {client}, verifyToken: {client}}}]
         openSocialAccounts: [{{id: forum, secret: "{signing}"}}]
         modelProviders: [{{id: local, apiKey: {client}}}]
+        doNotContactLists: [{{id: register, providerToken: {client}}}]
+        deskPhones: [{{id: anna, password: {client}}}]
+        paymentApplications: [{{id: shop, secretKey: {client}}}]
         identityProviders: [{{id: company, clientSecret: {client}}}]
         users: [{{id: cleo, password: "{PASSWORD}"}}]""")
     ctl("apply", "-f", ROOT / "cluster-config/sample-centre.yaml", "-f", ROOT / "cluster-config/sample-shop.yaml")

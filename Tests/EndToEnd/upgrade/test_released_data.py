@@ -97,6 +97,7 @@ def assert_new_content_needs_the_floor(admin):
     messages = f"/conversations/{BACKLOG[0]}/messages"
     for path, body in [
         ("/conversations", {"mediaType": "email", "queue": "backlog", "lease": {"seconds": 60}}),
+        ("/conversations", {"mediaType": "voice", "queue": "backlog", "direction": "outbound", "automated": True}),
         (messages, {"from": "system", "text": "Tents", "cards": [{"title": "Ridgeway"}]}),
         (f"{messages}/1/delivery", {"state": "read"}),
         ("/customers", {"divisions": ["main"]}),

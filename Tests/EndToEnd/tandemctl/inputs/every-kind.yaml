@@ -182,3 +182,49 @@ flows:
     name: Welcome
     steps: [{id: 1, type: say, text: "Hello {{customer.name}}"}, {id: 2, type: transfer, queue: east}]
     tests: [{name: Greeting, expect: {path: [1, 2], queue: east}}]
+trunks:
+  - {id: carrier, name: Carrier, host: 127.0.0.1, authentication: address, addresses: [127.0.0.1]}
+numberPlans:
+  - {id: norway, name: Norway, pattern: '\+47[0-9]{8}'}
+outboundRoutes:
+  - {id: norway, name: Norway, plans: [norway], trunks: [carrier]}
+phoneNumbers:
+  - {id: hotline, name: Hotline, number: +4721234567, queue: east}
+deskPhones:
+  - {id: anna, name: Anna, user: cleo}
+voicePrompts:
+  - {id: welcome, name: Welcome}
+voiceQueues:
+  - {id: east, name: East, queue: east}
+paymentApplications:
+  - {id: shop, name: Shop, url: "http://127.0.0.1:9", currency: NOK}
+contactLists:
+  - id: renewals
+    name: Renewals
+    country: NO
+    columns: [{name: name, heading: "No"}, {name: phone, type: phone}, {name: balance, type: number}]
+doNotContactLists:
+  - {id: register, name: Register, providerUrl: "http://127.0.0.1:9/register"}
+callableTimes:
+  - id: daytime
+    name: Daytime
+    windows: [{days: [monday], from: 09:00, to: 17:00}]
+    closedDates: [2027-12-25]
+    zonesByNumber: [{prefix: +47, timeZones: [Europe/Oslo]}]
+campaignRuleSets:
+  - id: paid
+    name: Paid
+    rules: [{name: Paid, when: beforeAttempt, condition: balance == 0, action: skip}]
+notificationTemplates:
+  - {id: reminder, name: Reminder, text: "Hello {{name}}"}
+campaigns:
+  - id: reminders
+    name: Reminders
+    list: renewals
+    doNotContactLists: [register]
+    callableTimes: daytime
+    ruleSet: paid
+    messaging: {account: smpp-numbers/texts, template: reminder}
+  - {id: renewals, name: Renewals, list: renewals, queue: east, dialing: {mode: preview, callerId: +4721234567}}
+sendingDomains:
+  - {id: shop, name: every-kind.example}
