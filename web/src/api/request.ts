@@ -71,7 +71,7 @@ export async function request<T>(
   }
 }
 
-function buildUrl(template: string, { path = {}, query = {} }: RequestParts): string {
+export function buildUrl(template: string, { path = {}, query = {} }: RequestParts): string {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
     if (value !== undefined && value !== null && value !== "") search.set(name, String(value));

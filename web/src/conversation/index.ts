@@ -1,6 +1,8 @@
 export { Bubble, type BubbleProps } from "./Bubble";
 export { CallbackFields, useCallbackForm } from "./CallbackFields";
 export { CustomerFinder, customerName, SearchNotes } from "./CustomerFinder";
+export { MailFrame } from "./content/MailFrame";
+export type { ShownHtml } from "./content/showHtml";
 export { TextContent } from "./content/TextContent";
 export { downloadWithToken, useImageSource } from "./content/withToken";
 export { type Fact, Facts } from "./Facts";

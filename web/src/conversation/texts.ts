@@ -3,6 +3,7 @@ import { defineTexts } from "../text";
 export const t = defineTexts({
   "kind.note": "Internal note",
   "kind.consult": "Consult",
+  formattedMail: "Formatted mail",
   sendNote: "Send note",
   download: "Download",
   unsafeLink: "This address is not safe to open",

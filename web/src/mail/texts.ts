@@ -15,7 +15,6 @@ export const t = defineTexts({
   showPlain: "Show plain text",
   showFormatted: "Show formatting",
   downloadOriginal: "Download original",
-  formattedMail: "Formatted mail",
   bodyFailed: "Formatting and quoted text could not be loaded. {reason}",
   tryAgain: "Try again",
   includesOriginal: "The original's text and attachments are included.",

@@ -1,4 +1,6 @@
+export { type AttemptResult, attemptResults } from "./attemptResults";
 export { defineTexts } from "./catalogue";
+export { type CsvValue, toCsv } from "./csv";
 export { labelOf, textFields } from "./fields";
 export * from "./format";
 export { describeSkill } from "./skills";

@@ -58,5 +58,6 @@ export const t = defineTexts({
   lastDay: "Last day",
   reversedPeriod: "This is before the first day.",
   applyDays: "Apply",
+  week: "The regular week",
   timeZone: "Time zone",
 } as const);

@@ -3,15 +3,14 @@ import removeIcon from "icons/x-lg.svg";
 import { useContext } from "react";
 import { serverNow } from "../../api";
 import type { Opening } from "../../api/generated";
-import { Banner, Button, Field, IconButton, Input } from "../../ui";
+import { Banner, Button, DayPicker, Field, IconButton, Input, WeekHours } from "../../ui";
 import { type DraftObject, toDraft } from "../kinds/draft";
 import { FormContext } from "../kinds/formContext";
 import { SchemaFields } from "../kinds/SchemaFields";
 import type { DocumentForm } from "../kinds/useDocumentForm";
-import { toggled } from "../lists";
 import { t as adminText } from "../texts";
 import { t } from "./texts";
-import { dayNames, minutesPerDay, officeHours, periodsByDay, toOpening, toWeekly, type Weekly } from "./weekly";
+import { officeHours, toOpening, toWeekly, type Weekly } from "./weekly";
 import "./Openings.css";
 
 /** A schedule's week as a picture, and a row for each opening. */
@@ -48,7 +47,7 @@ export function Openings({ form }: { form: DocumentForm }) {
   });
   return (
     <div className="stack" data-invalid={!!error}>
-      <Week openings={weeks.flatMap((weekly) => weekly ?? [])} />
+      <WeekHours hours={weeks.flatMap((weekly) => weekly ?? [])} none={t("closed")} />
       {weeks.includes(undefined) && <p className="muted">{t("notDrawn")}</p>}
       {error && <Banner tone="danger">{error}</Banner>}
       <div className="admin-rows">{rows}</div>
@@ -75,24 +74,9 @@ function WeeklyFields({
 }) {
   const { errors } = useContext(FormContext);
   const isRefused = Object.keys(errors).some((each) => each.startsWith(`${pointer}/`));
-  const toggle = (day: number) => {
-    const days = toggled(value.days, day, !value.days.includes(day));
-    if (days.length > 0) onChange({ ...value, days });
-  };
   return (
     <div className="admin-weekly">
-      <div className="admin-days">
-        {dayNames.map((name, day) => (
-          <Button
-            key={name}
-            variant={value.days.includes(day) ? "primary" : "secondary"}
-            aria-pressed={value.days.includes(day)}
-            onClick={() => toggle(day)}
-          >
-            {name}
-          </Button>
-        ))}
-      </div>
+      <DayPicker days={value.days} onChange={(days) => onChange({ ...value, days })} />
       {(["opens", "closes", "since"] as const).map((part) => (
         <Field key={part} label={t(part)} error={isRefused && !value[part] ? adminText("required") : undefined}>
           <Input
@@ -103,28 +87,5 @@ function WeeklyFields({
         </Field>
       ))}
     </div>
-  );
-}
-
-function Week({ openings }: { openings: Weekly[] }) {
-  const share = (minutes: number) => `${(100 * minutes) / minutesPerDay}%`;
-  const clock = (minutes: number) =>
-    [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, "0")).join(":");
-  return (
-    <ul className="admin-week" aria-label={t("week")}>
-      {periodsByDay(openings).map((periods, day) => (
-        <li key={dayNames[day]}>
-          <span>{dayNames[day]} </span>
-          <span className="admin-week-track">
-            {periods.map(([from, to]) => (
-              <span key={from} style={{ left: share(from), width: share(to - from) }} />
-            ))}
-          </span>
-          <span className="muted">
-            {periods.map((period) => period.map(clock).join("–")).join(", ") || t("closed")}
-          </span>
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -1,7 +1,7 @@
 import { api, errorMessage, serverNow, useLoad } from "../../api";
 import type { Schedule, ServiceLine } from "../../api/generated";
 import { formatDateTime } from "../../text";
-import { Badge, type Column, Spinner, Table } from "../../ui";
+import { Badge, type Column, describeHours, Spinner, Table } from "../../ui";
 import { listOf } from "../documents";
 import type { Design } from "../kinds/design";
 import type { DocumentForm } from "../kinds/useDocumentForm";
@@ -9,13 +9,11 @@ import { adminPath } from "../paths";
 import { t as adminText } from "../texts";
 import { Openings } from "./Openings";
 import { t } from "./texts";
-import { dayNames, officeHours, toWeekly } from "./weekly";
+import { officeHours, toWeekly } from "./weekly";
 
 function summary({ openings }: Schedule): string {
   const weekly = openings.flatMap((opening) => toWeekly(opening) ?? []);
-  const parts = weekly.map(
-    ({ days, opens, closes }) => `${days.map((day) => dayNames[day]).join(" ")} ${opens}–${closes}`,
-  );
+  const parts = weekly.map(describeHours);
   const count = openings.length - weekly.length;
   return (count > 0 ? [...parts, t("others", { count })] : parts).join(", ");
 }

@@ -3,7 +3,6 @@ import { defineTexts } from "../../text";
 export const t = defineTexts({
   hours: "Hours",
   hoursAbout: "A closing time at or before the opening time is on the next day.",
-  week: "The regular week",
   closed: "Closed",
   timeZone: "Time zone",
   opening: "Opening {number}",

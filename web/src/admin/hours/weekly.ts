@@ -1,20 +1,12 @@
 import type { Opening } from "../../api/generated";
+import { minutesPerDay, type WeeklyHours } from "../../ui/week";
 
 const dayCodes = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
-export const minutesPerDay = 1440;
 
 /** An opening of at most 24 hours that repeats every week. */
-export interface Weekly {
-  /** 0 is Monday. */
-  days: number[];
+export interface Weekly extends WeeklyHours {
   since: string;
-  opens: string;
-  closes: string;
 }
-
-const weekdayFormat = new Intl.DateTimeFormat("en", { weekday: "short", timeZone: "UTC" });
-/** 1 January 2024 was a Monday. */
-export const dayNames = dayCodes.map((_, day) => weekdayFormat.format(Date.UTC(2024, 0, 1 + day)));
 
 function dayAfter(date: string): string {
   const next = new Date(Date.parse(date) + minutesPerDay * 60_000);
@@ -38,26 +30,6 @@ export function toWeekly({ start, end, recurrence }: Opening): Weekly | undefine
   if (!days || days.includes(-1) || !from || !to) return undefined;
   const weekly = { days, since: from[1] ?? "", opens: from[2] ?? "", closes: to[2] ?? "" };
   return toOpening(weekly).end === `${to[1]}T${to[2]}` ? weekly : undefined;
-}
-
-/** Returns the open periods of each weekday in minutes, with overlaps joined and nights split at midnight. */
-export function periodsByDay(openings: Weekly[]): [from: number, to: number][][] {
-  const minutes = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
-  return dayCodes.map((_, day) => {
-    const periods: [number, number][] = [];
-    for (const { days, opens, closes } of openings.filter((each) => each.opens && each.closes)) {
-      const [from, to] = [minutes(opens), minutes(closes)];
-      if (days.includes(day)) periods.push([from, to > from ? to : minutesPerDay]);
-      if (days.includes((day + 6) % 7) && to <= from && to > 0) periods.push([0, to]);
-    }
-    const joined: typeof periods = [];
-    for (const period of periods.sort((a, b) => a[0] - b[0])) {
-      const last = joined.at(-1);
-      if (last && period[0] <= last[1]) last[1] = Math.max(last[1], period[1]);
-      else joined.push(period);
-    }
-    return joined;
-  });
 }
 
 /** Monday to Friday from 9 to 5. It starts a day before `now`, so that it already holds in every time zone. */

@@ -1,12 +1,11 @@
 import { type ChangeEvent, useContext } from "react";
 import { SigningSecretInput } from "../../editing";
-import { Field, Input, Select, TextArea } from "../../ui";
+import { Field, Input, Select, TextArea, TimeZoneInput } from "../../ui";
 import { t } from "../texts";
 import { storesEmptyText } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
 import { optionsFor } from "./references";
 import { shapeOf } from "./schema";
-import { TimeZoneInput } from "./TimeZoneInput";
 
 /** The field for a string, a number, or a value that is edited as JSON. */
 export function TextField(props: ValueProps<string> & { hideLabel?: boolean }) {

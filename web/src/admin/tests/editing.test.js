@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { periodsByDay } from "../../ui/week";
 import { forSeeds } from "../../widget/tests/seeded";
 import { gapsToReport } from "../changes/coverage";
 import { EditConflict, formEdit, membershipEdit } from "../changes/edits";
-import { periodsByDay, toOpening, toWeekly } from "../hours/weekly";
+import { toOpening, toWeekly } from "../hours/weekly";
 import { toDocument, toDraft } from "../kinds/draft";
 
 test("unknown and unedited fields survive an edit and a reordering", () => {

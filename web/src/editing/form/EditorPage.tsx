@@ -85,22 +85,26 @@ export function EditorForm({
   general?: ReactNode;
   children?: ReactNode;
 }) {
-  const { divisions, readOnly } = editor;
   return (
     <BareForm editor={editor}>
       <Section title={t("general")}>
         <div className="editing-row">
           <TextField at="/name" label={t("name")} hint={editor.isNew ? undefined : t("idIs", { id: editor.id })} />
           {editor.isNew && <TextField at="/id" label={t("id")} placeholder={editor.id} />}
-          {divisions && !readOnly ? (
-            <SelectField at="/division" label={t("division")} options={divisions.map((each) => [each, each])} />
-          ) : (
-            <TextField at="/division" label={t("division")} placeholder={t("allDivisions")} optional />
-          )}
+          <DivisionField divisions={editor.readOnly ? undefined : editor.divisions} />
         </div>
         {general}
       </Section>
       {children}
     </BareForm>
+  );
+}
+
+/** Chooses one of the user's divisions. Without them, it takes any name. */
+export function DivisionField({ divisions }: { divisions: readonly string[] | undefined }) {
+  return divisions ? (
+    <SelectField at="/division" label={t("division")} options={divisions.map((each) => [each, each])} />
+  ) : (
+    <TextField at="/division" label={t("division")} placeholder={t("allDivisions")} optional />
   );
 }

@@ -1,5 +1,5 @@
 import addIcon from "icons/plus-lg.svg";
-import type { ComponentType } from "react";
+import type { ComponentType, ReactNode } from "react";
 import { request, useLoad, useSession, type Versioned } from "../../api";
 import { matchPath, usePath, useQueryParameter } from "../../router";
 import { NoAccessPage } from "../../shell";
@@ -27,6 +27,8 @@ interface Props<Row, Draft, References> {
   needs: (keyof References & string)[];
   columns: (references: References) => Column<Row>[];
   blank: Draft;
+  /** Replaces the button above the list. */
+  actions?: ReactNode;
   Editor: ComponentType<EditorProps<Draft, References>>;
 }
 
@@ -38,13 +40,14 @@ export function KindPage<Row extends Listed, Draft, References>(props: Props<Row
   return id ? <EditorLoader key={id} id={id} {...props} /> : <List {...props} />;
 }
 
-function EditorLoader<Row, Draft, References>({
+/** Loads a document and its references for the editor. */
+export function EditorLoader<Draft, References>({
   id,
   kind,
   needs,
   blank,
   Editor,
-}: Props<Row, Draft, References> & { id: string }) {
+}: Omit<Props<never, Draft, References>, "columns"> & { id: string }) {
   const [original] = useQueryParameter("copy");
   const read = async (signal: AbortSignal): Promise<Versioned<Draft>> => {
     const source = id === newId ? original : id;
@@ -61,7 +64,7 @@ function EditorLoader<Row, Draft, References>({
   );
 }
 
-function List<Row extends Listed, Draft, References>({ kind, needs, columns }: Props<Row, Draft, References>) {
+function List<Row extends Listed, Draft, References>({ kind, needs, columns, actions }: Props<Row, Draft, References>) {
   const [search, setSearch] = useQueryParameter("q");
   const loaded = useLoad(
     (signal) => Promise.all([readAll<Row>(kind.id, signal), readLists<References>(needs, signal)]),
@@ -96,7 +99,7 @@ function List<Row extends Listed, Draft, References>({ kind, needs, columns }: P
     return <Table label={kind.title} columns={all} rows={rows} link={({ id }) => `${kind.path}/${id}`} />;
   };
   return (
-    <Page title={kind.title} actions={create}>
+    <Page title={kind.title} actions={actions ?? create}>
       <div className="editing-toolbar">
         <SearchInput label={t("search")} value={search} onChange={(event) => setSearch(event.target.value)} />
       </div>

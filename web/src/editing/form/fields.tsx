@@ -18,7 +18,7 @@ export interface BoundProps {
 }
 
 interface TextProps extends BoundProps {
-  type?: "number" | "password";
+  type?: "number" | "password" | "date" | "time";
   code?: boolean;
   /** Makes it a text area, which grows with its content. */
   multiline?: boolean;
@@ -81,7 +81,7 @@ export function FlagField({ at, ...choice }: Pick<BoundProps, "at" | "label" | "
   return <Checkbox checked={value} disabled={readOnly} onChange={set} {...choice} />;
 }
 
-interface RowsProps {
+interface RowsProps<Row> {
   at: string;
   /** The name of one row, such as "Header". */
   noun: string;
@@ -90,15 +90,16 @@ interface RowsProps {
   /** Draws a rule between rows, for those that take several lines. */
   divided?: boolean;
   title?: string;
-  blank?: object;
+  blank?: Row;
   /** Stores the rows after a removal, for a list whose rows refer to each other. */
-  onRemove?: (remaining: object[]) => void;
+  onRemove?: (remaining: Row[]) => void;
   /** Draws the fields of the row at a pointer. */
   children: (at: string) => ReactNode;
 }
 
-export function Rows({ at, noun, ordered, divided, title, blank = {}, onRemove, children }: RowsProps) {
-  const { value: rows = [], error, readOnly, set } = useValue<object[]>(at);
+export function Rows<Row = object>(props: RowsProps<Row>) {
+  const { at, noun, ordered, divided, title, blank = {} as Row, onRemove, children } = props;
+  const { value: rows = [], error, readOnly, set } = useValue<Row[]>(at);
   if (readOnly && rows.length === 0) return null;
   return (
     <div className="editing-rows" data-divided={divided}>

@@ -2,12 +2,10 @@ import imageIcon from "icons/image.svg";
 import { useEffect, useRef, useState } from "react";
 import { api, basePath, errorMessage, useLoad } from "../../api";
 import type { ReceivedMessage } from "../../api/generated";
-import { downloadWithToken, TextContent } from "../../conversation";
+import { downloadWithToken, MailFrame, type ShownHtml, TextContent } from "../../conversation";
 import { Badge, Banner, Button } from "../../ui";
 import { t } from "../texts";
 import { MailCard } from "./MailCard";
-import { MailFrame } from "./MailFrame";
-import type { ShownHtml } from "./showHtml";
 
 /** A customer's mail. Its text stays until the HTML is shown, and the HTML loads once the mail is in view. */
 export function ReceivedMail({ received, text }: { received: ReceivedMessage; text: string }) {

@@ -4,13 +4,12 @@ import type { ReactNode } from "react";
 import { serverNow } from "../../api";
 import type { WorkItem } from "../../api/generated";
 import { Link } from "../../router";
-import { formatDateTime, formatTimeAs } from "../../text";
+import { type CsvValue, formatDateTime, formatTimeAs, toCsv } from "../../text";
 import { type Column, Icon } from "../../ui";
 import { RiskBadge, riskLabel, StatusLabel, statusOf } from "../../workitem";
 import { type Directory, nameIn } from "../directory";
 import { itemPath } from "../paths";
 import { t } from "../texts";
-import { type CsvValue, toCsv } from "./csv";
 
 const standardColumns = [
   "priority",

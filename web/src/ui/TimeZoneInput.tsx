@@ -1,5 +1,5 @@
 import { type InputHTMLAttributes, useId } from "react";
-import { Input } from "../../ui";
+import { Input } from "./Input";
 
 /** Suggests the browser's time zones. The server knows further names, so any can be typed. */
 export function TimeZoneInput(props: InputHTMLAttributes<HTMLInputElement>) {

@@ -1,17 +1,17 @@
 import { useEffect, useLayoutEffect, useState } from "react";
 import { basePath } from "../../api";
-import type { MailBody } from "../../api/generated";
 import { t } from "../texts";
-import { type ShownHtml, showHtml } from "./showHtml";
+import { type MailHtml, type ShownHtml, showHtml } from "./showHtml";
+import "./MailFrame.css";
 
 interface MailFrameProps {
-  body: MailBody;
-  isFolded: boolean;
-  onShown: (shown: ShownHtml | undefined) => void;
+  body: MailHtml;
+  isFolded?: boolean;
+  onShown?: (shown: ShownHtml | undefined) => void;
 }
 
 /** A mail's HTML in a frame that runs no script and loads nothing. It is as high as its content. */
-export function MailFrame({ body, isFolded, onShown }: MailFrameProps) {
+export function MailFrame({ body, isFolded = false, onShown }: MailFrameProps) {
   const [root, setRoot] = useState<HTMLElement>();
   const [height, setHeight] = useState(0);
   useLayoutEffect(() => {
@@ -37,7 +37,7 @@ export function MailFrame({ body, isFolded, onShown }: MailFrameProps) {
       onLoad={({ currentTarget }) => {
         const shown = showHtml(body, currentTarget);
         setRoot(shown?.root);
-        onShown(shown);
+        onShown?.(shown);
       }}
     />
   );

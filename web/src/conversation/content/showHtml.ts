@@ -1,6 +1,8 @@
 import createPurifier from "dompurify";
 import type { MailBody } from "../../api/generated";
 
+export type MailHtml = Pick<MailBody, "html" | "images">;
+
 export interface ShownHtml {
   root: HTMLElement;
   hasQuotes: boolean;
@@ -27,7 +29,7 @@ const styles = `
 const maxImageCharacters = 30_000_000;
 
 /** Sanitizes a mail's HTML into the frame. Returns nothing unless the frame holds the page with the mail policy. */
-export function showHtml(body: MailBody, frame: HTMLIFrameElement): ShownHtml | undefined {
+export function showHtml(body: MailHtml, frame: HTMLIFrameElement): ShownHtml | undefined {
   const page = frame.contentDocument;
   if (!page?.defaultView || page.body?.id !== "mail") return undefined;
   // The frame's own parser keeps inline styles, which the policy of this page refuses.
@@ -59,7 +61,7 @@ function restrictLink(link: Element): void {
 }
 
 /** Resolves `cid:` addresses and removes all that would need a request. Returns whether any was remote. */
-function placeImages(root: HTMLElement, { images }: MailBody): boolean {
+function placeImages(root: HTMLElement, { images }: MailHtml): boolean {
   let hasRemote = false;
   let remaining = maxImageCharacters;
   for (const image of root.querySelectorAll("img")) {

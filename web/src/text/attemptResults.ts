@@ -1,0 +1,41 @@
+import type { CampaignAttempt } from "../api/generated";
+
+export type AttemptResult = NonNullable<CampaignAttempt["result"]>;
+
+/** How an attempt of a campaign ended, or why a contact was not tried. */
+export const attemptResults: Readonly<Record<AttemptResult, string>> = {
+  live: "Live answer",
+  transferred: "Transferred",
+  optOut: "Opted out in the call",
+  abandoned: "Abandoned",
+  machine: "Answering machine",
+  hungUp: "Hung up at once",
+  noAnswer: "No answer",
+  busy: "Busy",
+  badNumber: "Bad number",
+  failed: "Failed",
+  cancelled: "Cancelled while ringing",
+  sent: "Sent",
+  delivered: "Delivered",
+  undelivered: "Undelivered",
+  rejected: "Rejected",
+  unknown: "Unknown",
+  declined: "Skipped by the agent",
+  withdrawn: "Put off",
+  doNotContact: "Do not contact",
+  optedOut: "On the suppression list",
+  uncallable: "Uncallable",
+  filtered: "Left out by the filter",
+  rule: "Decided by a rule",
+  noAddress: "No number or address",
+  noRoute: "No outbound route",
+  unknownTimeZone: "Unknown time zone",
+  missingValue: "Missing value",
+  previewOnly: "Preview only",
+  tooLong: "Message too long",
+  attemptLimit: "No attempts left",
+  outsideHours: "Outside callable times",
+  spacing: "Pause between attempts",
+  dailyLimit: "Daily limit reached",
+  inProgress: "In another attempt",
+};
