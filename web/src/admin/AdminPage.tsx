@@ -7,7 +7,7 @@ import { designs } from "./designs";
 import { appearanceOf } from "./kinds/appearance";
 import { DocumentEditor } from "./kinds/DocumentEditor";
 import { DocumentList } from "./kinds/DocumentList";
-import { automationKinds, type Kind, KindsContext, loadKinds } from "./kinds/kind";
+import { type Kind, KindsContext, kindsOfOtherAreas, loadKinds } from "./kinds/kind";
 import { groups, type OtherPage, otherPages } from "./pages";
 import { adminPath, documentPath } from "./paths";
 import { t } from "./texts";
@@ -30,7 +30,7 @@ function Sections({ kinds }: { kinds: Kind[] }) {
   const entries: Entry[] = [
     ...pages.filter((page) => page.isOverview),
     ...kinds
-      .filter(({ id, channel }) => !channel && !automationKinds.includes(id))
+      .filter(({ id, channel }) => !channel && !kindsOfOtherAreas.includes(id))
       .map(({ id, title }) => ({ ...appearanceOf(id), id, title }))
       .sort((a, b) => a.position - b.position),
     ...pages.filter((page) => !page.isOverview),

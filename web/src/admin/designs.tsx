@@ -5,6 +5,7 @@ import { ProvisionedGroups } from "./access/ProvisionedGroups";
 import { agentDesign } from "./agents/agentDesign";
 import { skillDesign } from "./agents/skillDesign";
 import { caseSystemDesign } from "./caseSystems/caseSystemDesign";
+import { DomainRecord } from "./channels/DomainRecord";
 import { scheduleDesign } from "./hours/scheduleDesign";
 import type { Design } from "./kinds/design";
 import { WidgetSnippet } from "./kinds/WidgetSnippet";
@@ -31,6 +32,9 @@ export const designs: Record<string, Design> = {
   "oauth-clients": {
     Preface: ({ form: { id, stored } }) =>
       stored ? <ClientSecrets id={id} provisions={stored.provisioning === true} /> : null,
+  },
+  "sending-domains": {
+    Preface: ({ form: { id, stored } }) => (stored ? <DomainRecord id={id} domain={stored} /> : null),
   },
   "web-deployments": {
     Preface: ({ form: { id, stored } }) => (stored ? <WidgetSnippet id={id} origins={stored.allowedOrigins} /> : null),

@@ -12,6 +12,7 @@ import mastodonIcon from "icons/mastodon.svg";
 import smsIcon from "icons/phone.svg";
 import openIcon from "icons/plug.svg";
 import telegramIcon from "icons/telegram.svg";
+import voiceIcon from "icons/telephone.svg";
 import whatsAppIcon from "icons/whatsapp.svg";
 import { t } from "./texts";
 
@@ -36,6 +37,7 @@ export const channelIds = Object.keys(icons) as (keyof typeof icons)[];
 
 /** Returns a channel's name and icon. Integrations can name channels of their own. */
 export function channelOf(channel: string): { label: string; icon: string } {
+  if (channel === "voice") return { label: t("channel.voice"), icon: voiceIcon };
   const id = channelIds.find((each) => each === channel);
   return id ? { label: t(`channel.${id}`), icon: icons[id] } : { label: channel, icon: otherIcon };
 }

@@ -9,4 +9,5 @@ export {
   installedExtensions,
   type ReplyDraft,
 } from "./extension";
+export { describeSource } from "./optOutSource";
 export { TranscriptMessage } from "./TranscriptMessage";

@@ -1,6 +1,7 @@
 import type { ListPage } from "../../api";
 import { api } from "../../api";
 import type { AuditedChange } from "../../api/generated";
+import { textFields } from "../../text";
 import type { Kind } from "../kinds/kind";
 import { t } from "./texts";
 
@@ -42,7 +43,14 @@ const fixedKinds = {
     "wrapUpCode",
   ],
   cluster: ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "shard"],
-  applications: ["users", "scim-groups", "client-secrets", "data-action-tests"],
+  applications: [
+    "users",
+    "scim-groups",
+    "client-secrets",
+    "data-action-tests",
+    "campaign-commands",
+    "do-not-contact-entries",
+  ],
 } as const;
 
 /** Turns `drainStarted` into `Drain started`. */
@@ -63,6 +71,12 @@ export function kindNames(source: Source, kinds: readonly Kind[]): Map<string, s
 function timeOn(day: string, time: string): string | undefined {
   const date = new Date(`${day}T${time}`);
   return date.getTime() >= 0 ? date.toISOString() : undefined;
+}
+
+/** A command, such as the start of a campaign, is stored like a new document. */
+function actionOf({ kind, before, after }: Pick<Change, "kind" | "before" | "after">): string {
+  if (kind === "campaign-commands") return textFields(after).get("command") ?? "";
+  return !before ? "created" : after ? "updated" : "deleted";
 }
 
 export async function readChanges(
@@ -86,7 +100,7 @@ export async function readChanges(
     const items = page.items.map(({ user, ...change }) => ({
       ...change,
       who: user,
-      action: !change.before ? "created" : change.after ? "updated" : "deleted",
+      action: actionOf(change),
     }));
     return { ...page, items };
   }

@@ -58,6 +58,8 @@ export const t = defineTexts({
   "kind.report-downloads": "Report download",
   "kind.report-schedules": "Report schedule",
   "kind.data-action-tests": "Test of a data action",
+  "kind.campaign-commands": "Campaign command",
+  "kind.do-not-contact-entries": "Do-not-contact entry",
   "kind.users": "User",
   "kind.scim-groups": "Provisioned group",
   "kind.client-secrets": "Client secret",

@@ -10,7 +10,7 @@ export const stateOptions = consentStates.map((state) => (
     {t(state)}
   </option>
 ));
-export const channelOptions = channelIds
+export const channelOptions = [...channelIds, "voice"]
   .filter((id) => id !== "web")
   .map((id) => (
     <option key={id} value={id}>

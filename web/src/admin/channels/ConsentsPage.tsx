@@ -4,6 +4,7 @@ import trashIcon from "icons/trash3.svg";
 import { useState } from "react";
 import { api, type ListPage, readPages, useLoad } from "../../api";
 import type { ChannelConsent } from "../../api/generated";
+import { describeSource } from "../../channels";
 import { useQueryParameter } from "../../router";
 import { useDebounced } from "../../state";
 import { formatDateTime } from "../../text";
@@ -35,7 +36,7 @@ const columns: Column<ChannelConsent>[] = [
   },
   {
     header: t("source"),
-    cell: ({ source }) => (source === "keyword" || source === "provider" ? t(source) : source.replace(/^user:/, "")),
+    cell: ({ source }) => describeSource(source),
     secondary: true,
   },
   { header: t("time"), cell: ({ time }) => formatDateTime(time), secondary: true },

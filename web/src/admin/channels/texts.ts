@@ -37,9 +37,15 @@ export const t = defineTexts({
   responses: "Automatic responses",
   deleteHint:
     "Messages to this account are no longer received, and agents can no longer reply on it. Transcripts stay.",
+  dnsRecord: "DNS record",
+  dnsRecordAbout:
+    "Publish this TXT record before you send. Receivers use it to verify the DKIM signature of your mail.",
+  recordName: "Record name",
+  recordValue: "Record value",
 
   consents: "Consents",
-  consentsAbout: "An opt-out stops all messages to that address on the channel. An opt-in lets agents write first.",
+  consentsAbout:
+    "An opt-out stops all messages, or all campaign calls, to that address. An opt-in lets agents write first.",
   searchConsents: "Search addresses",
   allChannels: "All channels",
   allStates: "Opt-ins and opt-outs",
@@ -49,8 +55,6 @@ export const t = defineTexts({
   erased: "Erased",
   erasedCustomer: "an erased customer",
   source: "Recorded by",
-  keyword: "The customer's keyword",
-  provider: "The provider",
   time: "Time",
   actions: "Actions",
   noConsents: "No opt-ins or opt-outs",
@@ -67,5 +71,5 @@ export const t = defineTexts({
   deleteEntry: "Delete the entry of {address}",
   deleteQuestion: "Delete the entry of {address}?",
   "delete.optedIn": "On a channel that needs an opt-in, agents can no longer write first.",
-  "delete.optedOut": "Messages can be sent to this address again. Do this only if the customer has asked for it.",
+  "delete.optedOut": "This address can be contacted again. Do this only if the customer has asked for it.",
 } as const);

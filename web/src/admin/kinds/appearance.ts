@@ -12,6 +12,7 @@ import modelProvidersIcon from "icons/cpu.svg";
 import paymentsIcon from "icons/credit-card.svg";
 import groupMappingsIcon from "icons/diagram-3.svg";
 import ingestionIcon from "icons/ear.svg";
+import sendingDomainsIcon from "icons/envelope-check.svg";
 import journeysIcon from "icons/funnel.svg";
 import defaultIcon from "icons/gear.svg";
 import topicsIcon from "icons/hash.svg";
@@ -70,6 +71,7 @@ const appearances: Record<string, Appearance> = {
   members: { group: "people", icon: membersIcon, title: t("members"), description: t("membersAbout") },
   groups: { group: "people", icon: groupsIcon, title: t("groups"), description: t("groupsAbout") },
   utilization: { group: "people", icon: utilizationIcon, title: t("utilization"), description: t("utilizationAbout") },
+  "sending-domains": { group: "channels", icon: sendingDomainsIcon },
   "web-deployments": { group: "channels", icon: webDeploymentsIcon },
   "social-topics": { group: "channels", icon: topicsIcon },
   "social-ingestion-rules": { group: "channels", icon: ingestionIcon },

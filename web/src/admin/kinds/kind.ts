@@ -23,8 +23,8 @@ export const KindsContext = createContext<Kind[]>([]);
 /** The role that may write a kind of the cluster, beside administrators. */
 const otherWriters: Record<string, string> = { members: "supervisor", treatments: "rulesAuthor" };
 
-/** The kinds that have their editors under Automation. */
-export const automationKinds = [
+/** The kinds that have their editors under Automation or Outbound. */
+export const kindsOfOtherAreas = [
   "rules-schemas",
   "decision-tables",
   "worktypes",
@@ -38,6 +38,12 @@ export const automationKinds = [
   "bots",
   "knowledge-bases",
   "copilots",
+  "campaigns",
+  "contact-lists",
+  "do-not-contact-lists",
+  "callable-times",
+  "campaign-rule-sets",
+  "notification-templates",
 ];
 
 /** A node of an earlier release has no catalogue, and the applications can run without channels. */
@@ -66,7 +72,7 @@ export async function loadKinds(session: Session, signal: AbortSignal): Promise<
   };
   return [
     ...(cluster?.items ?? [])
-      .filter(({ id }) => coverageKinds.includes(id) || !automationKinds.includes(id))
+      .filter(({ id }) => coverageKinds.includes(id) || !kindsOfOtherAreas.includes(id))
       .map((each) => describe(each, "cluster")),
     ...applications.items.map((each) => describe(each, "apps")),
   ];
