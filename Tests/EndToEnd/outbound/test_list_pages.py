@@ -1,0 +1,196 @@
+"""The pages of contact lists and do-not-contact lists."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import assert_accessible
+from support.contact_pages import ContactPages
+from support.waiting import until_equal
+
+SPREADSHEET = (
+    "Kunden im Mai\r\nName;Rufnummer;Betrag\r\nJörg Müller;030 1234567;12,50\r\nEva Roth;4,91E+11;3\r\n"
+    "Tim Lang;0170 1234567;7\r\nTim Lang;0170 1234567;7\r\n"
+).encode("cp1252")
+
+
+@pytest.fixture
+def open_page(centre, people):
+    return lambda path, role="admin": ContactPages(people.signed_in(centre.user("Ada", [role]), path))
+
+
+def test_a_spreadsheet_is_adjusted_checked_and_imported(centre, open_page):
+    pages = open_page("/outbound/lists/~file")
+    pages.choose_file(f"{centre.id('May')}.csv", SPREADSHEET)
+    pages.field("Name", "Column 2").fill("phone")
+    pages.field("Type", "Column 2").select_option("Phone number")
+    pages.field("Type", "Column 3").select_option("Number")
+    pages.field("Country").select_option("France")
+    assert_accessible(pages.page)
+    pages.button("Check the rows").click()
+    expect(pages.rows("First rows").first).to_contain_text("+33301234567")
+
+    pages.button("Back").click()
+    pages.field("Country").select_option("Germany")
+    pages.button("Check the rows").click()
+
+    expect(pages.rows("First rows").first.get_by_role("cell")).to_have_text(["Jörg Müller", "+49301234567", "12.50"])
+    expect(pages.cells("Refused rows")).to_contain_text(["4", "4,91E+11"])
+    assert_accessible(pages.page)
+
+    pages.button("Import").click()
+
+    pages.expect_report(added=2, updated=0, refused=2)
+    header, number, repeated = pages.download(pages.button("Download the reasons"))
+    assert header == '"Line","Column","Reason"'
+    assert number.startswith('"4","phone",') and "spreadsheet" in number
+    assert repeated.startswith('"6","",') and "repeats" in repeated
+
+
+@pytest.mark.slow
+def test_a_list_that_is_given_up_before_its_import_is_removed(centre, outbound, open_page):
+    taken, id = outbound.contact_list(["+49301234567"]), centre.id("Draft")
+    pages = open_page("/outbound/lists/~file")
+    pages.choose_file("empty.csv", b"")
+    expect(pages.page.get_by_role("alert")).to_contain_text("the file is empty")
+    pages.choose_file(f"{taken}.csv", b"Name,Phone\nAnn,+49301234568\n")
+    pages.button("Check the rows").click()
+    expect(pages.page.get_by_text("Another list has this name.")).to_be_visible()
+    pages.field("List name").fill(id)
+    pages.button("Check the rows").click()
+    expect(pages.rows("First rows")).to_have_count(1)
+
+    pages.link("Contact lists").click()
+    pages.submit("Discard changes")
+
+    until_equal(lambda: centre.admin.request("GET", f"/contact-lists/{id}").status_code, 404)
+    assert centre.admin.get(f"/contact-lists/{taken}/size") == {"contacts": 1}
+
+
+@pytest.mark.slow
+def test_a_large_file_with_other_headings_updates_a_list(outbound, open_page):
+    id = outbound.contact_list([{"id": "0", "phone": "+49301234567", "note": "Old"}], types={"id": "key"})
+    rows = "".join(f"{number},+49170{1_000_000 + number}\n" for number in range(20_000))
+    pages = open_page(f"/outbound/lists/{id}/upload")
+
+    pages.choose_file("all.csv", f"ID,Mobile\n{rows}last,none\n".encode())
+    pages.field("phone").select_option("Mobile")
+    pages.field("note").select_option("Leave empty")
+    expect(pages.page.get_by_text("The rest is checked during the import.")).to_be_visible()
+    assert_accessible(pages.page)
+    pages.button("Import").click()
+
+    pages.expect_report(added=19_999, updated=1, refused=1)
+    expect(pages.cells("Refused rows")).to_contain_text(["20002", "none"])
+    assert_accessible(pages.page)
+
+
+@pytest.mark.slow
+def test_contacts_are_paged_searched_changed_and_erased(centre, outbound, open_page):
+    contacts = [{"name": f"Person {number}", "phone": f"+4917155500{number:02}"} for number in range(52)]
+    id = outbound.contact_list(contacts, country="DE")
+    other = outbound.contact_list([contacts[1]], name="Other")
+    pages = open_page(f"/outbound/lists?q={id}")
+    expect(pages.cells("Contact lists").nth(1)).to_have_text("52")
+    pages.rows("Contact lists").get_by_role("link").click()
+    pages.button("Next").click()
+    expect(pages.rows("Contacts")).to_contain_text(["Person 50", "Person 51"])
+    assert_accessible(pages.page)
+
+    pages.field("Search contacts").fill("0171 5550007")
+    expect(pages.rows("Contacts")).to_contain_text(["Person 7"])
+    pages.page.get_by_role("switch", name="Person 7").click()
+    expect(pages.page.get_by_role("switch", name="Person 7")).not_to_be_checked()
+    exported = pages.download(pages.link("Export with results"))
+    assert [line for line in exported if ",no," in line.replace('"', "")] == [exported[8]]
+    pages.button("Delete Person 7 +491715550007").click()
+    pages.submit("Delete")
+    expect(pages.page.get_by_text("Nothing matches")).to_be_visible()
+
+    pages.button("More").click()
+    pages.page.get_by_role("menuitem", name="Erase an address").click()
+    pages.field("Phone number or email address").fill(contacts[1]["phone"])
+    pages.submit("Erase")
+    expect(pages.page.get_by_text("50 contacts")).to_be_visible()
+    assert centre.admin.get(f"/contact-lists/{other}/size") == {"contacts": 0}
+
+    pages.button("More").click()
+    pages.page.get_by_role("menuitem", name="Delete all contacts").click()
+    pages.submit("Delete all contacts")
+    pages.field("Search contacts").clear()
+    expect(pages.page.get_by_text("No contacts yet")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_contact_that_is_put_first_is_tried_first(centre, outbound, smsc, open_page):
+    smsc.connect(centre.queue())
+    id, waiting, urgent = centre.id("Leads"), smsc.new_customer(), smsc.new_customer()
+    pages = open_page("/outbound/lists/~new")
+    pages.page.get_by_label("Name", exact=True).first.fill(id)
+    pages.create()
+    outbound.add(id, [{"phone": waiting}])
+
+    pages.button("Add a contact").click()
+    pages.field("Phone").fill("soon")
+    pages.field("Put first").check()
+    pages.button("Add").click()
+    expect(pages.field("Phone")).to_have_attribute("aria-invalid", "true")
+    assert_accessible(pages.page)
+    pages.field("Phone").fill(urgent)
+    pages.submit("Add")
+
+    campaign = outbound.messaging(id, smsc, "Hello").start()
+    campaign.wait_complete()
+    assert [attempt["address"] for attempt in campaign.attempts()] == [urgent, waiting]
+    pages.page.reload()
+    expect(pages.rows("Contacts").filter(has_text=re.compile("Sent|Delivered"))).to_have_count(2)
+
+    pages.tab("Settings")
+    pages.field("Name", "Column 1").fill("fullName")
+    expect(pages.page.get_by_text("under the old name")).to_be_visible()
+    pages.save()
+    assert centre.admin.get(f"/contact-lists/{id}")["columns"][0]["name"] == "fullName"
+
+
+@pytest.mark.slow
+def test_a_supervisor_reads_a_list_but_changes_nothing(outbound, open_page):
+    id = outbound.contact_list(["+49301234567"])
+
+    pages = open_page(f"/outbound/lists/{id}", "supervisor")
+
+    expect(pages.page.get_by_role("switch", name="is callable")).to_be_disabled()
+    expect(pages.link("Export with results")).to_be_visible()
+    expect(pages.button("Add a contact").or_(pages.link("Upload a file"))).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_compliance_officer_keeps_a_do_not_contact_list(centre, outbound, open_page):
+    id = outbound.do_not_contact("Own", "old@example.org", expires_at="2020-01-01T00:00:00Z", country="DE")
+    pages = open_page(f"/outbound/do-not-contact/{id}", "compliance")
+    expect(pages.rows("Entries")).to_contain_text(["Expired"])
+
+    pages.button("Add entries").click()
+    pages.field("Numbers and email addresses").fill("030 1234567\n\nnonsense")
+    pages.field("Last blocked day").fill("2090-05-31")
+    pages.button("Add").click()
+    expect(pages.dialog).to_contain_text("“nonsense”")
+    assert_accessible(pages.page)
+    pages.field("Numbers and email addresses").fill("030 1234567\n")
+    pages.submit("Add")
+    expect(pages.rows("Entries").filter(has_text="+49301234567")).to_contain_text("1 Jun 2090, 00:00")
+
+    pages.button("Upload a file").click()
+    pages.choose_file("register.csv", b"Number\n0170 1234567\n4.91E+11\n")
+    pages.button("Import").click()
+    pages.expect_report(added=1, refused=1)
+    pages.submit("Done")
+    pages.field("Search entries").fill("0170 1234567")
+    expect(pages.cells("Entries")).to_contain_text(["+491701234567", "Never", f"A file from {centre.id('Ada')}"])
+    assert_accessible(pages.page)
+
+    pages.button("Delete +491701234567").click()
+    pages.submit("Delete")
+
+    entries = centre.admin.get(f"/do-not-contact-lists/{id}/entries")["items"]
+    assert {entry["address"] for entry in entries} == {"old@example.org", "+49301234567"}
