@@ -70,7 +70,9 @@ package struct ContactReader: Sendable {
     package static func phone(_ text: String, country: String?) throws(Refusal) -> String {
         try refuseSpreadsheetNumber(text)
         do { return try PhoneNumber(text, country: country).e164 } catch .notNational {
-            throw refusal("is not a number with + and a country code, or a national number of the country that is set")
+            throw refusal(
+                country.map { "is not a valid number in \($0)" }
+                    ?? "has no country code, and neither the list nor the organization has a country")
         } catch {
             throw refusal("\(error)")
         }
