@@ -2,9 +2,11 @@
 
 import pytest
 
+from support.action_flow import open_alerts
 from support.dialer import GREETING, OPT_OUT_OFFER
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
+from support.waiting import until, until_equal
 
 pytestmark = [pytest.mark.voice, pytest.mark.slow]
 
@@ -53,3 +55,20 @@ def test_a_person_whose_agent_does_not_pick_up_is_abandoned_and_can_opt_out(dial
     call.wait_ended()
     campaign.wait_complete()
     assert (campaign.results(), outbound.entries(opt_outs)) == ({"abandoned": 1}, [number])
+
+
+def test_three_abandons_in_a_row_pause_a_campaign_until_it_is_started_again(dialer, centre):
+    ann = dialer.agent("Ann", auto_answer=False)
+    impatient = dialer.numbers(3, 200)
+    campaign = dialer.campaign(impatient + dialer.numbers(1), "progressive").start()
+
+    for number in impatient:
+        call = dialer.call_to(number)
+        until_equal(ann.phone.wait_ringing, number)
+        call.hang_up()
+
+    problem = until(lambda: campaign.status().get("problem"), "a problem")
+    assert [alert["detail"] for alert in open_alerts(centre)] == [problem]
+    dialer.wait_round()
+    assert [one["result"] for one in campaign.attempts()] == 3 * ["abandoned"]
+    campaign.start().wait_results(abandoned=3, busy=1)

@@ -38,11 +38,11 @@ def test_nothing_is_dialled_while_a_provider_gives_no_usable_response(dialer, ou
     assert {request.json["channel"] for request in provider.requests} == {"voice"}
 
 
-def test_several_numbers_are_tried_in_turn_within_their_limits(dialer, outbound, centre):
+def test_several_numbers_are_tried_in_turn_unless_a_list_has_one_of_them(dialer, outbound, centre):
     home, mobile, spare, listed, unlisted, suppressed = dialer.numbers(6)
     [bad] = dialer.numbers(1, NOT_FOUND)
     centre.admin.post("/consents", {"channel": "voice", "address": suppressed, "state": "optedOut"})
-    pairs = [(home, mobile), (bad, spare), (listed, unlisted), (suppressed, "")]
+    pairs = [(home, mobile), (bad, spare), (unlisted, listed), (suppressed, "")]
     contacts = outbound.contact_list([{"phone": one, "mobile": two} for one, two in pairs], types={"mobile": "phone"})
     lists = [outbound.do_not_contact("Internal", listed)]
     campaign = dialer.campaign(
@@ -54,10 +54,22 @@ def test_several_numbers_are_tried_in_turn_within_their_limits(dialer, outbound,
     assert [[number for number in dialer.dialled() if number in pair] for pair in pairs] == [
         [home, mobile, home],
         [bad, spare, spare],
-        [unlisted, unlisted],
+        [],
         [],
     ]
-    assert campaign.reasons()[suppressed] == "optedOut"
+    assert [campaign.reasons()[number] for number in (unlisted, suppressed)] == ["doNotContact", "optedOut"]
+
+
+@pytest.mark.slow
+def test_a_providers_refusal_blocks_only_that_number(dialer, outbound):
+    mobile, home = dialer.numbers(2)
+    contacts = outbound.contact_list([{"phone": mobile, "home": home}], types={"home": "phone"})
+    with DoNotContactProvider(outbound) as provider:
+        provider.blocked[mobile] = {"reason": "Wireless"}
+
+        dialer.campaign(contacts, doNotContactLists=[provider.list]).start().wait_complete()
+
+    assert dialer.dialled() == [home]
 
 
 @pytest.mark.slow
@@ -88,14 +100,15 @@ def test_time_zones_come_from_the_contact_then_its_number_then_its_list(dialer, 
 
 
 @pytest.mark.slow
-def test_contacts_are_filtered_and_sorted_and_a_new_lead_goes_first(dialer, outbound):
+@pytest.mark.parametrize("is_dynamic", [False, True])
+def test_contacts_are_filtered_and_sorted_and_a_new_lead_goes_first(dialer, outbound, is_dynamic):
     paid, small, large, medium, lead, later = dialer.numbers(6)
     balances = {paid: "0", small: "9", large: "1000", medium: "20.5"}
     contacts = [{"phone": number, "balance": balance} for number, balance in balances.items()]
     contact_list = outbound.contact_list(contacts, types={"balance": "number"})
-    order = [{"column": "balance", "descending": True}]
+    order = {"sort": [{"column": "balance", "descending": True}], "sortsDynamically": is_dynamic}
     dialer.responses[large] = RING
-    campaign = dialer.campaign(contact_list, dialing={"lines": 1}, filter="balance > 0", sort=order).start()
+    campaign = dialer.campaign(contact_list, dialing={"lines": 1}, filter="balance > 0", **order).start()
     call = dialer.call_to(large)
 
     outbound.add(contact_list, [{"phone": later, "balance": "5000"}])
@@ -104,7 +117,7 @@ def test_contacts_are_filtered_and_sorted_and_a_new_lead_goes_first(dialer, outb
     call.reject()
 
     campaign.wait_complete()
-    assert dialer.dialled() == [large, lead, medium, small, later]
+    assert dialer.dialled() == [large, lead, *([later, medium, small] if is_dynamic else [medium, small, later])]
     assert campaign.reasons()[paid] == "filtered"
 
 
