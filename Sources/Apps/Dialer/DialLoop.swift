@@ -97,6 +97,8 @@ actor DialLoop {
     private func serve(_ plan: CampaignPlan) async throws {
         guard let dialing = plan.campaign.dialing else { return }
         let own = current.filter { $0.campaign == plan.id }
+        // Its result, which is being stored, may pause the campaign.
+        guard !own.contains(where: { $0.isAbandoned && $0.progress.endedAt != nil }) else { return }
         let lines = (dialing.lines ?? .max) - own.count
         guard let queue = plan.campaign.queue, dialing.mode != .agentless else {
             _ = try await place(min(lines, 100), of: plan, roster: nil)
