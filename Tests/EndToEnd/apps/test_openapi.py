@@ -192,7 +192,7 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
         if role == "integration" and operation.spec.get("x-permission") == "caseSystems.route":
             refused(user.api.request(**examples.request(operation)), 403)  # Only the case system's own client may.
             continue
-        if role == "integration" and operation.path == "/contact-erasures":
+        if role in ("integration", "compliance") and operation.path == "/contact-erasures":
             refused(user.api.request(**examples.request(operation)), 403)  # It needs access to all divisions.
             continue
         if role == "supervisor" and str(operation) == "GET /desk-phones/{id}":

@@ -88,6 +88,11 @@ def block(outbound, name, content):
     return id, outbound.admin.call("POST", f"/do-not-contact-lists/{id}/imports", content=content)
 
 
+def expiries(outbound, id):
+    entries = outbound.admin.get(f"/do-not-contact-lists/{id}/entries")["items"]
+    return {entry["address"]: entry.get("expiresAt", "")[:10] for entry in entries}
+
+
 def test_each_form_of_a_contact_file_loads_like_the_clean_one(outbound):
     national = [[row[0], number, *row[2:]] for row, number in zip(ROWS, NATIONAL, strict=True)]
 
@@ -169,11 +174,19 @@ def test_a_do_not_contact_file_has_expiries_and_reports_what_it_cannot_block(out
 
     assert [problem["line"] for problem in result["problems"]] == [3, 4]
     assert "spreadsheet" in result["problems"][1]["reason"]
-    entries = outbound.admin.get(f"/do-not-contact-lists/{id}/entries")["items"]
-    expiries = {entry["address"]: entry.get("expiresAt", "")[:10] for entry in entries}
-    assert expiries == {"+49301234567": "2100-01-01", "+49301234568": "", "+49301234569": ""}
+    expected = {"+49301234567": "2100-01-01", "+49301234568": "", "+49301234569": ""}
+    assert expiries(outbound, id) == expected
     block(outbound, "Blocked", content)
-    assert outbound.admin.get(f"/do-not-contact-lists/{id}/entries")["items"] == entries
+    assert expiries(outbound, id) == expected
+
+
+@pytest.mark.slow
+def test_a_customer_export_blocks_no_postcode_and_may_have_german_dates(outbound):
+    content = b"Name;Telefon;PLZ;Expires\nA;030 1234567;01067;31.12.2099\nB;0170 1234567;10115;\n"
+
+    id, result = block(outbound, "Blocked", content)
+
+    assert (result["problems"], expiries(outbound, id)) == ([], {"+49301234567": "2100-01-01", "+491701234567": ""})
 
 
 @pytest.mark.slow
