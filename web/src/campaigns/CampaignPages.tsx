@@ -1,23 +1,45 @@
-import { api, readPages, usePolled } from "../api";
-import type { CampaignStatus } from "../api/generated";
-import { type Column, Page, Table, WhenLoaded } from "../ui";
-import { t } from "./texts";
+import { useSession } from "../api";
+import { EditorLoader, newId } from "../editing";
+import { matchPath, Redirect, usePath } from "../router";
+import { NoAccessPage, NotFoundPage } from "../shell";
+import { Dashboard } from "./Dashboard";
+import { campaigns, type Draft, dashboardPath, type References } from "./documents";
+import { blankCampaign } from "./editor/drafts";
+import { CampaignPage } from "./page/CampaignPage";
+import "./campaigns.css";
 
-const columns: Column<CampaignStatus>[] = [
-  { header: t("name"), cell: ({ name }) => name },
-  { header: t("list"), cell: ({ listName }) => listName },
+const needs: (keyof References)[] = [
+  "contact-lists",
+  "do-not-contact-lists",
+  "callable-times",
+  "campaign-rule-sets",
+  "notification-templates",
+  "smpp-numbers",
+  "twilio-numbers",
+  "mailboxes",
+  "queues",
+  "flows",
+  "agent-scripts",
+  "model-providers",
+  "wrap-up-codes",
 ];
 
 export function CampaignPages() {
-  const statuses = usePolled(
-    (signal) => readPages((cursor) => api.get("/campaign-statuses", { query: { cursor }, signal })),
-    [],
-  );
+  const session = useSession();
+  const path = usePath();
+  if (matchPath(dashboardPath, path)) return <Dashboard />;
+  if (matchPath(campaigns.path, path)) return <Redirect to={dashboardPath} />;
+  const id = matchPath("/outbound/campaigns/{id}", path)?.id;
+  if (!id) return <NotFoundPage />;
+  if (id === newId && !campaigns.canManage(session)) return <NoAccessPage />;
   return (
-    <Page title={t("campaigns")}>
-      <WhenLoaded result={statuses}>
-        {({ items }) => <Table label={t("campaigns")} columns={columns} rows={items} />}
-      </WhenLoaded>
-    </Page>
+    <EditorLoader<Draft, References>
+      key={id}
+      id={id}
+      kind={campaigns}
+      needs={needs}
+      blank={blankCampaign}
+      Editor={CampaignPage}
+    />
   );
 }

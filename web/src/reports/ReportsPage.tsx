@@ -1,6 +1,7 @@
 import viewIcon from "icons/bar-chart.svg";
 import savedIcon from "icons/bookmark.svg";
 import sourcesIcon from "icons/box-arrow-in-right.svg";
+import outboundIcon from "icons/box-arrow-up-right.svg";
 import channelsIcon from "icons/broadcast.svg";
 import interactionsIcon from "icons/chat-left-text.svg";
 import valueIcon from "icons/coin.svg";
@@ -15,10 +16,12 @@ import tasksIcon from "icons/list-check.svg";
 import skillsIcon from "icons/mortarboard.svg";
 import sharedIcon from "icons/people.svg";
 import addIcon from "icons/plus-lg.svg";
+import notificationIcon from "icons/send.svg";
 import priorityIcon from "icons/sort-numeric-up.svg";
 import levelIcon from "icons/speedometer2.svg";
 import durationIcon from "icons/stopwatch.svg";
 import codesIcon from "icons/tag.svg";
+import campaignIcon from "icons/telephone-outbound.svg";
 import { api, useLoad, useSession } from "../api";
 import { matchPath, navigate, Redirect, usePath, useSearch } from "../router";
 import { NotFoundPage } from "../shell";
@@ -54,6 +57,17 @@ const viewIcons: Record<string, string> = {
   queuePriorities: priorityIcon,
   queueDurations: durationIcon,
   taskDetail: tasksIcon,
+  campaignCalls: campaignIcon,
+  notifications: notificationIcon,
+};
+
+const isOutbound = ({ id }: View) => id === "campaignCalls" || id === "notifications";
+
+/** The interactions that campaigns, the API and agents have started. */
+const outboundInteractions = {
+  view: "interactions",
+  filters: { direction: ["outbound"] },
+  columns: ["startedAt", "conversation", "mediaType", "campaign", "campaignResult", "queue", "agent", "wrapUpCode"],
 };
 
 export function ReportsPage() {
@@ -104,14 +118,21 @@ function Layout({
       : { to: reportPath(query), title, icon };
   };
   const catalogue = useReports().views;
-  const views = catalogue.filter((view) => !isOfTasks(view)).map(linkTo);
+  const views = catalogue.filter((view) => !isOfTasks(view) && !isOutbound(view)).map(linkTo);
   const { permissions } = useSession();
   const flows = permissions.includes("flowRuns.read")
     ? [{ to: "/automation/flow-reports", title: t("flows"), icon: flowsIcon }]
     : [];
+  const outbound = catalogue.filter(isOutbound).map(linkTo);
+  const outboundList = {
+    to: reportPath({ ...outboundInteractions, period, from, to, timeZone }),
+    title: t("outboundInteractions"),
+    icon: outboundIcon,
+  };
   const groups = [
     { links: [...views, ...flows, { to: exportsPath, title: t("exports"), icon: exportsIcon }] },
     { title: t("calls"), links: callReports.filter(({ permission }) => permissions.includes(permission)) },
+    { title: t("outbound"), links: outbound.length > 0 ? [...outbound, outboundList] : [] },
     { title: t("tasks"), links: catalogue.filter(isOfTasks).map(linkTo) },
     {
       title: t("dashboards"),

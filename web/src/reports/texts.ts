@@ -25,6 +25,8 @@ export const t = defineTexts({
   formula: "Formula: {formula}",
   rowCount: { one: "{count} row", other: "{count} rows" },
   calls: "Calls",
+  outbound: "Outbound",
+  outboundInteractions: "Outbound interactions",
   tasks: "Tasks",
   taskCount: { one: "{count} task", other: "{count} tasks" },
   interactionCount: { one: "{count} interaction", other: "{count} interactions" },

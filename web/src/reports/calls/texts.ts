@@ -59,6 +59,7 @@ export const t = defineTexts({
   "direction.inbound": "Incoming call",
   "direction.outbound": "Outgoing call",
   "direction.callback": "Callback",
+  "direction.campaign": "Campaign call",
   "direction.direct": "Direct call",
   fromTo: "From {from} to {to}",
   onTrunk: "Trunk {trunk}",
