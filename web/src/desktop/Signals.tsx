@@ -3,7 +3,7 @@ import { useSoftphone } from "../phone";
 import { currentPath, navigate } from "../router";
 import { notify, toast } from "../ui";
 import { t as channelText } from "./channel/texts";
-import { titleOf } from "./model/identity";
+import { isOfCampaign, titleOf } from "./model/identity";
 import { conversationPath, desktopPath } from "./paths";
 import { useDesktop } from "./state/context";
 import type { Desktop, Signal } from "./state/Desktop";
@@ -37,6 +37,7 @@ function announce(desktop: Desktop, signal: Signal): void {
     notify(signal.conversation, t("newWork"), t("assigned"), open);
     toast(t("assigned"), "accent");
     if (currentPath() === desktopPath) open();
+    else openIfCampaignCall(desktop, signal.conversation, open);
     return;
   }
   const data = desktop.conversation(signal.conversation)?.data;
@@ -46,4 +47,14 @@ function announce(desktop: Desktop, signal: Signal): void {
   if (document.hasFocus() && currentPath() === path) return;
   alerts.play("message");
   notify(data.id, titleOf(data), text, open);
+}
+
+/** A campaign's call starts without a click, so it must be on screen wherever the agent is. */
+function openIfCampaignCall(desktop: Desktop, id: string, open: () => void): void {
+  const unsubscribe = desktop.conversations.subscribe(() => {
+    const data = desktop.conversations.get().get(id);
+    if (data && !data.conversation) return;
+    unsubscribe();
+    if (data?.conversation?.mediaType === "voice" && isOfCampaign(data)) open();
+  });
 }

@@ -16,13 +16,15 @@ import { Actions } from "./Actions";
 
 interface HeaderProps {
   work: Work;
+  /** A campaign's preview has its own actions. */
+  isPreview?: boolean;
   /** Given where the screen is too narrow to show the customer beside the thread. */
   onShowDetails?: () => void;
   /** Given on such a screen if the queue has a copilot. */
   onShowSuggestions?: () => void;
 }
 
-export function ConversationHeader({ work, onShowDetails, onShowSuggestions }: HeaderProps) {
+export function ConversationHeader({ work, isPreview, onShowDetails, onShowSuggestions }: HeaderProps) {
   const { data, state, segment } = work;
   const { icon, label } = appearanceOf(data);
   const about = data.channel ? [label, topicOf(data), addressBesideName(data)] : [topicOf(data) ?? label];
@@ -49,7 +51,7 @@ export function ConversationHeader({ work, onShowDetails, onShowSuggestions }: H
           {facts.join(" · ")}
         </p>
       </div>
-      {segment && <Actions work={work} />}
+      {segment && !isPreview && <Actions work={work} />}
       {onShowSuggestions && (
         <IconButton icon={suggestionsIcon} label={assistText("suggestions")} onClick={onShowSuggestions} />
       )}

@@ -15,6 +15,8 @@ import { TopSuggestion } from "../assist/TopSuggestion";
 import { t as assistText } from "../assist/texts";
 import { useAssist } from "../assist/useAssist";
 import { CallSection } from "../call/CallSection";
+import { CampaignPanel } from "../campaign/CampaignPanel";
+import { useCampaign } from "../campaign/useCampaign";
 import { Composer, type ComposerHandle } from "../composer/Composer";
 import { CustomerDetails } from "../customer/CustomerDetails";
 import { LinkCustomerDialog } from "../customer/LinkCustomerDialog";
@@ -68,6 +70,7 @@ function LoadedConversation({ work }: { work: Work }) {
   const [chosenSide, setSide] = useState<Side>();
   const composer = useRef<ComposerHandle>(null);
   const task = itemPropsOf(useDesktop(), work);
+  const campaign = useCampaign(work);
   const hasScript = !!data.guidance?.script;
   const close = () => setDialog(undefined);
   const drop = useFileDrop(work);
@@ -115,7 +118,9 @@ function LoadedConversation({ work }: { work: Work }) {
       ? [{ id: "desktop.callback", label: t("scheduleCallback"), group, icon: callbackIcon, run: callBack }]
       : []),
   ]);
-  const details = <CustomerDetails work={work} onLink={link} onCallBack={callBack} onExplain={explain} />;
+  const details = (
+    <CustomerDetails work={work} campaign={campaign.data} onLink={link} onCallBack={callBack} onExplain={explain} />
+  );
   const suggestions = <SuggestionPanel assist={assist} />;
   const parts: SidePart[] = [];
   if (hasScript) parts.push({ id: "script", label: t("script"), content: <ScriptPanel work={work} /> });
@@ -140,11 +145,13 @@ function LoadedConversation({ work }: { work: Work }) {
       >
         <ConversationHeader
           work={work}
+          isPreview={campaign.data?.isPreview}
           onShowDetails={isWide ? undefined : showDetails}
           onShowSuggestions={assist.isEnabled && !isWide ? showSuggestions : undefined}
         />
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
+        <CampaignPanel work={work} result={campaign} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />
         {task ? <TaskBody work={work} {...task} /> : <Thread work={work} />}
         {assist.isEnabled && (

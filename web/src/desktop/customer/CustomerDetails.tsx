@@ -1,6 +1,7 @@
 import whyIcon from "icons/question-circle.svg";
 import treatmentIcon from "icons/stars.svg";
 import callbackIcon from "icons/telephone-outbound.svg";
+import type { ConversationCampaign } from "../../api/generated";
 import { accountChannel, extensionOf } from "../../channels";
 import { type Fact, Facts } from "../../conversation";
 import { useCall } from "../../phone";
@@ -11,7 +12,7 @@ import { appearanceOf } from "../channel/appearance";
 import { ConsentButton } from "../channel/ConsentButton";
 import { t as channelText } from "../channel/texts";
 import type { ConversationData } from "../model/conversationData";
-import { addressOf, skillNamesOf } from "../model/identity";
+import { addressOf, isOfCampaign, skillNamesOf } from "../model/identity";
 import { canLinkCustomer, servesCustomer, type Work } from "../model/work";
 import { t } from "../texts";
 import { CustomerCard } from "./CustomerCard";
@@ -21,13 +22,14 @@ import "./CustomerDetails.css";
 
 interface CustomerDetailsProps {
   work: Work;
+  campaign?: ConversationCampaign | null;
   onLink: () => void;
   onCallBack: () => void;
   onExplain: () => void;
 }
 
 /** Who the customer is, how to treat them, what this conversation came with, and what happened before. */
-export function CustomerDetails({ work, onLink, onCallBack, onExplain }: CustomerDetailsProps) {
+export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain }: CustomerDetailsProps) {
   const { data } = work;
   const treatment = data.conversation?.treatment;
   const { channel } = data;
@@ -47,7 +49,7 @@ export function CustomerDetails({ work, onLink, onCallBack, onExplain }: Custome
         </DetailSection>
       )}
       <DetailSection title={appearanceOf(data).label} action={why}>
-        <Facts facts={conversationFacts(data, call?.attributes)} />
+        <Facts facts={conversationFacts(data, campaign, call?.attributes)} />
         {channel && Details && <Details conversation={data.id} channel={channel} />}
         {channel?.address && servesCustomer(work) && <ConsentButton conversation={data.id} channel={channel} />}
         {servesCustomer(work) && (
@@ -79,22 +81,32 @@ const shownElsewhere = [
   "voicemail",
 ];
 const channelAttributes = ["account", "to", "visibility", "startedBy"];
+const campaignAttributes = ["campaign", "campaignName", "campaignAttempt", "contactId", "notification", "tag"];
 
-function conversationFacts(data: ConversationData, ofCall: Record<string, string> = {}): Fact[] {
+function conversationFacts(
+  data: ConversationData,
+  campaign?: ConversationCampaign | null,
+  ofCall: Record<string, string> = {},
+): Fact[] {
   const { conversation } = data;
   if (!conversation) return [];
   if (data.item) return [...itemFacts(data.item, data.worktype), [t("skills"), skillNamesOf(data).join(", ")]];
-  const hidden = accountChannel(conversation) ? [...shownElsewhere, ...channelAttributes] : shownElsewhere;
+  const hidden = [
+    ...shownElsewhere,
+    ...(accountChannel(conversation) ? channelAttributes : []),
+    ...(isOfCampaign(data) ? campaignAttributes : []),
+  ];
+  const ofContact = campaign?.values.map(({ value }) => value) ?? [];
   const account = data.channel?.account;
   const attributes = [...new Map([...textFields(conversation.attributes), ...textFields(ofCall)])].filter(
-    ([name]) => !hidden.includes(name),
+    ([name, value]) => !hidden.includes(name) && !ofContact.includes(value),
   );
   return [
     [channelText("address"), addressOf(data)],
     [channelText("account"), account && [...new Set([account.name, account.address])].join("\n")],
     [t("started"), formatDateTime(conversation.createdAt)],
     [t("skills"), skillNamesOf(data).join(", ")],
-    [t("priority"), conversation.priority === 0 ? undefined : String(conversation.priority)],
+    [t("priority"), conversation.priority === 0 || isOfCampaign(data) ? undefined : String(conversation.priority)],
     ...attributes.map(([name, value]): Fact => [labelOf(name), value]),
   ];
 }

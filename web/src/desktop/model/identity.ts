@@ -2,10 +2,23 @@ import { textFields } from "../../text";
 import { t } from "../texts";
 import { type ConversationData, nameOf } from "./conversationData";
 
-/** Returns the customer's name, if the record, the visitor or a flow's authentication gives one. */
+/** Returns the customer's name, if the record, the visitor, a flow's authentication or a campaign gives one. */
 export function personName({ customer, conversation }: ConversationData): string | undefined {
   const attributes = textFields(conversation?.attributes);
-  return customer?.name || attributes.get("visitorName") || attributes.get("customerName") || undefined;
+  return customer?.name || attributes.get("visitorName") || attributes.get("customerName") || contactName(attributes);
+}
+
+/** Returns the name of a campaign's contact, if its list has the usual columns. */
+function contactName(attributes: Map<string, string>): string | undefined {
+  if (!attributes.has("campaignAttempt")) return undefined;
+  const parts = [attributes.get("firstName"), attributes.get("lastName")];
+  return attributes.get("name") || parts.filter(Boolean).join(" ") || undefined;
+}
+
+/** Whether a campaign, or a message that was sent by the API, has started the conversation. */
+export function isOfCampaign({ conversation }: ConversationData): boolean {
+  const attributes = textFields(conversation?.attributes);
+  return attributes.has("campaignAttempt") || attributes.has("notification");
 }
 
 /** Returns the best short title for a conversation. */
@@ -29,7 +42,10 @@ export function addressBesideName(data: ConversationData): string | undefined {
 
 export function topicOf({ conversation, worktype }: ConversationData): string | undefined {
   const attributes = textFields(conversation?.attributes);
-  const topic = [attributes.get("topic") ?? attributes.get("subject"), attributes.get("category")].filter(Boolean);
+  const topic = [
+    attributes.get("topic") ?? attributes.get("subject") ?? attributes.get("campaignName"),
+    attributes.get("category"),
+  ].filter(Boolean);
   return worktype?.name ?? (topic.join(" · ") || undefined);
 }
 
