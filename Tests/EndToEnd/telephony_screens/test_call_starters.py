@@ -82,3 +82,15 @@ def test_the_voicebot_publishes_with_its_bot(centre, people, knowledge):
     editor.step("bot").click()
     editor.field("Bot").select_option(bot)
     editor.publish(1)
+
+
+@pytest.mark.slow
+def test_the_campaign_call_publishes_with_a_number_and_opts_out_on_nine(centre, people):
+    editor = create(centre, people, "Campaign call")
+    editor.step("connect").click()
+    editor.field("Phone number").fill("+442079460123")
+    editor.publish(1)
+    editor.tab("Simulate")
+    editor.reply("9")
+    expect(editor.chat).to_contain_text("would get no more campaign calls")
+    expect(editor.chat).to_contain_text("You will get no more of these calls.")

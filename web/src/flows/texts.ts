@@ -212,6 +212,8 @@ export const t = defineTexts({
   "starter.payment.hint": "Callers pay by themselves. Needs data actions and a payment application.",
   "starter.securePayment": "Card payment with an agent",
   "starter.securePayment.hint": "A secure flow: the agent sets the amount, and does not hear the card.",
+  "starter.outbound": "Campaign call",
+  "starter.outbound.hint": "Plays a message; 9 opts out, and 2 connects. Needs a phone number.",
   "starter.voicebot": "Voicebot",
   "starter.voicebot.hint": "Callers say what they need. Needs a bot and a transcription model.",
   calls: "Calls",
@@ -222,6 +224,7 @@ export const t = defineTexts({
   validHint: "true accepts the code.",
   "simulated.payment": "A caller would enter a card here. The simulator charges nothing.",
   "simulated.forward": "A caller would be connected to {number}.",
+  "simulated.optOut": "The customer's number would get no more campaign calls. The simulator stores nothing.",
   "simulated.voicemail": "A caller would record a message for {queue}.",
 
   // Flows for work items

@@ -21,6 +21,7 @@ import end from "icons/stop-circle.svg";
 import decisionTable from "icons/table.svg";
 import forward from "icons/telephone-forward.svg";
 import callback from "icons/telephone-outbound.svg";
+import optOut from "icons/telephone-x.svg";
 import voicemail from "icons/voicemail.svg";
 import { Icon } from "../../ui";
 import type { StepType } from "../model/document";
@@ -47,6 +48,7 @@ const icons: Record<string, string> = {
   callback,
   voicemail,
   forward,
+  optOut,
   updateItem,
   end,
 };

@@ -3,6 +3,7 @@ import menuIcon from "icons/grid-3x3-gap.svg";
 import secureIcon from "icons/lock.svg";
 import botIcon from "icons/robot.svg";
 import identifyIcon from "icons/shield-lock.svg";
+import outboundIcon from "icons/telephone-outbound.svg";
 import type { Step } from "../model/document";
 
 const welcome = { id: "welcome", type: "say", text: "Thank you for calling." };
@@ -79,10 +80,32 @@ const voicebot: Step[] = [
   ...toAgent,
 ];
 
+const outbound: Step[] = [
+  { id: "message", type: "say", text: "Hello, this is a reminder of your appointment tomorrow." },
+  {
+    id: "keys",
+    type: "menu",
+    text: "Press 2 to connect to a live agent. Press 9 to opt out of future calls.",
+    options: [
+      { label: "2", next: "connect" },
+      { label: "9", next: "opt-out" },
+    ],
+    invalid: "goodbye",
+    timeout: "goodbye",
+  },
+  { id: "connect", type: "forward", failure: "sorry" },
+  { id: "opt-out", type: "optOut", failure: "sorry" },
+  { id: "opted-out", type: "say", text: "You will get no more of these calls.", next: "goodbye" },
+  { id: "sorry", type: "say", text: "Sorry, that did not work. Please call us back." },
+  { id: "goodbye", type: "say", text: "Goodbye." },
+  { id: "hang-up", type: "end" },
+];
+
 export const callStarters = [
   { id: "phoneMenu", icon: menuIcon, steps: phoneMenu },
   { id: "identify", icon: identifyIcon, steps: identify },
   { id: "payment", icon: paymentIcon, steps: payment },
   { id: "securePayment", icon: secureIcon, steps: securePayment, inputs: ["amount", "reference"] },
   { id: "voicebot", icon: botIcon, steps: voicebot },
+  { id: "outbound", icon: outboundIcon, steps: outbound },
 ] as const;

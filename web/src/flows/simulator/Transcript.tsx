@@ -60,6 +60,7 @@ function Entry({
       const notes: Record<string, string> = {
         payment: t("simulated.payment"),
         forward: t("simulated.forward", { number: textOf(number) }),
+        optOut: t("simulated.optOut"),
         voicemail: t("simulated.voicemail", { queue: nameIn(choices, "queues", textOf(queue)) }),
       };
       const note = notes[text ?? ""];
