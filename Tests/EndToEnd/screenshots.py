@@ -8,9 +8,11 @@ import screenshots_actions
 import screenshots_admin
 import screenshots_assist
 import screenshots_bots
+import screenshots_campaigns
 import screenshots_capture
 import screenshots_case_system
 import screenshots_channels
+import screenshots_contacts
 import screenshots_customers
 import screenshots_filtered_mail
 import screenshots_flows
@@ -123,6 +125,7 @@ def main() -> None:
         screenshots_scripts.capture(browser, site, save, SCREEN)
         screenshots_assist.capture(browser, site, save, SCREEN)
         screenshots_phone.capture(browser, site, save, SCREEN)
+        screenshots_campaigns.capture(browser, site, save, SCREEN)
         screenshots_mail.capture(browser, site, save, SCREEN)
         screenshots_capture.capture(browser, site, save, SCREEN)
         screenshots_actions.capture(browser, site, save, SCREEN)
@@ -133,6 +136,7 @@ def main() -> None:
         screenshots_flows.capture_editor(flows, save)
         screenshots_case_system.capture(browser, site, save, SCREEN)
         screenshots_channels.capture(browser, site, save, SCREEN)
+        screenshots_contacts.capture(browser, site, save, SCREEN)
         screenshots_customers.capture(browser, site, save, SCREEN)
         screenshots_tables.capture(browser, site, save, SCREEN)
         screenshots_tasks.capture(browser, site, save, SCREEN)
