@@ -279,11 +279,12 @@ let package = Package(
         feature("Campaigns", ["Channels", "MailFormat", "PhoneNumbers", "Reporting", "TextFiles"]),
         feature("Dialer", ["Campaigns", "Pacing", "Voice"]),
         feature("Notifications", ["Campaigns", "Mail", "SMS"]),
+        feature("Quality", ["Notifications", "Sentiment", "Voice"]),
         program(
             "Apps", "tandem-apps",
             [
                 "Accounts", "Assist", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "MetaChannels", "Notifications", "ReportExports", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
+                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
                 "Dialer", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
 
@@ -352,7 +353,7 @@ let package = Package(
                 "JSONDocuments", "Primitives", logging,
             ]),
         test("BotTests", ["Bots", "Primitives"]),
-        test("CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Telephony"]),
+        test("CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "Telephony"]),
         test("ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.

@@ -154,7 +154,7 @@ enum ImportTable {
             feature + " Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
                 + "PhoneNumbers TextAnalysis"),
         "Payments": Row(9, feature + " Alerts FlowEngine"),
-        "Recordings": Row(10, feature + " Asterisk Desktop Hummingbird Messaging PhoneAudio"),
+        "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird Messaging PhoneAudio"),
         "Voice": Row(
             13,
             feature + " Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels Messaging Payments "
@@ -167,11 +167,16 @@ enum ImportTable {
         ),
         "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing Telephony Voice"),
         "Notifications": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
-        "tandem-apps": Row(
+        "Quality": Row(
             17,
+            feature
+                + " Alerts Campaigns Channels Desktop FlowRuns Hummingbird LanguageModels Messaging NIOCore Notifications "
+                + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Voice"),
+        "tandem-apps": Row(
+            18,
             "Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
                 + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
-                + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives "
+                + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives Quality "
                 + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(

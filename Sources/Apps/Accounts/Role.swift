@@ -8,24 +8,23 @@ struct Role: ConfigurationKind {
         path: "roles", title: "Roles", singular: "role",
         description:
             "Custom roles, in addition to the built-in ones: admin, supervisor, agent, integration, reporting, "
-            + "analyst, compliance and rulesAuthor.",
+            + "analyst, qualityAdmin, qualityEvaluator, compliance and rulesAuthor.",
         read: .manageUsers, write: .manageUsers)
     static let rules = [
         "name": FieldRule(.text(1...100)),
         "clusterRoles": FieldRule(note: "The role's rights in routing.", standard: [], count: 0...7, unique: ""),
         "permissions": FieldRule(
-            .identifier, note: "The role's rights in the applications.", standard: [], count: 0...50, unique: "",
+            .identifier, note: "The role's rights in the applications.", standard: [], count: 0...200, unique: "",
             references: "permissions"),
     ]
-    /// The only built-in role that is not a cluster role.
-    static let analyst = "analyst"
 
     let name: String
     let clusterRoles: [ClusterRole]
     let permissions: [String]
 
     static func problems(ofID id: String) -> [FieldProblem] {
-        ClusterRole(rawValue: id) == nil && id != analyst ? [] : [FieldProblem("/id", "belongs to a built-in role")]
+        ClusterRole(rawValue: id) == nil && ExtraRole(rawValue: id) == nil
+            ? [] : [FieldProblem("/id", "belongs to a built-in role")]
     }
 
     func problems(checkedWith services: Services) -> [FieldProblem] {
@@ -46,9 +45,10 @@ struct Role: ConfigurationKind {
 extension ConfigurationStore<Role> {
     /// Returns a built-in or custom role.
     private func role(_ id: String, _ permissions: [Permission]) async throws -> Role? {
-        if id == Role.analyst {
+        if let extra = ExtraRole(rawValue: id) {
             return Role(
-                name: id, clusterRoles: [.reporting], permissions: permissions.filter(\.isForAnalysts).map(\.id))
+                name: id, clusterRoles: [.reporting],
+                permissions: permissions.filter { $0.extraRoles.contains(extra) }.map(\.id))
         }
         guard let builtIn = ClusterRole(rawValue: id) else { return try await document(id) }
         return Role(
@@ -71,7 +71,9 @@ extension ConfigurationStore<Role> {
 
     /// Returns whether one of the roles is this cluster role or includes it.
     func include(_ wanted: ClusterRole, among ids: [String], in database: some SQLExecutor) async throws -> Bool {
-        if ids.contains(wanted.rawValue) || (wanted == .reporting && ids.contains(Role.analyst)) { return true }
+        if ids.contains(wanted.rawValue) || (wanted == .reporting && ids.contains { ExtraRole(rawValue: $0) != nil }) {
+            return true
+        }
         for id in ids where ClusterRole(rawValue: id) == nil {
             if try await document(id, in: database)?.clusterRoles.contains(wanted) == true { return true }
         }
@@ -79,7 +81,7 @@ extension ConfigurationStore<Role> {
     }
 
     func requireKnown(_ ids: [String], at pointer: String = "/roles", in transaction: Transaction) async throws {
-        for (index, id) in ids.enumerated() where ClusterRole(rawValue: id) == nil && id != Role.analyst {
+        for (index, id) in ids.enumerated() where ClusterRole(rawValue: id) == nil && ExtraRole(rawValue: id) == nil {
             guard try await document(id, in: transaction) != nil else {
                 throw Problem.invalid("\(pointer)/\(index)", "is neither a built-in nor a custom role")
             }

@@ -133,6 +133,19 @@ final class Sessions: SessionAuthenticator {
         return try await roles.principal(id: id, name: user.name, user.allRights, services.permissions)
     }
 
+    func users(with permission: Permission) async throws -> [Principal] {
+        var (found, decided): ([Principal], [[String]: Bool]) = ([], [:])
+        let rows = try await services.database.query(
+            "SELECT to_json(users) AS json, password_hash FROM user_details users WHERE NOT disabled ORDER BY id")
+        for user in try rows.map({ try StoredUser($0).user }) where decided[user.allRights.roles] != false {
+            let principal = try await roles.principal(
+                id: user.id, name: user.name, user.allRights, services.permissions)
+            decided[user.allRights.roles] = principal.has(permission)
+            if principal.has(permission) { found.append(principal) }
+        }
+        return found
+    }
+
     private func read(_ text: String) -> SessionCookie? {
         services.signer.verify(text, for: Self.purpose, as: SessionCookie.self)
     }

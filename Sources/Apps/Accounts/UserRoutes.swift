@@ -9,7 +9,7 @@ struct UserRoutes: Sendable {
 
         init(_ permission: Permission) {
             id = permission.id
-            roles = permission.roles.map(\.rawValue) + (permission.isForAnalysts ? [Role.analyst] : [])
+            roles = permission.roles.map(\.rawValue) + permission.extraRoles.map(\.rawValue)
         }
     }
 

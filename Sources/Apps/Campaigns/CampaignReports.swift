@@ -2,7 +2,8 @@ import Reporting
 
 /// The reports over attempts. Each attempt counts at its start.
 enum CampaignReports {
-    static let campaign = ReportDimension("campaign", "Campaign", names: "campaign", references: "campaigns")
+    static let campaign = ReportDimension(
+        "campaign", "Campaign", names: "campaign", labels: ["": "Agentless (API)"], references: "campaigns")
     static let list = ReportDimension("list", "Contact list", names: "contactList", references: "contact-lists")
 
     private static let source = FactSource(
@@ -29,9 +30,19 @@ enum CampaignReports {
         let attempt = "FROM campaign_attempts WHERE conversation = i.conversation LIMIT 1"
         ReportView.addInteractionColumn(
             "campaign", "Campaign",
-            sql: "(SELECT coalesce(\(campaign.label(of: "campaign")), 'Agentless (API)') \(attempt))")
+            sql: "(SELECT \(campaign.label(of: "campaign")) \(attempt))")
         ReportView.addInteractionColumn(
-            "campaignResult", "Campaign result", sql: "(SELECT nullif(result, '') \(attempt))")
+            "campaignResult", "Campaign result",
+            sql:
+                "(SELECT nullif(upper(left(result, 1)) || lower(regexp_replace(substr(result, 2), '([A-Z])', ' \\1', 'g')), '') \(attempt))"
+        )
+        ReportView.addInteractionFilter(
+            ReportDimension("campaign", "Campaign", column: "(SELECT campaign \(attempt))", references: "campaigns"))
+        ReportView.addInteractionFilter(
+            ReportDimension(
+                "origin", "Sent by",
+                column: "(SELECT CASE mode WHEN 'api' THEN 'agentless' ELSE 'campaign' END \(attempt))",
+                choices: ["campaign", "agentless"]))
     }
 
     private static var calls: [Metric] {

@@ -117,13 +117,3 @@ extension KindInfo {
             write: .manageCampaigns)
     }
 }
-
-extension Principal {
-    /// A document without a division needs access to all.
-    func requireOwn(_ document: some ConfigurationKind) throws {
-        guard seesAllDivisions || document.division.map(divisions.contains) == true else {
-            throw Problem.forbidden(
-                "This \(type(of: document).info.singular) is shared, and needs access to all divisions.")
-        }
-    }
-}

@@ -1,7 +1,8 @@
 import AppCore
+import Database
 
 /// Contact lists, do-not-contact lists, callable times and rules.
-package enum ContactLists: Feature {
+package enum ContactLists: AddressKeyedFeature {
     package static let name = "contactLists"
     package static let permissions: [Permission] = [.readContacts, .changeContacts, .changeDoNotContact]
     package static let migrations = [
@@ -48,6 +49,11 @@ package enum ContactLists: Feature {
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { ContactData(services: services) }
+
+    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
+        let addresses = identifiers.compactMap { try? ContactReader.address($0, country: nil) }
+        try await ContactData.erase(addresses: addresses, services, in: transaction)
+    }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let stores = CampaignStores(services)

@@ -33,7 +33,9 @@ struct CustomerIndex: FeedConsumer {
         try await transaction.lock(Self.lock)
         try await add(contacts, in: transaction)
         guard !changed.isEmpty else { return }
-        try await store(cluster.customerRecords(changed), replacing: changed, in: transaction)
+        let records = try await cluster.customerRecords(changed)
+        try await erase(customers: Array(Set(changed).subtracting(records.map(\.id))), in: transaction)
+        try await store(records, in: transaction)
     }
 
     /// Only starts the rebuild, which then runs beside the feed and survives a restart.
@@ -68,23 +70,26 @@ struct CustomerIndex: FeedConsumer {
         let page = try await cluster.customerRecords(after: position)
         let covered = try await transaction.query(
             "SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")")
-        try await store(page.items, replacing: covered.map { try $0.get("id") }, in: transaction)
+        try await remove(
+            Array(Set(covered.map { try $0.get("id") }).subtracting(page.items.map(\.id))), in: transaction)
+        try await store(page.items, in: transaction)
         try await transaction.query("DELETE FROM customer_index_scan")
         try await transaction.query("INSERT INTO customer_index_scan VALUES (\(page.nextCursor))")
     }
 
-    private func store(_ records: [CustomerRecord], replacing old: [String], in transaction: Transaction) async throws {
+    private func store(_ records: [CustomerRecord], in transaction: Transaction) async throws {
         let ids = records.map(\.id)
         let primaries = records.map { $0.mergedInto ?? $0.id }
         let texts = records.map { SearchText.document([$0.name ?? ""] + $0.identifiers) }
-        try await erase(customers: Array(Set(old).subtracting(ids)), in: transaction)
+
         try await transaction.query(
             """
-            INSERT INTO customer_index SELECT id, primary_id, text, divisions::text[]
-            FROM unnest(\(ids)::text[], \(primaries)::text[], \(texts)::text[], \(records.map(\.divisions.sqlText))::text[])
-                AS record (id, primary_id, text, divisions)
+            INSERT INTO customer_index SELECT id, primary_id, text, divisions::text[], identifiers::text[]
+            FROM unnest(\(ids)::text[], \(primaries)::text[], \(texts)::text[], \(records.map(\.divisions.sqlText))::text[],
+                \(records.map(\.identifiers.sqlText))::text[])
+                AS record (id, primary_id, text, divisions, identifiers)
             ON CONFLICT (id) DO UPDATE
-            SET primary_id = excluded.primary_id, text = excluded.text, divisions = excluded.divisions
+            SET primary_id = excluded.primary_id, text = excluded.text, divisions = excluded.divisions, identifiers = excluded.identifiers
             """)
         try await add(records.flatMap { record in record.contactDivisions.map { (record.id, $0) } }, in: transaction)
     }
@@ -104,6 +109,16 @@ extension CustomerIndex: PersonalData {
     func erase(customers: [String], in transaction: Transaction) async throws {
         guard !customers.isEmpty else { return }
         try await transaction.lock(Self.lock)
+        let identifiers: [String] = try await transaction.query(
+            "SELECT unnest(identifiers) FROM customer_index WHERE id = ANY(\(customers))"
+        ).map { try $0.get("unnest") }
+        for case let feature as any AddressKeyedFeature.Type in services.features {
+            try await feature.erase(identifiers: identifiers, services, in: transaction)
+        }
+        try await remove(customers, in: transaction)
+    }
+
+    private func remove(_ customers: [String], in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM customer_index WHERE id = ANY(\(customers))")
         try await transaction.query("DELETE FROM customer_index_divisions WHERE id = ANY(\(customers))")
     }

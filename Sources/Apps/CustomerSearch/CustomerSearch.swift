@@ -20,7 +20,11 @@ package enum CustomerSearch: Feature {
         CREATE TABLE customer_index_divisions (id text COLLATE "C", division text, PRIMARY KEY (id, division));
         -- No row before a rebuild, its position during one, and NULL afterwards.
         CREATE TABLE customer_index_scan (position text);
+        """,
         """
+        ALTER TABLE customer_index ADD COLUMN identifiers text[] NOT NULL DEFAULT '{}';
+        DELETE FROM customer_index_scan;
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { CustomerIndex(services: services) }

@@ -4,8 +4,11 @@ import NIOPosix
 /// Files in a folder, spread over subfolders by the last two characters of their keys.
 package struct FolderStore: FileStore {
     private let directory: URL
+    private let isFlat: Bool
 
-    package init(directory: String) throws {
+    /// - Parameter isFlat: uses no subfolders, for files that other programs pick up.
+    package init(directory: String, isFlat: Bool = false) throws {
+        self.isFlat = isFlat
         self.directory = URL(filePath: directory)
         try FileManager.default.createDirectory(
             at: self.directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
@@ -39,7 +42,8 @@ package struct FolderStore: FileStore {
     private func onThread<Result: Sendable>(
         _ key: String, _ body: @escaping @Sendable (URL) throws -> Result
     ) async throws -> Result {
-        let file = directory.appending(components: String(key.suffix(2)), key)
+        let file =
+            isFlat ? directory.appending(component: key) : directory.appending(components: String(key.suffix(2)), key)
         do {
             return try await NIOThreadPool.singleton.runIfActive { try body(file) }
         } catch {

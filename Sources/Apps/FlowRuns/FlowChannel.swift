@@ -132,6 +132,13 @@ package struct FlowChannel: Sendable {
         try await store.wake(where: "conversation = \(conversation)", in: services.database)
     }
 
+    /// Returns the flow that has last started on a conversation by some time.
+    package func flow(of conversation: String, before time: Date) async throws -> String? {
+        try await services.database.query(
+            "SELECT flow FROM flow_runs WHERE conversation = \(conversation) AND started_at <= \(time) ORDER BY lease DESC LIMIT 1"
+        ).first?.get("flow")
+    }
+
     package func passages(of conversation: String) async throws -> [Passage] {
         try await services.database.query(
             """

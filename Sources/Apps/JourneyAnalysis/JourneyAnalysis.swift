@@ -53,6 +53,6 @@ package enum JourneyAnalysis: Feature {
 
 extension Permission {
     static let readJourneys = Permission("journeys.read", roles: [.admin, .supervisor, .reporting])
-    static let editJourneys = Permission("journeys.edit", roles: [.admin], isForAnalysts: true)
+    static let editJourneys = Permission("journeys.edit", roles: [.admin], extraRoles: [.analyst])
     static let recordJourneyEvents = Permission("journeys.record", roles: [.admin, .integration])
 }

@@ -64,7 +64,7 @@ package enum Messaging: Feature {
 
 /// The signals on a conversation's topic.
 package enum ConversationSignal: String {
-    case typing, read, note, channel, spoken
+    case typing, read, note, channel, spoken, recording
 
     package func on(_ conversation: String, _ details: [String: String] = [:]) -> Signal {
         Signal(rawValue, on: Hub.topic(conversation: conversation), details)

@@ -29,6 +29,10 @@ package struct SpokenMessages: Sendable {
         services.hub.publish(ConversationSignal.spoken.on(conversation))
     }
 
+    package func delete(of conversation: String, in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM spoken_messages WHERE conversation = \(conversation)")
+    }
+
     package func messages(in conversation: String, after number: Int = 0) async throws -> [Message] {
         try await services.database.query(
             """

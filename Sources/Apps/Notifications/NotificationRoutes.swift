@@ -55,7 +55,8 @@ struct NotificationRoutes: Sendable {
         func problems() -> [FieldProblem] {
             var problems = CallableTimes.problems(ofZone: timeZone, at: "/timeZone")
             if (text?.nonBlank == nil) == (template == nil) {
-                problems.append(FieldProblem("/text", "or template is required, but not both"))
+                problems.append(
+                    FieldProblem("/text", "is required unless there is a template, and cannot be combined with one"))
             }
             if template != nil, subject ?? html != nil {
                 problems.append(FieldProblem("/template", "has its own subject and HTML"))

@@ -87,10 +87,3 @@ extension NoticeContent {
         html = body
     }
 }
-
-extension String {
-    var htmlEscaped: String {
-        let entities: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;"]
-        return unicodeScalars.map { entities[$0] ?? String($0) }.joined()
-    }
-}

@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import JSONDocuments
 
 /// A gateway, and the rules for taking payments through it.
@@ -46,11 +47,17 @@ package struct PaymentApplication: ConfigurationKind {
         let isEncrypted = url.fits(pattern: #"https://.*|http://(127\.0\.0\.1|localhost|\[::1\])([:/].*)?"#)
         let checks: KeyValuePairs<String, String?> = [
             "/url": services.outbound.policy.problem(ofURL: url) ?? (isEncrypted ? nil : "must use https"),
-            "/secretKey": secretKey?.fits(pattern: "[!-~]+") == true ? nil : "is required, in ASCII without spaces",
+            "/secretKey": secretKey?.fits(pattern: "[!-~]+") == false ? "must be ASCII without spaces" : nil,
             "/currency": currency.fits(pattern: "[A-Z]{3}") ? nil : "must be three capitals, such as EUR",
             "/minimumAmount": minimumAmount.map { Money($0, currency: currency) == nil } == true
                 ? "must be an amount of this currency, such as 10.00" : nil,
         ]
         return checks.compactMap { pointer, detail in detail.map { FieldProblem(pointer, $0) } }
+    }
+
+    package static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) throws {
+        if let new, new.secretKey == nil { throw Problem.invalid("/secretKey", "is required") }
     }
 }

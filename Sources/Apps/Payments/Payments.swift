@@ -36,7 +36,7 @@ package enum Payments: Feature {
 
 extension Permission {
     static let readPayments = Permission(
-        "payments.read", roles: [.admin, .supervisor, .reporting], isForAnalysts: true)
+        "payments.read", roles: [.admin, .supervisor, .reporting], extraRoles: [.analyst])
     static let readApplications = Permission("paymentApplications.read", roles: [.admin, .supervisor, .rulesAuthor])
     static let managePayments = Permission("paymentApplications.manage", roles: [.admin])
 }

@@ -33,6 +33,18 @@ package struct UtteranceDetector: Sendable {
         return frames.compactMap { take(frame: $0) }
     }
 
+    /// Returns the utterances of a whole track, each with the position of its first sample.
+    package static func utterances(in track: [Int16]) -> [(offset: Int, samples: [Int16])] {
+        var (detector, found): (Self, [(Int, [Int16])]) = (Self(), [])
+        let length = track.count / frame * frame
+        for end in stride(from: frame, through: length, by: frame) {
+            if case .ended(let samples) = detector.take(frame: track[end - frame..<end]) {
+                found.append((end - samples.count, samples))
+            }
+        }
+        return found + (detector.remainder.map { [(length - $0.count, $0)] } ?? [])
+    }
+
     /// Returns the utterance in progress when the stream ends.
     package var remainder: [Int16]? { isSpeaking ? samples : nil }
 

@@ -103,6 +103,9 @@ package struct RecordingIntake: Sendable {
                         \(part.id), \(conversation), \(part.kind.rawValue), \(part.startedAt), \(length),
                         \(String(decoding: waveforms, as: UTF8.self))) ON CONFLICT DO NOTHING
                     """)
+                for case let observer as any RecordingObserver.Type in services.features {
+                    try await observer.didStoreRecording(of: conversation, services, in: transaction)
+                }
             }
         } catch let problem as Problem where problem.status == 409 {
             try await services.files.delete(part.id)

@@ -4,7 +4,7 @@ import Database
 /// The stored recordings of calls.
 package enum Recordings: Feature {
     package static let name = "recordings"
-    package static let permissions = [Permission.playRecordings]
+    package static let permissions = [Permission.playRecordings, .downloadRecordings, .readRecordingAudit]
     package static let fileTables = ["recordings"]
     package static let migrations = [
         """
@@ -17,16 +17,38 @@ package enum Recordings: Feature {
             waveforms json NOT NULL
         );
         CREATE INDEX recordings_by_conversation ON recordings (conversation);
+        """,
         """
+        ALTER TABLE recordings ADD COLUMN is_archived boolean NOT NULL DEFAULT false;
+        CREATE TABLE recording_audit (
+            id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+            time timestamptz NOT NULL,
+            author text NOT NULL,
+            action text NOT NULL,
+            is_refused boolean NOT NULL,
+            conversation text NOT NULL,
+            division text,
+            recording text
+        );
+        CREATE INDEX ON recording_audit (conversation, id);
+        CREATE INDEX ON recording_audit (author, id);
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { RecordingData(services: services) }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        registry.routes += RecordingRoutes.routes
+        registry.routes += RecordingRoutes.routes + [RecordingAudit.route]
+        registry.jobs.append(RecordingStore(services).tidyJob)
     }
 
     static func owner(_ id: String) -> String { "recordings/\(id)" }
+}
+
+/// A feature that acts on new recordings.
+package protocol RecordingObserver: Feature {
+    static func didStoreRecording(
+        of conversation: String, _ services: Services, in transaction: Transaction) async throws
 }
 
 private struct RecordingData: PersonalData {
@@ -37,11 +59,7 @@ private struct RecordingData: PersonalData {
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        for row in try await transaction.query(
-            "DELETE FROM recordings WHERE conversation = ANY(\(conversations)) RETURNING id")
-        {
-            try await services.files.delete(row.get("id"))
-        }
+        try await RecordingStore(services).delete(where: "conversation = ANY(\(conversations))", in: transaction)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
@@ -57,5 +75,10 @@ private struct RecordingData: PersonalData {
 }
 
 extension Permission {
-    static let playRecordings = Permission("recordings.play", roles: [.admin, .supervisor, .compliance])
+    package static let playRecordings = Permission(
+        "recordings.play", roles: [.admin, .supervisor, .compliance], extraRoles: [.qualityAdmin, .qualityEvaluator])
+    static let downloadRecordings = Permission(
+        "recordings.download", roles: [.admin, .compliance], extraRoles: [.qualityAdmin])
+    static let readRecordingAudit = Permission(
+        "recordings.audit", roles: [.admin, .compliance], extraRoles: [.qualityAdmin])
 }

@@ -1,6 +1,7 @@
 import AppCore
 import Asterisk
 import Database
+import Synchronization
 import Telephony
 
 /// Phone calls. Only the instance with `voice` in its configuration carries them.
@@ -24,6 +25,9 @@ package enum Voice: Feature {
         """
     ]
 
+    /// Nil on an instance whose `parts:` leave this feature out.
+    static let installedRelay = Mutex<PhoneRelay?>(nil)
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
 
     /// Whether this instance, or another, carries calls.
@@ -42,6 +46,7 @@ package enum Voice: Feature {
     package static func install(in registry: inout Registry, _ services: Services) throws {
         let exchange = try services.settings.voice.map { try Exchange(services, folder: AsteriskFolder($0)) }
         let relay = PhoneRelay(services: services, local: exchange)
+        installedRelay.withLock { $0 = relay }
         registry.routes += PhoneRoutes(relay: relay).routes + CallLog.routes
         if services.settings.servesDemo { registry.routes += DemoCallRoutes(relay: relay).routes }
         guard let exchange else { return }
@@ -52,5 +57,5 @@ package enum Voice: Feature {
 
 extension Permission {
     static let usePhone = Permission("phone.use", roles: [.admin, .supervisor, .agent], isEmbeddable: true)
-    static let readCalls = Permission("calls.read", roles: [.admin, .supervisor, .reporting], isForAnalysts: true)
+    static let readCalls = Permission("calls.read", roles: [.admin, .supervisor, .reporting], extraRoles: [.analyst])
 }

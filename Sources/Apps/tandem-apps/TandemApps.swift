@@ -30,6 +30,7 @@ import LanguageModels
 import Logging
 import Messaging
 import Payments
+import Quality
 import Recordings
 import ReportExports
 import Reporting
@@ -64,6 +65,7 @@ struct TandemApps: AsyncParsableCommand {
         Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
         MailReplies.self, SocialNetworks.self,
         MetaChannels.self, Telephony.self, Recordings.self, Voice.self, Notifications.self, Campaigns.self,
+        Quality.self,
     ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)

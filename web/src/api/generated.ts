@@ -124,6 +124,12 @@ export type AnalysisProperty = {
 
 export type AnalysisPropertyList = { items: AnalysisProperty[]; nextCursor?: string | null };
 
+export type AnalysisScope = { criteria?: PolicyCriteria | null };
+
+export type AnswerSuggestion = { lines: number[]; option: number; question: string; source: "topic" | "model" };
+
+export type AnswerSuggestionList = { items: AnswerSuggestion[]; nextCursor?: string | null };
+
 export type ApplicationBackup = { id: string; keyFingerprint: string; time: string; versions: Record<string, number> };
 
 export type ApplicationQueries = { application: "bot" | "flow" | "assist" | "agentSearch" | "api"; counts: QueryCounts };
@@ -525,6 +531,31 @@ export type BotTrialInput = { document: unknown; id?: string | null; message?: s
 export type BrokenRule = { detail: string; rule: number };
 
 export type BrokenRuleList = { items: BrokenRule[]; nextCursor?: string | null };
+
+export type Calibration = {
+  agreement: Record<string, number>;
+  entries: CalibrationEntry[];
+  form: EvaluationForm;
+  id: string;
+  mean?: number | null;
+  range?: number | null;
+  standardDeviation?: number | null;
+};
+
+export type CalibrationEntry = { deviation?: number | null; evaluation: EvaluationSummary; sheet?: ScoreSheet | null };
+
+export type CalibrationSummary = {
+  agentName: string;
+  assignedAt: string;
+  completed: number;
+  evaluators: number;
+  formName: string;
+  id: string;
+  interaction: number;
+  position: number;
+};
+
+export type CalibrationSummaryList = { items: CalibrationSummary[]; nextCursor?: string | null };
 
 export type CallCommand = {
   action: "answer" | "hangUp" | "hold" | "resume" | "mute" | "unmute" | "keys" | "pauseRecording" | "resumeRecording" | "transfer" | "consult" | "conference" | "completeTransfer" | "dropGuest" | "startSecureFlow" | "cancelSecureFlow";
@@ -1264,6 +1295,12 @@ export type ContentLimits = {
   textLength: number;
 };
 
+export type ContentQuery = {
+  match?: "exact" | "similar" | "notSimilar" | null;
+  speaker?: "anyone" | "customer" | "agent" | null;
+  text: string;
+};
+
 export type ContinuityReport = { asOf: string; complete: boolean; items: ContinuityReportRow[] };
 
 export type ContinuityReportRow = {
@@ -1860,6 +1897,121 @@ export type Escalation = {
   queue?: string | null;
   workbin?: string | null;
 };
+
+export type Evaluation = {
+  canRespond: boolean;
+  canScore: boolean;
+  form: EvaluationForm;
+  history: EvaluationEvent[];
+  lines: TranscriptLine[];
+  revision: number;
+  scores?: EvaluationScores | null;
+  sheet?: ScoreSheet | null;
+  summary: EvaluationSummary;
+};
+
+export type EvaluationAnswer = { comment?: string | null; notApplicable?: boolean | null; option?: number | null };
+
+export type EvaluationAssistance = { topic?: string | null; whenFound?: number | null; whenMissing?: number | null };
+
+export type EvaluationComment = { comment?: string | null };
+
+export type EvaluationCondition = { options: number[]; question: string };
+
+export type EvaluationDraft = { revision?: number | null; sheet: ScoreSheet };
+
+export type EvaluationEvent = {
+  action: "release" | "acknowledge" | "dispute" | "rescore";
+  author: string;
+  comment?: string | null;
+  score?: number | null;
+  time: string;
+};
+
+export type EvaluationForm = {
+  division?: string | null;
+  groups: EvaluationGroup[];
+  name: string;
+  provider?: string | null;
+};
+
+export type EvaluationFormInput = {
+  division?: string | null;
+  groups: EvaluationGroup[];
+  id?: string | null;
+  name: string;
+  provider?: string | null;
+};
+
+export type EvaluationFormList = { items: EvaluationForm[]; nextCursor?: string | null };
+
+export type EvaluationFormVersion = { author: string; form: EvaluationForm; time: string; version: number };
+
+export type EvaluationFormVersionList = { items: EvaluationFormVersion[]; nextCursor?: string | null };
+
+export type EvaluationGroup = {
+  allowsNotApplicable?: boolean | null;
+  defaultAnswer?: "empty" | "highest" | "notApplicable" | null;
+  name: string;
+  questions: EvaluationQuestion[];
+  weight?: number | null;
+};
+
+export type EvaluationGroupScore = { name: string; score?: number | null };
+
+export type EvaluationOption = { text: string; value: number };
+
+export type EvaluationQuestion = {
+  allowsNotApplicable?: boolean | null;
+  assistance?: EvaluationAssistance | null;
+  commentRequired?: boolean | null;
+  critical?: boolean | null;
+  fatal?: boolean | null;
+  help?: string | null;
+  id: string;
+  maximum?: number | null;
+  options?: EvaluationOption[] | null;
+  text: string;
+  type?: "yesNo" | "choice" | "range" | null;
+  visibleIf?: EvaluationCondition | null;
+};
+
+export type EvaluationScores = {
+  critical?: number | null;
+  groups: EvaluationGroupScore[];
+  isFatal: boolean;
+  total?: number | null;
+};
+
+export type EvaluationSummary = {
+  agent: string;
+  agentName: string;
+  assignedAt: string;
+  calibration?: string | null;
+  conversation: string;
+  criticalScore?: number | null;
+  division: string;
+  evaluator: string;
+  evaluatorName: string;
+  form: string;
+  formName: string;
+  id: number;
+  interaction: number;
+  isFatal: boolean;
+  mediaType: string;
+  policy?: string | null;
+  queue: string;
+  releasedAt?: string | null;
+  score?: number | null;
+  state: "assigned" | "inProgress" | "released" | "acknowledged" | "disputed" | "rescored";
+  version: number;
+};
+
+export type EvaluationSummaryList = { items: EvaluationSummary[]; nextCursor?: string | null };
+
+export type Evaluator = { id: string; name: string };
+
+export type EvaluatorList = { items: Evaluator[]; nextCursor?: string | null };
 
 export type EventType = { id: string; keepDays?: number | null; purpose: string };
 
@@ -2484,10 +2636,30 @@ export type InteractionDetail = {
 
 export type InteractionEvent = { text: string; time: string; type: string };
 
+export type InteractionHit = { interaction: QualityInteraction; line?: number | null; passage?: TranscriptLine | null };
+
+export type InteractionHitList = { items: InteractionHit[]; nextCursor?: string | null };
+
 export type InteractionInput = {
   mediaType: "voice" | "chat" | "message" | "email" | "social";
   queue?: string | null;
   reason?: string | null;
+};
+
+export type InteractionProtection = { reason: string };
+
+export type InteractionSearch = {
+  content?: ContentQuery[] | null;
+  criteria?: PolicyCriteria | null;
+  cursor?: string | null;
+  flows?: string[] | null;
+  limit?: number | null;
+  maximumSentiment?: number | null;
+  maximumTrend?: number | null;
+  minimumSentiment?: number | null;
+  minimumTrend?: number | null;
+  topics?: string[] | null;
+  withoutTopics?: string[] | null;
 };
 
 export type InteractionSegment = {
@@ -3125,6 +3297,8 @@ export type MessagingSettings = {
   template?: string | null;
 };
 
+export type MinedTopics = { interactions: number; proposals: TopicProposal[] };
+
 export type ModelProvider = {
   chatModel?: string | null;
   division?: string | null;
@@ -3165,6 +3339,8 @@ export type ModelTest = { error?: string | null; milliseconds: number };
 
 export type MoveInput = { reason?: string | null; workbin: string };
 
+export type NewCalibration = { agent?: string | null; evaluators: string[]; form: string; interaction: number };
+
 export type NewCall = { conversation?: string | null; queue?: string | null; to?: string | null };
 
 export type NewChannelConsent = { address: string; channel: string; state: "optedIn" | "optedOut" };
@@ -3176,6 +3352,8 @@ export type NewClientSecret = { expiresInDays?: number | null };
 export type NewContacts = { contacts: Record<string, string>[]; first?: boolean | null };
 
 export type NewDoNotContactEntries = { addresses: string[]; expiresAt?: string | null };
+
+export type NewEvaluation = { agent?: string | null; evaluator?: string | null; form: string; interaction: number };
 
 export type NewFlowRun = {
   attributes?: Record<string, string> | null;
@@ -3220,6 +3398,8 @@ export type NewReply = {
 };
 
 export type NewReportExport = { format: "csv" | "xlsx" | "pdf"; name: string; query: ReportQuery };
+
+export type NewScreenPart = { ageMilliseconds?: number | null; monitor: number };
 
 export type NewWidgetMessage = {
   choice?: WidgetChoice | null;
@@ -3646,6 +3826,44 @@ export type PlacementStep = {
   to: string[];
 };
 
+export type PolicyAssignment = {
+  count?: number | null;
+  evaluators: string[];
+  form: string;
+  per?: "day" | "week" | "month" | null;
+};
+
+export type PolicyCriteria = {
+  agents?: string[] | null;
+  directions?: ("inbound" | "outbound")[] | null;
+  from?: string | null;
+  groups?: string[] | null;
+  maximumSeconds?: number | null;
+  mediaTypes?: ("voice" | "callback" | "chat" | "message" | "email" | "social")[] | null;
+  minimumSeconds?: number | null;
+  queues?: string[] | null;
+  to?: string | null;
+  wrapUpCodes?: string[] | null;
+};
+
+export type PolicyDraw = { assigned: number };
+
+export type PolicyPreview = { interactions: QualityInteraction[]; matched: number; total: number };
+
+export type PolicyRetention = { archiveAfterDays?: number | null; days?: number | null };
+
+export type PolicyScreens = { days?: number | null; includesWrapUp?: boolean | null; monitors?: number | null };
+
+export type PolicySurvey = {
+  account: string;
+  form: string;
+  linkDays?: number | null;
+  quietDays?: number | null;
+  template?: string | null;
+};
+
+export type PolicyTrial = { criteria?: PolicyCriteria | null; division?: string | null };
+
 export type PostedReply = { number: number };
 
 export type PreferredAgent = { agent: string; score?: number | null };
@@ -3692,6 +3910,83 @@ export type ProviderTest = { error?: string | null };
 export type ProvisionedGroup = { externalId?: string | null; id: string; members: number; name: string };
 
 export type ProvisionedGroupList = { items: ProvisionedGroup[]; nextCursor?: string | null };
+
+export type QualityDetail = {
+  evaluations: EvaluationSummary[];
+  interaction: QualityInteraction;
+  lines: TranscriptLine[];
+  names: Record<string, string>;
+  recordings: string[];
+  screens: ScreenPart[];
+  survey?: SurveyResponse | null;
+};
+
+export type QualityInteraction = {
+  agent?: string | null;
+  agents: string[];
+  archiveAt?: string | null;
+  channel?: string | null;
+  conversation: string;
+  deleteAt?: string | null;
+  direction: string;
+  division: string;
+  endedAt: string;
+  flow?: string | null;
+  id: number;
+  isHeld: boolean;
+  mediaType: string;
+  policies: string[];
+  problem?: string | null;
+  protection?: string | null;
+  queue: string;
+  screensDeleteAt?: string | null;
+  seconds: number;
+  sentiment?: number | null;
+  startedAt: string;
+  storage: "available" | "archived" | "deleted";
+  topics: string[];
+  trend?: number | null;
+};
+
+export type QualityInteractionList = { items: QualityInteraction[]; nextCursor?: string | null };
+
+export type QualityPolicy = {
+  calibration?: PolicyAssignment | null;
+  confirmsDeletion?: boolean | null;
+  criteria?: PolicyCriteria | null;
+  delete?: boolean | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  evaluation?: PolicyAssignment | null;
+  export?: boolean | null;
+  id: string;
+  name: string;
+  order?: number | null;
+  retain?: PolicyRetention | null;
+  screens?: PolicyScreens | null;
+  survey?: PolicySurvey | null;
+  timeZone?: string | null;
+};
+
+export type QualityPolicyInput = {
+  calibration?: PolicyAssignment | null;
+  confirmsDeletion?: boolean | null;
+  criteria?: PolicyCriteria | null;
+  delete?: boolean | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  evaluation?: PolicyAssignment | null;
+  export?: boolean | null;
+  id?: string | null;
+  name: string;
+  order?: number | null;
+  retain?: PolicyRetention | null;
+  screens?: PolicyScreens | null;
+  survey?: PolicySurvey | null;
+  timeZone?: string | null;
+};
+
+export type QualityPolicyList = { items: QualityPolicy[]; nextCursor?: string | null };
 
 export type QueryCounts = {
   answered: number;
@@ -3866,6 +4161,8 @@ export type ReadMarkInput = { number: number };
 
 export type ReadMarks = { agent: number; customer: number };
 
+export type Reanalysis = { interactions: number };
+
 export type RebalanceInput = { dryRun?: boolean | null; maxConcurrentMoves?: number | null; maxMoves?: number | null };
 
 export type ReceivedMessage = {
@@ -3878,13 +4175,28 @@ export type ReceivedMessage = {
 
 export type Recording = {
   id: string;
+  isArchived: boolean;
   kind: "call" | "voicemail";
   seconds: number;
   startedAt: string;
   waveforms: number[][];
 };
 
+export type RecordingAccess = {
+  action: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld";
+  conversation: string;
+  id: number;
+  recording?: string | null;
+  refused: boolean;
+  time: string;
+  user: string;
+};
+
+export type RecordingAccessList = { items: RecordingAccess[]; nextCursor?: string | null };
+
 export type RecordingList = { items: Recording[]; nextCursor?: string | null };
+
+export type RecordingPause = { paused: boolean };
 
 export type RefusedRow = { column?: string | null; line: number; reason: string };
 
@@ -4256,6 +4568,10 @@ export type SQLRequest = { query: string; readOnly?: boolean | null; rowLimit?: 
 
 export type SavedContacts = { added: number; ids: number[] };
 
+export type SavedSearch = { id?: string | null; name: string; query: string };
+
+export type SavedSearchList = { items: SavedSearch[]; nextCursor?: string | null };
+
 export type SavedView = { name: string; query: ReportQuery; sharedWith?: string[] | null };
 
 export type SavedViewEntry = { canEdit: boolean; document: SavedView; id: string; ownerName: string; version: number };
@@ -4268,7 +4584,19 @@ export type ScheduleInput = { id?: string | null; name: string; openings: Openin
 
 export type SchedulePage = { asOf: string; items: Schedule[]; nextCursor?: string | null };
 
+export type ScoreSheet = { answers?: Record<string, EvaluationAnswer> | null; comment?: string | null };
+
 export type ScoredAgent = { agent: string; score: number };
+
+export type ScreenPart = {
+  agent: string;
+  bytes: number;
+  chunks: number;
+  id: string;
+  monitor: number;
+  seconds: number;
+  startedAt: string;
+};
 
 export type ScreenPop = {
   details?: ScreenPopDetail[] | null;
@@ -4293,6 +4621,8 @@ export type ScreenPopInput = {
 };
 
 export type ScreenPopList = { items: ScreenPop[]; nextCursor?: string | null };
+
+export type ScreenRecordingPlan = { includesWrapUp: boolean; isPaused: boolean; monitors: number };
 
 export type ScriptBlock = {
   action?: string | null;
@@ -4772,6 +5102,61 @@ export type Suggestions = { canSearch: boolean; found?: number | null; isEnabled
 
 export type SummaryEdit = { reason: string; resolution: string; text: string };
 
+export type SurveyAnswer = { answer: string; question: string };
+
+export type SurveyForm = {
+  button?: string | null;
+  division?: string | null;
+  heading?: string | null;
+  id: string;
+  language?: string | null;
+  name: string;
+  questions: SurveyQuestion[];
+  thanks?: string | null;
+};
+
+export type SurveyFormInput = {
+  button?: string | null;
+  division?: string | null;
+  heading?: string | null;
+  id?: string | null;
+  language?: string | null;
+  name: string;
+  questions: SurveyQuestion[];
+  thanks?: string | null;
+};
+
+export type SurveyFormList = { items: SurveyForm[]; nextCursor?: string | null };
+
+export type SurveyQuestion = {
+  highLabel?: string | null;
+  id: string;
+  lowLabel?: string | null;
+  options?: string[] | null;
+  required?: boolean | null;
+  text: string;
+  type: "satisfaction" | "nps" | "choice" | "text";
+};
+
+export type SurveyResponse = {
+  agent: string;
+  answeredAt?: string | null;
+  answers: SurveyAnswer[];
+  conversation: string;
+  delivery?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "undelivered" | "rejected" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "outsideHours" | "spacing" | "dailyLimit" | "inProgress" | null;
+  expiresAt: string;
+  form: string;
+  formName: string;
+  interaction: number;
+  invitedAt: string;
+  nps?: number | null;
+  omission?: string | null;
+  queue: string;
+  satisfaction?: number | null;
+};
+
+export type SurveyResponseList = { items: SurveyResponse[]; nextCursor?: string | null };
+
 export type TableCheck = {
   complete: boolean;
   findings: DecisionFinding[];
@@ -4911,7 +5296,67 @@ export type TokenIdentity = {
   subject: string;
 };
 
+export type Topic = {
+  division?: string | null;
+  id: string;
+  name: string;
+  phrases: string[];
+  speaker?: "anyone" | "customer" | "agent" | null;
+  strictness?: "exact" | "high" | "medium" | "low" | null;
+};
+
+export type TopicInput = {
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  phrases: string[];
+  speaker?: "anyone" | "customer" | "agent" | null;
+  strictness?: "exact" | "high" | "medium" | "low" | null;
+};
+
+export type TopicList = { items: Topic[]; nextCursor?: string | null };
+
+export type TopicProgram = {
+  division?: string | null;
+  flows?: string[] | null;
+  id: string;
+  isDefault?: boolean | null;
+  language?: string | null;
+  name: string;
+  provider?: string | null;
+  published?: boolean | null;
+  queues?: string[] | null;
+  topics?: string[] | null;
+};
+
+export type TopicProgramInput = {
+  division?: string | null;
+  flows?: string[] | null;
+  id?: string | null;
+  isDefault?: boolean | null;
+  language?: string | null;
+  name: string;
+  provider?: string | null;
+  published?: boolean | null;
+  queues?: string[] | null;
+  topics?: string[] | null;
+};
+
+export type TopicProgramList = { items: TopicProgram[]; nextCursor?: string | null };
+
+export type TopicProposal = { examples: string[]; interactions: number; name: string; phrases: string[] };
+
 export type Transcript = { conversation: string; messages: Message[] };
+
+export type TranscriptLine = {
+  agent?: string | null;
+  markers: number[];
+  recording?: string | null;
+  speaker: "customer" | "agent" | "system";
+  text: string;
+  time: string;
+  topics: string[];
+};
 
 export type TransferAgent = {
   canConsult: boolean;
@@ -5192,6 +5637,7 @@ export type VoicePromptInput = { division?: string | null; id?: string | null; n
 export type VoicePromptList = { items: VoicePrompt[]; nextCursor?: string | null };
 
 export type VoiceQueue = {
+  agentsMayPause?: boolean | null;
   announcesPosition?: boolean | null;
   announcesWait?: boolean | null;
   callerId?: string | null;
@@ -5211,6 +5657,7 @@ export type VoiceQueue = {
 };
 
 export type VoiceQueueInput = {
+  agentsMayPause?: boolean | null;
   announcesPosition?: boolean | null;
   announcesWait?: boolean | null;
   callerId?: string | null;
@@ -5969,6 +6416,11 @@ export type Routes = {
       request: { path: { id: string }; query?: { queue?: string } };
       response: IntentProposalList;
     };
+    "/calibrations": {
+      request: { query?: { cursor?: string; limit?: number } };
+      response: CalibrationSummaryList;
+    };
+    "/calibrations/{id}": { request: { path: { id: string } }; response: Calibration };
     "/callable-times": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: CallableTimesList;
@@ -6220,9 +6672,18 @@ export type Routes = {
     "/conversations/{id}/names": { request: { path: { id: string } }; response: ConversationNames };
     "/conversations/{id}/notes": { request: { path: { id: string } }; response: NoteList };
     "/conversations/{id}/participant-data": { request: { path: { id: string } }; response: ParticipantData };
+    "/conversations/{id}/quality-interactions": { request: { path: { id: string } }; response: QualityInteractionList };
     "/conversations/{id}/read-marks": { request: { path: { id: string } }; response: ReadMarks };
     "/conversations/{id}/recordings": { request: { path: { id: string } }; response: RecordingList };
-    "/conversations/{id}/recordings/{recording}/audio": { request: { path: { id: string; recording: string } }; response: Blob };
+    "/conversations/{id}/recordings/{recording}/audio": {
+      request: { path: { id: string; recording: string }; query?: { purpose?: "play" | "download" } };
+      response: Blob;
+    };
+    "/conversations/{id}/screen-plan": { request: { path: { id: string } }; response: ScreenRecordingPlan };
+    "/conversations/{id}/screens/{part}/video": {
+      request: { path: { id: string; part: string }; query?: { purpose?: "play" | "download" } };
+      response: Blob;
+    };
     "/conversations/{id}/spoken-messages": {
       request: { path: { id: string }; query?: { after?: number } };
       response: SpokenMessageList;
@@ -6326,6 +6787,31 @@ export type Routes = {
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: EmbeddedDesktop };
     "/erasure-participants": { request: unknown; response: ErasureParticipantList };
     "/erasure-participants/{id}/erasures/{erasureId}": { request: { path: { erasureId: string; id: string } }; response: Erasure };
+    "/evaluation-forms": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: EvaluationFormList;
+    };
+    "/evaluation-forms/{id}": { request: { path: { id: string } }; response: EvaluationForm };
+    "/evaluation-forms/{id}/versions": { request: { path: { id: string } }; response: EvaluationFormVersionList };
+    "/evaluations": {
+      request: {
+        query?: {
+          agent?: string;
+          cursor?: string;
+          evaluator?: string;
+          form?: string;
+          limit?: number;
+          state?: "open" | "assigned" | "inProgress" | "released" | "acknowledged" | "disputed" | "rescored";
+        };
+      };
+      response: EvaluationSummaryList;
+    };
+    "/evaluations/{id}": { request: { path: { id: string } }; response: Evaluation };
+    "/evaluations/{id}/suggestions": { request: { path: { id: string } }; response: AnswerSuggestionList };
+    "/evaluators": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: EvaluatorList;
+    };
     "/event-types": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: EventTypePage;
@@ -6543,6 +7029,12 @@ export type Routes = {
       request: { query?: { cursor?: string; limit?: number } };
       response: ProvisionedGroupList;
     };
+    "/quality-interactions/{id}": { request: { path: { id: string } }; response: QualityDetail };
+    "/quality-policies": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: QualityPolicyList;
+    };
+    "/quality-policies/{id}": { request: { path: { id: string } }; response: QualityPolicy };
     "/queue-thresholds": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: QueueThresholdList;
@@ -6576,6 +7068,21 @@ export type Routes = {
       response: ContinuitySessionPage;
     };
     "/queues/{id}/waiting": { request: { path: { id: string }; query?: { limit?: number } }; response: WaitingList };
+    "/recording-audit": {
+      request: {
+        query?: {
+          action?: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld";
+          conversation?: string;
+          cursor?: string;
+          from?: string;
+          limit?: number;
+          refused?: "true" | "false";
+          to?: string;
+          user?: string;
+        };
+      };
+      response: RecordingAccessList;
+    };
     "/report-exports": { request: { query?: { cursor?: string; limit?: number } }; response: ReportExportList };
     "/report-exports/{id}": { request: { path: { id: string } }; response: ReportExport };
     "/report-exports/{id}/file": { request: { path: { id: string } }; response: Blob };
@@ -6596,6 +7103,7 @@ export type Routes = {
     "/rules-schemas/{id}/draft": { request: { path: { id: string } }; response: RulesSchemaDocument };
     "/rules-schemas/{id}/versions": { request: { path: { id: string } }; response: RuleVersionList };
     "/rules-schemas/{id}/versions/{version}": { request: { path: { id: string; version: string } }; response: RulesSchemaVersion };
+    "/saved-searches": { request: unknown; response: SavedSearchList };
     "/saved-views": { request: { query?: { cursor?: string; limit?: number } }; response: SavedViewEntryList };
     "/saved-views/{id}": { request: { path: { id: string } }; response: SavedViewEntry };
     "/schedules": {
@@ -6667,6 +7175,26 @@ export type Routes = {
       response: Statistics;
     };
     "/statistics/continuity": { request: { query?: { queue?: string } }; response: ContinuityReport };
+    "/survey-forms": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: SurveyFormList;
+    };
+    "/survey-forms/{id}": { request: { path: { id: string } }; response: SurveyForm };
+    "/survey-responses": {
+      request: {
+        query?: {
+          agent?: string;
+          answered?: "true" | "false";
+          cursor?: string;
+          form?: string;
+          from?: string;
+          limit?: number;
+          queue?: string;
+          to?: string;
+        };
+      };
+      response: SurveyResponseList;
+    };
     "/task-views": { request: { query?: { cursor?: string; limit?: number } }; response: TaskViewEntryList };
     "/task-views/{id}": { request: { path: { id: string } }; response: TaskViewEntry };
     "/telegram-bots": {
@@ -6675,6 +7203,16 @@ export type Routes = {
     };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: TelegramBot };
     "/telephony/health": { request: unknown; response: TelephonyHealth };
+    "/topic-programs": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TopicProgramList;
+    };
+    "/topic-programs/{id}": { request: { path: { id: string } }; response: TopicProgram };
+    "/topics": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TopicList;
+    };
+    "/topics/{id}": { request: { path: { id: string } }; response: Topic };
     "/treatments": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: TreatmentPage;
@@ -6863,6 +7401,7 @@ export type Routes = {
     };
     "/bot-analyses": { request: { body: BotAnalysisInput }; response: IntentEvaluation };
     "/bot-trials": { request: { body: BotTrialInput }; response: BotTrial };
+    "/calibrations": { request: { body: NewCalibration }; response: CalibrationSummary };
     "/callbacks": { request: { body: CallbackInput }; response: Conversation };
     "/callbacks/{id}/attempts": { request: { path: { id: string }; body: CallbackAttemptInput }; response: Conversation };
     "/campaigns/{id}/recycle": { request: { path: { id: string }; body: CampaignRecycling }; response: CampaignStatus };
@@ -7064,6 +7603,7 @@ export type Routes = {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
       response: Conversation;
     };
+    "/conversations/{id}/screens": { request: { path: { id: string }; body: NewScreenPart }; response: ScreenPart };
     "/conversations/{id}/script": { request: { path: { id: string }; body: ScriptStep }; response: ScriptView };
     "/conversations/{id}/suggestions": { request: { path: { id: string }; body: SuggestionRequest }; response: Suggestions };
     "/conversations/{id}/transfer": { request: { path: { id: string }; body: TransferInput }; response: Conversation };
@@ -7093,6 +7633,11 @@ export type Routes = {
     "/do-not-contact-lists/{id}/entries": { request: { path: { id: string }; body: NewDoNotContactEntries }; response: undefined };
     "/do-not-contact-lists/{id}/imports": { request: { path: { id: string }; body: Blob }; response: ListImport };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
+    "/evaluation-forms/{id}/publish": { request: { path: { id: string } }; response: EvaluationFormVersion };
+    "/evaluations": { request: { body: NewEvaluation }; response: EvaluationSummary };
+    "/evaluations/{id}/acknowledge": { request: { path: { id: string }; body: EvaluationComment }; response: Evaluation };
+    "/evaluations/{id}/dispute": { request: { path: { id: string }; body: EvaluationComment }; response: Evaluation };
+    "/evaluations/{id}/release": { request: { path: { id: string }; body: EvaluationDraft }; response: Evaluation };
     "/events/tickets": { request: { body: StreamTicketInput }; response: StreamTicket };
     "/filtered-mail/{id}/release": { request: { path: { id: string } }; response: undefined };
     "/flow-checks": { request: { body: FlowCheckInput }; response: FlowCheck };
@@ -7138,6 +7683,11 @@ export type Routes = {
     "/phone/calls": { request: { body: NewCall }; response: StartedCall };
     "/phone/calls/{id}/commands": { request: { path: { id: string }; body: CallCommand }; response: undefined };
     "/phone/connections": { request: { body: SessionDescription }; response: PhoneConnection };
+    "/quality-interactions/search": { request: { body: InteractionSearch }; response: InteractionHitList };
+    "/quality-interactions/{id}/restore": { request: { path: { id: string } }; response: QualityInteraction };
+    "/quality-policies/{id}/draw": { request: { path: { id: string } }; response: PolicyDraw };
+    "/quality-policy-previews": { request: { body: PolicyTrial }; response: PolicyPreview };
+    "/quality-reanalyses": { request: { body: AnalysisScope }; response: Reanalysis };
     "/report-exports": { request: { body: NewReportExport }; response: ReportExport };
     "/report-exports/{id}/cancel": { request: { path: { id: string } }; response: ReportExport };
     "/report-schedules": { request: { body: ReportScheduleSettings }; response: ReportSchedule };
@@ -7161,6 +7711,7 @@ export type Routes = {
     "/social-listening/posts": { request: { body: ListenedPostQuery }; response: ListenedPostList };
     "/social-listening/summary": { request: { body: ListeningSummaryQuery }; response: ListeningSummary };
     "/telephony/dial-test": { request: { body: DialTest }; response: DialTestResult };
+    "/topic-proposals": { request: { body: AnalysisScope }; response: MinedTopics };
     "/trigger-previews": { request: { body: TriggerPreviewInput }; response: TriggerPreview };
     "/trigger-runs/discard": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
     "/trigger-runs/redeliver": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
@@ -7217,6 +7768,15 @@ export type Routes = {
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
     "/conversations/{id}/mail-draft": { request: { path: { id: string }; body: NewMailDraft }; response: undefined };
     "/conversations/{id}/read-marks": { request: { path: { id: string }; body: ReadMarkInput }; response: ReadMarks };
+    "/conversations/{id}/recording-pause": { request: { path: { id: string }; body: RecordingPause }; response: undefined };
+    "/conversations/{id}/screens/{part}/chunks/{number}": {
+      request: {
+        path: { id: string; number: string; part: string };
+        query: { milliseconds: number };
+        body: Blob;
+      };
+      response: undefined;
+    };
     "/conversations/{id}/summary": {
       request: { path: { id: string }; query?: { segment?: string }; body: SummaryEdit };
       response: SegmentSummary;
@@ -7247,6 +7807,8 @@ export type Routes = {
       response: EmbeddedDesktop;
     };
     "/erasure-participants/{id}": { request: { path: { id: string }; body?: EmptyInput }; response: ErasureParticipant };
+    "/evaluation-forms/{id}": { request: { path: { id: string }; body: EvaluationFormInput }; response: EvaluationForm };
+    "/evaluations/{id}/draft": { request: { path: { id: string }; body: EvaluationDraft }; response: Evaluation };
     "/event-types/{id}": { request: { path: { id: string }; body: EventTypeInput }; response: EventType };
     "/facebook-pages/{id}": { request: { path: { id: string }; body: FacebookPageInput }; response: FacebookPage };
     "/flows/{id}": { request: { path: { id: string }; body: unknown }; response: Flow };
@@ -7302,6 +7864,11 @@ export type Routes = {
       response: PaymentApplication;
     };
     "/phone-numbers/{id}": { request: { path: { id: string }; body: AssignedNumberInput }; response: AssignedNumber };
+    "/quality-interactions/{id}/protection": {
+      request: { path: { id: string }; body: InteractionProtection };
+      response: QualityInteraction;
+    };
+    "/quality-policies/{id}": { request: { path: { id: string }; body: QualityPolicyInput }; response: QualityPolicy };
     "/queue-thresholds/{id}": { request: { path: { id: string }; body: QueueThresholdInput }; response: QueueThreshold };
     "/queues/{id}": { request: { path: { id: string }; body: QueueInput }; response: Queue };
     "/queues/{id}/members": { request: { path: { id: string }; body: QueueMembersInput }; response: QueueMemberPage };
@@ -7316,6 +7883,7 @@ export type Routes = {
     "/roles/{id}": { request: { path: { id: string }; body: RoleInput }; response: Role };
     "/rules-schemas/{id}": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
     "/rules-schemas/{id}/draft": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
+    "/saved-searches/{id}": { request: { path: { id: string }; body: SavedSearch }; response: SavedSearch };
     "/saved-views/{id}": { request: { path: { id: string }; body: SavedView }; response: SavedViewEntry };
     "/schedules/{id}": { request: { path: { id: string }; body: ScheduleInput }; response: Schedule };
     "/screen-pops/{id}": { request: { path: { id: string }; body: ScreenPopInput }; response: ScreenPop };
@@ -7338,8 +7906,11 @@ export type Routes = {
       request: { path: { id: string }; body: StandardResponseInput };
       response: StandardResponse;
     };
+    "/survey-forms/{id}": { request: { path: { id: string }; body: SurveyFormInput }; response: SurveyForm };
     "/task-views/{id}": { request: { path: { id: string }; body: TaskView }; response: TaskViewEntry };
     "/telegram-bots/{id}": { request: { path: { id: string }; body: TelegramBotInput }; response: TelegramBot };
+    "/topic-programs/{id}": { request: { path: { id: string }; body: TopicProgramInput }; response: TopicProgram };
+    "/topics/{id}": { request: { path: { id: string }; body: TopicInput }; response: Topic };
     "/treatments/{id}": { request: { path: { id: string }; body: TreatmentInput }; response: Treatment };
     "/triggers/{id}": { request: { path: { id: string }; body: TriggerInput }; response: Trigger };
     "/trunks/{id}": { request: { path: { id: string }; body: TrunkInput }; response: Trunk };
@@ -7407,6 +7978,8 @@ export type Routes = {
     "/do-not-contact-lists/{id}/entries/{entry}": { request: { path: { entry: string; id: string } }; response: undefined };
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: undefined };
     "/erasure-participants/{id}": { request: { path: { id: string } }; response: undefined };
+    "/evaluation-forms/{id}": { request: { path: { id: string } }; response: undefined };
+    "/evaluations/{id}": { request: { path: { id: string } }; response: undefined };
     "/event-types/{id}": { request: { path: { id: string } }; response: undefined };
     "/facebook-pages/{id}": { request: { path: { id: string } }; response: undefined };
     "/filtered-mail/{id}": { request: { path: { id: string } }; response: undefined };
@@ -7436,6 +8009,8 @@ export type Routes = {
     "/payment-applications/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone-numbers/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone/connections/{id}": { request: { path: { id: string } }; response: undefined };
+    "/quality-interactions/{id}/protection": { request: { path: { id: string } }; response: QualityInteraction };
+    "/quality-policies/{id}": { request: { path: { id: string } }; response: undefined };
     "/queue-thresholds/{id}": { request: { path: { id: string } }; response: undefined };
     "/queues/{id}": { request: { path: { id: string }; query?: { drainTo?: string } }; response: undefined };
     "/queues/{id}/members/{agentId}": { request: { path: { agentId: string; id: string } }; response: undefined };
@@ -7444,6 +8019,7 @@ export type Routes = {
     "/roles/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}/draft": { request: { path: { id: string } }; response: RulesSchema };
+    "/saved-searches/{id}": { request: { path: { id: string } }; response: undefined };
     "/saved-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/schedules/{id}": { request: { path: { id: string } }; response: undefined };
     "/screen-pops/{id}": { request: { path: { id: string } }; response: undefined };
@@ -7457,8 +8033,11 @@ export type Routes = {
     "/social-subscriptions/{id}": { request: { path: { id: string } }; response: undefined };
     "/social-topics/{id}": { request: { path: { id: string } }; response: undefined };
     "/standard-responses/{id}": { request: { path: { id: string } }; response: undefined };
+    "/survey-forms/{id}": { request: { path: { id: string } }; response: undefined };
     "/task-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: undefined };
+    "/topic-programs/{id}": { request: { path: { id: string } }; response: undefined };
+    "/topics/{id}": { request: { path: { id: string } }; response: undefined };
     "/treatments/{id}": { request: { path: { id: string } }; response: undefined };
     "/triggers/{id}": { request: { path: { id: string } }; response: undefined };
     "/trunks/{id}": { request: { path: { id: string } }; response: undefined };

@@ -28,3 +28,9 @@ extension PersonalData {
         try await erase(conversations, in: transaction)
     }
 }
+
+/// A feature that stores people's data by their phone numbers and email addresses.
+package protocol AddressKeyedFeature: Feature {
+    /// Receives the identifiers of customers who were erased. It must be safe to repeat.
+    static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws
+}

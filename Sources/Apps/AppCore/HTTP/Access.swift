@@ -35,6 +35,15 @@ extension Access where Identity == Void {
 extension Access where Identity == Principal {
     package static var signedIn: Access { Access(.roles(ClusterRole.allCases)) { try await $0.principal() } }
 
+    /// For a route whose handler gives each of these permissions its own view.
+    package static func anyPermission(_ permissions: [Permission]) -> Access {
+        Access(.roles(ClusterRole.allCases)) { call in
+            let principal = try await call.principal()
+            if !permissions.contains(where: principal.has) { try principal.require(permissions[0]) }
+            return principal
+        }
+    }
+
     package static func permission(_ permission: Permission) -> Access {
         Access(.permission(permission)) { call in
             let principal = try await call.principal()

@@ -64,6 +64,11 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
         .invalid([FieldProblem(pointer, detail)])
     }
 
+    /// The same field problems, for a value that is nested at `pointer`.
+    package func moved(to pointer: String) -> Problem {
+        .invalid(fields.map { FieldProblem(pointer + $0.pointer, $0.detail) })
+    }
+
     /// - Parameter subject: completes "Too many …".
     static func rateLimited(_ subject: String, retryAfter seconds: Int) -> Problem {
         var problem = Problem(

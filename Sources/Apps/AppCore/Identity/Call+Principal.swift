@@ -9,6 +9,8 @@ package protocol SessionAuthenticator: Sendable {
     func authenticate(accessToken: String) async throws -> Principal
     /// Returns a user's or client's rights from all sources, for work without a request. Nil if it is unknown or disabled.
     func currentPrincipal(_ id: String) async throws -> Principal?
+    /// Returns the enabled users who have a permission, by id.
+    func users(with permission: Permission) async throws -> [Principal]
 }
 
 extension Services {

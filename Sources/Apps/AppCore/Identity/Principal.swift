@@ -3,19 +3,25 @@ package enum ClusterRole: String, Choice {
     case admin, supervisor, agent, integration, reporting, compliance, rulesAuthor
 }
 
+/// The built-in roles that are no cluster roles. Each has the cluster role `reporting` with its permissions.
+package enum ExtraRole: String, CaseIterable, Sendable {
+    case analyst, qualityAdmin, qualityEvaluator
+}
+
 /// The right to use some of the applications' routes.
 package struct Permission: Sendable {
     package let id: String
     /// The built-in roles that have it.
     package let roles: [ClusterRole]
-    /// Whether the built-in role `analyst` has it. That role also has all permissions of `reporting`.
-    package let isForAnalysts: Bool
+    package let extraRoles: [ExtraRole]
     /// Whether the token of a desktop that is embedded in another site keeps it.
     package let isEmbeddable: Bool
 
-    package init(_ id: String, roles: [ClusterRole], isForAnalysts: Bool = false, isEmbeddable: Bool = false) {
+    package init(_ id: String, roles: [ClusterRole], extraRoles: [ExtraRole] = [], isEmbeddable: Bool = false) {
         self.isEmbeddable = isEmbeddable
-        (self.id, self.roles, self.isForAnalysts) = (id, roles, isForAnalysts || roles.contains(.reporting))
+        (self.id, self.roles, self.extraRoles) = (
+            id, roles, roles.contains(.reporting) ? ExtraRole.allCases : extraRoles
+        )
     }
 
     package static let useDesktop = Permission("desktop.use", roles: [.agent], isEmbeddable: true)
@@ -47,6 +53,14 @@ package struct Principal: Codable, Sendable, Hashable {
 
     /// Whether the user may see something of this division. Nil is shared by all.
     package func sees(_ division: String?) -> Bool { seesAllDivisions || division.map(divisions.contains) ?? true }
+
+    /// Refuses to let a user change a document without a division, unless the user has access to all.
+    package func requireOwn(_ document: some ConfigurationKind) throws {
+        guard seesAllDivisions || document.division.map(divisions.contains) == true else {
+            throw Problem.forbidden(
+                "This \(type(of: document).info.singular) is shared, and needs access to all divisions.")
+        }
+    }
 
     package func has(_ permission: Permission) -> Bool { permissions.contains(permission.id) }
 

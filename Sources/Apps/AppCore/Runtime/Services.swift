@@ -7,6 +7,10 @@ import Synchronization
 
 /// The shared resources of one instance.
 package final class Services: Sendable {
+    package enum StorePurpose: Sendable {
+        case archive, exports
+    }
+
     package let settings: Settings
     package let clock: AppClock
     package let database: Database
@@ -40,7 +44,7 @@ package final class Services: Sendable {
         limiter = ClientLimiter(policy)
         clock = AppClock()
         failures = FailureLog(logger: logger)
-        files = try Self.fileStore(settings.files)
+        files = try Self.fileStore(.init(directory: settings.files.directory, s3: settings.files.s3))
         cluster = try ClusterGateway(settings, clock: clock, logger: logger)
         signer = try Signer(keyFile: settings.keys.secret)
         secrets = SecretBox(signer: signer)
@@ -89,8 +93,16 @@ package final class Services: Sendable {
         }
     }
 
-    private static func fileStore(_ settings: Settings.Files) throws -> any FileStore {
-        guard let s3 = settings.s3 else { return try FolderStore(directory: settings.directory ?? "") }
+    /// Returns a further store. By default it is a subfolder of the main one, or the same bucket. Backups do not include it.
+    package func store(for purpose: StorePurpose) throws -> any FileStore {
+        let files = settings.files
+        let standard = Settings.Location(directory: files.directory.map { "\($0)/\(purpose)" }, s3: files.s3)
+        return try Self.fileStore(
+            (purpose == .archive ? files.archive : files.exports) ?? standard, isFlat: purpose == .exports)
+    }
+
+    private static func fileStore(_ settings: Settings.Location, isFlat: Bool = false) throws -> any FileStore {
+        guard let s3 = settings.s3 else { return try FolderStore(directory: settings.directory ?? "", isFlat: isFlat) }
         return S3Store(
             endpoint: s3.endpoint, region: s3.region, bucket: s3.bucket,
             accessKey: try Settings.secret(in: s3.accessKeyFile), secretKey: try Settings.secret(in: s3.secretKeyFile))

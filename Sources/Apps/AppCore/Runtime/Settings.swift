@@ -44,6 +44,14 @@ package struct Settings: APIModel {
     package struct Files: APIModel {
         let directory: String?
         let s3: S3?
+        /// For archived recordings, and for the exports of policies.
+        let archive: Location?
+        let exports: Location?
+    }
+
+    package struct Location: APIModel {
+        let directory: String?
+        let s3: S3?
     }
 
     package struct S3: APIModel {
@@ -125,6 +133,10 @@ package struct Settings: APIModel {
             "must be a loopback address, unless listen.certificate is set or a proxy in trustedProxies provides TLS")
         expect((database.directory == nil) != (database.url == nil), "/database", "needs either directory or url")
         expect((files.directory == nil) != (files.s3 == nil), "/files", "needs either directory or s3")
+        for case (let name, let location?) in [("archive", files.archive), ("exports", files.exports)] {
+            expect(
+                (location.directory == nil) != (location.s3 == nil), "/files/\(name)", "needs either directory or s3")
+        }
         for (index, proxy) in trustedProxies.enumerated() {
             expect(ClientAddress.isAddress(proxy), "/trustedProxies/\(index)", "must be an IP address")
         }

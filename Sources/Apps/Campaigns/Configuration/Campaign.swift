@@ -96,7 +96,8 @@ package struct Campaign: ConfigurationKind {
     package func problems() -> [FieldProblem] {
         var problems = CallableTimes.problems(ofZone: schedule.timeZone, at: "/schedule/timeZone")
         if (dialing == nil) == (messaging == nil) {
-            problems.append(FieldProblem("/dialing", "or messaging is required, but not both"))
+            problems.append(
+                FieldProblem("/dialing", "is required unless there is messaging, and cannot be combined with it"))
         }
         if let start = schedule.startsAt, let end = schedule.endsAt, end <= start {
             problems.append(FieldProblem("/schedule/endsAt", "must be later than startsAt"))

@@ -120,7 +120,8 @@ package struct DialingSettings: APIModel {
         if mode == .agentless {
             checks.expect(lines != nil, "/dialing/lines", "is required for agentless")
             checks.expect(
-                (message == nil) != (flow == nil), "/dialing/message", "or flow is required for agentless, but not both"
+                (message == nil) != (flow == nil), "/dialing/message",
+                "is required unless there is a flow, and cannot be combined with one"
             )
             checks.expect(onMachine != .agent, "/dialing/onMachine", "cannot be agent in an agentless campaign")
         }

@@ -33,7 +33,7 @@ package struct MessagingSettings: APIModel {
             "names no SMS number or mailbox that is shared or in the same division")
         checks.expect(
             (template == nil) != (messageColumn == nil), "/messaging/template",
-            "or messageColumn is required, but not both")
+            "is required unless there is a messageColumn, and cannot be combined with one")
         checks.expect(messageColumn == nil || channel == .sms, "/messaging/messageColumn", "is only for SMS")
         checks.expect(
             messageColumn.map(list.names(of: .text).contains) != false, "/messaging/messageColumn",

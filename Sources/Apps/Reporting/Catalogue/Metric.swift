@@ -19,7 +19,7 @@ package struct Measure: Sendable, Equatable {
     }
 
     /// Returns a measure that adds up a value of the same rows. For the type `seconds` the value is in milliseconds.
-    func summing(_ value: String, as type: ReportColumn.Kind) -> Measure {
+    package func summing(_ value: String, as type: ReportColumn.Kind) -> Measure {
         var measure = self
         (measure.value, measure.type) = (value, type)
         return measure

@@ -28,7 +28,7 @@ package struct ReportView: Sendable {
     /// Empty for a list.
     private(set) var parts: [Part]
     /// The first `defaultGroups` of them are the default grouping.
-    let dimensions: [ReportDimension]
+    private(set) var dimensions: [ReportDimension]
     let defaultColumns: [String]
     /// Whether agents may read it, restricted to their own rows.
     let isForAgents: Bool
@@ -59,6 +59,15 @@ package struct ReportView: Sendable {
     /// - Parameter sql: an expression over `i.conversation`.
     package static func addInteractionColumn(_ id: String, _ title: String, sql: String) {
         InteractionList.added.withLock { $0.append(.init(id, title, .text, sql)) }
+    }
+
+    /// Adds a filter to the list of interactions. Its column is an expression in parentheses over `i.conversation`.
+    package static func addInteractionFilter(_ dimension: ReportDimension) {
+        catalogue.withLock { views in
+            for index in views.indices where views[index].id == interactions.id {
+                views[index].dimensions.append(dimension)
+            }
+        }
     }
 
     static var all: [ReportView] { catalogue.withLock { $0 } }

@@ -133,7 +133,9 @@ struct InteractionList {
     private func filtered(_ condition: SQL) -> SQL {
         let rows: SQL = "SELECT *, NULL::float8 AS contribution FROM \(raw: source.table) AS i WHERE \(sql: condition)"
         if plan.view.listsTasks { return "\(sql: rows) AND \(sql: plan.filters.sql)" }
-        let own = ["media", "channel", "direction", "reason"]
+        let own =
+            ["media", "channel", "direction", "reason"]
+            + plan.filters.map(\.dimension.column).filter { $0.hasPrefix("(") }
         let ofLegs = plan.filters.filter { !own.contains($0.dimension.column) }
         let isOwnEnough = ofLegs.allSatisfy { $0.dimension.column == "division" }
         return """

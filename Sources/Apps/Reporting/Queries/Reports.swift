@@ -80,12 +80,6 @@ package struct Reports: Sendable {
     }
 }
 
-extension Problem {
-    fileprivate func moved(to pointer: String) -> Problem {
-        .invalid(fields.map { FieldProblem(pointer + $0.pointer, $0.detail) })
-    }
-}
-
 /// The most work that one page may take.
 package struct QueryBudget: Sendable {
     package static let request = QueryBudget(seconds: 10, facts: 1_000_000, intervals: 3_000)

@@ -24,7 +24,7 @@ package struct DeskPhone: ConfigurationKind {
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         var checks = KindChecks(services, division: nil)
-        checks.expect(password != nil, "/password", "is required")
+
         checks.expectPassword(password)
         checks.expect(!srtp || transport == .tls, "/srtp", "needs TLS, which protects its keys")
         try await checks.expectUser(user)
@@ -34,7 +34,8 @@ package struct DeskPhone: ConfigurationKind {
     package static func didChange(
         _ id: String, from old: DeskPhone?, to new: DeskPhone?, _ services: Services, in transaction: Transaction
     ) async throws {
-        guard new != nil else { return }
+        guard let new else { return }
+        guard new.password != nil else { throw Problem.invalid("/password", "is required") }
         try await requireUnique(id, at: "/user", limit: 10_000, services, in: transaction, by: \.user)
         let trunks = try await ConfigurationStore<Trunk>(services).documents(in: transaction)
         guard !trunks.contains(where: { $0.document.endpoint($0.id) == id }) else {

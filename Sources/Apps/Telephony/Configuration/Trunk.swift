@@ -87,7 +87,7 @@ package struct Trunk: ConfigurationKind {
         if authentication == .digest || registers {
             checks.expect(username != nil, "/username", "is required for digest authentication and registration")
         }
-        checks.expect(username == nil || password != nil, "/password", "is required with a user name")
+
         checks.expect(
             authentication == .digest || !addresses.isEmpty, "/addresses", "is required for authentication by address")
         for (index, address) in addresses.enumerated() {
@@ -104,6 +104,9 @@ package struct Trunk: ConfigurationKind {
         _ id: String, from old: Trunk?, to new: Trunk?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else { return }
+        guard new.username == nil || new.password != nil else {
+            throw Problem.invalid("/password", "is required with a user name")
+        }
         try await requireUnique(id, at: "/username", limit: 500, services, in: transaction) {
             $0.authentication == .digest ? $0.username : nil
         }

@@ -26,6 +26,7 @@ package struct VoiceQueue: ConfigurationKind {
         "callerId": FieldRule(.text(1...16), title: "Caller ID", note: "Shown in callbacks and agents' calls."),
         "recordsOutbound": FieldRule(
             title: "Record outgoing calls", note: "The customer hears a notice first.", standard: false),
+        "agentsMayPause": FieldRule(title: "Agents may pause the recording", standard: true),
         "transcriptionProvider": FieldRule(
             .identifier, note: "Transcribes calls live, for the agent and the copilot.", references: "model-providers"),
         "secureFlows": FieldRule(
@@ -46,6 +47,7 @@ package struct VoiceQueue: ConfigurationKind {
     package let offerFromSeconds: Int
     package let callerId: String?
     package let recordsOutbound: Bool
+    package let agentsMayPause: Bool
     package let transcriptionProvider: String?
     package let secureFlows: [String]
     package let division: String?

@@ -59,6 +59,12 @@ package enum Words {
         return sentences.map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
     }
 
+    /// Returns a transcription without the noises that Whisper describes in brackets.
+    package static func spoken(_ text: String) -> String {
+        let words = text.replacing(/\[[^\]]*\]|\([^)]*\)|\*[^*]*\*|♪/, with: " ")
+        return of(words).isEmpty ? "" : words.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+
     /// Replaces control characters other than line ends by spaces, and cuts the text to a number of code points.
     package static func cleaned(_ text: String, limit: Int) -> String {
         let scalars = text.unicodeScalars.prefix(limit).map {

@@ -13,6 +13,8 @@ enum PhoneRequest: Codable, Sendable {
     case dial(user: Principal, NewCall)
     case command(user: String, call: String, CallCommand)
     case secureFlows(user: String, call: String)
+    /// Without `pauses`, it only reads.
+    case recording(conversation: String, pauses: Bool?, byAgent: Bool)
     case health
     case demoCall(number: String, sdp: String)
     /// Without a command, it only checks that the call is in progress.

@@ -38,13 +38,12 @@ struct SpeechRecognizer: Sendable {
         if let failure { throw failure }
     }
 
-    /// Returns an empty text for noise, which Whisper describes in brackets.
+    /// Returns an empty text for noise.
     func text(of samples: [Int16], expected: [String] = []) async throws -> String {
         guard let provider = await provider() else { throw Problem.conflict("The call has no transcription model.") }
         let text = try await ModelClient(provider, exchange.services).transcribe(
             wav: WAV.file(of: samples), language: String(speech.language.prefix(2)), expected: expected)
-        let words = text.replacing(/\[[^\]]*\]|\([^)]*\)|\*[^*]*\*|♪/, with: " ")
-        return Words.of(words).isEmpty ? "" : words.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        return Words.spoken(text)
     }
 
     /// Delivers masked sentences. Those that were spoken before the task is cancelled still arrive.

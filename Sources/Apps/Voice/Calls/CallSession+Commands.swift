@@ -84,6 +84,22 @@ extension CallSession {
         }
     }
 
+    /// Nil for a call that is not recorded, and has nothing to hide.
+    var isRecordingSuspended: Bool? {
+        layout.phase == .secure ? true : state.recording == .off ? nil : state.recording != .on
+    }
+
+    func pauseRecording(_ pauses: Bool, byAgent: Bool, requiresRecording: Bool) throws {
+        guard !byAgent || !pauses || queueSettings?.agentsMayPause != false else {
+            throw Problem.forbidden("Agents may not pause recordings in this queue.")
+        }
+        if [.on, .paused].contains(state.recording) {
+            state.recording = pauses ? .paused : .on
+        } else if requiresRecording {
+            throw Problem.conflict("The call is not recorded.")
+        }
+    }
+
     @discardableResult
     private func requireOwner(_ user: String?) throws -> String {
         guard let user, user == layout.owner else { throw Problem.forbidden("Only the call's agent can do this.") }
@@ -93,8 +109,7 @@ extension CallSession {
     private func performAsOwner(_ command: CallCommand, _ agent: String) async throws {
         switch command.action {
         case .pauseRecording, .resumeRecording:
-            guard [.on, .paused].contains(state.recording) else { throw Problem.conflict("The call is not recorded.") }
-            state.recording = command.action == .pauseRecording ? .paused : .on
+            try pauseRecording(command.action == .pauseRecording, byAgent: true, requiresRecording: true)
         case .transfer, .consult:
             try await invite(command.number ?? "", as: command.action == .transfer ? .transfer : .consult, by: agent)
         case .conference, .completeTransfer:

@@ -35,6 +35,10 @@ extension Exchange {
             return StartedCall(id: session?.id ?? "", conversation: await session?.state.conversation)
         case .command(let user, let call, let command): try await existing(session(call)).perform(command, by: user)
         case .secureFlows(let user, let call): return ItemList(try await existing(session(call)).secureFlows(for: user))
+        case .recording(let conversation, let pauses, let byAgent):
+            guard let session = session(ofConversation: conversation) else { return RecordingSuspension() }
+            if let pauses { try await session.pauseRecording(pauses, byAgent: byAgent, requiresRecording: false) }
+            return RecordingSuspension(isSuspended: await session.isRecordingSuspended)
         case .demoCall(let number, let offer): return try await demoCall(to: number, offer: offer)
         case .demoCommand(let connection, let command):
             let session = try existing(

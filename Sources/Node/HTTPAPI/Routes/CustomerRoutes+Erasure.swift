@@ -37,7 +37,7 @@ extension CustomerRoutes {
         guard try await CustomerAccess(request.principal, services).seesAll(of: group.members) else {
             throw Problem.forbidden("The customer also belongs to another division, and an erasure covers all of them")
         }
-        guard group.legalHold == nil else { throw Problem.conflict("The customer is under a legal hold") }
+        if let hold = group.legalHold { throw Problem.conflict("The customer is under a legal hold: \(hold.reason)") }
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
         let reply = try await services.system.erasures.request(for: group.members.map(\.id))
         guard let erasure = reply.erasures.first else {

@@ -1,0 +1,83 @@
+import AppCore
+import Database
+import TextAnalysis
+
+/// A transcript as the search stores it.
+///
+/// Its terms are its words, its pairs of adjacent words, its roots after a `~`, and its block after a `#`. A pair finds a rare
+/// phrase of common words without reading the transcripts that merely have the words. A block is a range of ids, and lets
+/// a search for a common phrase stop at the newest ones.
+struct SearchEntry {
+    static let blockSize = 4_096
+    /// Longer runs of letters are no words, and would not fit into the index.
+    private static let wordLimit = 60
+
+    /// Each line's words between spaces, and a bar between lines.
+    let customerWords: String
+    let agentWords: String
+    let terms: [String]
+
+    init(_ lines: [TranscriptLine], interaction: Int) {
+        let said = lines.filter { $0.speaker != .system }.map { (speaker: $0.speaker, words: Self.words(of: $0.text)) }
+        func text(of speaker: TranscriptLine.Speaker) -> String {
+            said.filter { $0.speaker == speaker }.map { " \($0.words.joined(separator: " ")) " }.joined(separator: "|")
+        }
+        (customerWords, agentWords) = (text(of: .customer), text(of: .agent))
+        let all = said.flatMap { $0.words + Self.pairs(of: $0.words) + Self.roots(of: $0.words).map { "~" + $0 } }
+        terms = Set(all).sorted() + [Self.term(ofBlock: interaction / Self.blockSize)]
+    }
+
+    static func words(of text: String) -> [String] { Words.of(text).filter { $0.utf8.count <= wordLimit } }
+    static func pairs(of words: [String]) -> [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
+    static func roots(of words: [String]) -> [String] { Words.roots(of: words.joined(separator: " ")) }
+    static func term(ofBlock block: Int) -> String { "#\(block)" }
+}
+
+/// Words to look for in transcripts.
+struct ContentQuery: APIModel {
+    enum Match: String, Choice {
+        case exact, similar, notSimilar
+    }
+
+    static let rules = [
+        "text": FieldRule(.text(1...200)), "speaker": FieldRule(standard: "anyone"),
+        "match": FieldRule(
+            note: "Exact finds the phrase. Similar finds any forms of its main words, in any order.", standard: "exact"),
+    ]
+
+    let text: String
+    let match: Match
+    let speaker: Topic.Speaker
+
+    private var words: [String] { SearchEntry.words(of: text) }
+    /// Empty for an exact search, and for a phrase that has only small words.
+    private var roots: [String] { match == .exact ? [] : SearchEntry.roots(of: words) }
+
+    var hasWords: Bool { !words.isEmpty }
+
+    /// The terms that every match has.
+    var terms: [String] {
+        roots.isEmpty ? (words.count == 1 ? words : SearchEntry.pairs(of: words)) : roots.map { "~" + $0 }
+    }
+
+    /// The whole condition on `quality_transcripts`, for a row that has the terms.
+    var recheck: SQL {
+        guard speaker != .anyone || (roots.isEmpty && words.count > 2) else { return "true" }
+        let column: SQL = speaker == .anyone ? "customer_words || '|' || agent_words" : "\(raw: speaker.rawValue)_words"
+        let parts = roots.isEmpty ? [" \(words.joined(separator: " ")) "] : roots.map { " " + $0 }
+        return parts.map { "strpos(\(sql: column), \($0)) > 0" }.joined(" AND ")
+    }
+
+    /// Returns the position of the line that shows the match best.
+    func bestLine(in lines: [TranscriptLine]) -> Int? {
+        let (words, roots) = (words, Set(roots))
+        let scores = lines.map { line -> Int in
+            guard speaker == .anyone ? line.speaker != .system : speaker.rawValue == line.speaker.rawValue else {
+                return 0
+            }
+            return roots.isEmpty
+                ? (Words.of(line.text).contains(words) ? 1 : 0) : roots.intersection(Words.roots(of: line.text)).count
+        }
+        return scores.max().flatMap { $0 > 0 ? scores.firstIndex(of: $0) : nil }
+    }
+}

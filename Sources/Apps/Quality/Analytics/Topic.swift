@@ -1,0 +1,88 @@
+import AppCore
+import Database
+import JSONDocuments
+import TextAnalysis
+
+/// A subject, and the phrases that show it.
+package struct Topic: ConfigurationKind {
+    enum Strictness: String, Choice {
+        case exact, high, medium, low
+    }
+
+    enum Speaker: String, Choice {
+        case anyone, customer, agent
+    }
+
+    package static let info = KindInfo.quality(
+        "topics", "Topics", "topic", "Subjects that are found in transcripts by their phrases.")
+    package static let refusesDeletionInUse = true
+    package static let rules = [
+        "name": FieldRule(.text(1...200)), "phrases": FieldRule(.text(1...200), count: 1...200, unique: ""),
+        "strictness": FieldRule(
+            note:
+                "Exact needs the phrase as it is. High allows other forms of its words, medium also a few words in between, and low two thirds of its words in any order.",
+            standard: "medium"),
+        "speaker": FieldRule(standard: "anyone"), "division": FieldRule(.identifier),
+    ]
+    /// The words that medium strictness allows between two of a phrase.
+    private static let gap = 2
+
+    let name: String
+    let phrases: [String]
+    let strictness: Strictness
+    let speaker: Speaker
+    package let division: String?
+
+    package func problems() -> [FieldProblem] {
+        phrases.enumerated().filter { Words.of($1).isEmpty }.map {
+            FieldProblem("/phrases/\($0.offset)", "must have a word")
+        }
+    }
+
+    package static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {
+        if let new { try await QualityReports.topic.setName(new.name, of: id, division: new.division, in: transaction) }
+    }
+
+    /// Returns the positions of the lines that have the topic.
+    package func lines(in sentences: [Sentence]) -> Set<Int> {
+        let wanted = phrases.map { (words: Words.of($0), roots: Words.roots(of: $0)) }
+        let own = sentences.filter {
+            speaker == .anyone ? $0.speaker != .system : speaker.rawValue == $0.speaker.rawValue
+        }
+        return Set(own.filter { sentence in wanted.contains { matches($0.words, $0.roots, sentence) } }.map(\.line))
+    }
+
+    private func matches(_ words: [String], _ roots: [String], _ sentence: Sentence) -> Bool {
+        // A phrase such as "thank you" or "not happy" says too little without its small words.
+        guard strictness != .exact, roots.count > 1 || roots.count == words.count else {
+            return sentence.words.contains(words)
+        }
+        if strictness == .low { return 3 * Set(roots).intersection(sentence.roots).count >= 2 * Set(roots).count }
+        let reach = strictness == .high ? 1 : 1 + Self.gap
+        var ends = sentence.roots.indices.filter { sentence.roots[$0] == roots[0] }
+        for root in roots.dropFirst() where !ends.isEmpty {
+            ends = sentence.roots.indices.filter { index in
+                sentence.roots[index] == root && ends.contains { (1...reach).contains(index - $0) }
+            }
+        }
+        return !ends.isEmpty
+    }
+}
+
+/// A sentence of a transcript, prepared for matching.
+package struct Sentence {
+    let line: Int
+    let speaker: TranscriptLine.Speaker
+    let words: [String]
+    let roots: [String]
+
+    package static func all(in lines: [TranscriptLine]) -> [Sentence] {
+        lines.enumerated().flatMap { index, line in
+            Words.sentences(of: line.text).map {
+                Sentence(line: index, speaker: line.speaker, words: Words.of($0), roots: Words.roots(of: $0))
+            }
+        }
+    }
+}

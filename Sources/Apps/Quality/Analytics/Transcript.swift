@@ -1,0 +1,63 @@
+import AppCore
+import Database
+import Foundation
+import Sentiment
+import TextAnalysis
+
+/// A message or an utterance, with card numbers masked.
+package struct TranscriptLine: APIModel, Equatable {
+    package enum Speaker: String, Choice {
+        case customer, agent, system
+    }
+
+    package static let rules = [
+        "time": FieldRule(note: "Of an utterance's start; an estimate if it was transcribed live."),
+        "markers": FieldRule(note: "1 or -1 for each positive or negative sentence of the customer."),
+    ]
+
+    package let speaker: Speaker
+    let agent: String?
+    let time: Date
+    package let text: String
+    /// The recording that it was transcribed from.
+    var recording: String?
+    package var markers: [Int] = []
+    package var topics: [String] = []
+
+    package init(_ speaker: Speaker, agent: String? = nil, time: Date, text: String) {
+        (self.speaker, self.agent, self.time, self.text) = (speaker, agent, time, text)
+    }
+}
+
+package struct Transcript: Codable, Sendable {
+    /// The trend compares up to this many last markers with those before them.
+    private static let closingMarkers = 3
+
+    package var lines: [TranscriptLine] = []
+    /// The recordings that are transcribed.
+    var recordings: [String] = []
+
+    package init() {}
+
+    static func read(_ interaction: Int, in database: some SQLExecutor) async throws -> Transcript {
+        try await database.query("SELECT transcript FROM quality_transcripts WHERE interaction = \(interaction)").first?
+            .json("transcript") ?? Transcript()
+    }
+
+    /// Sets the markers. The score is nil unless the customer has used English, and the trend needs two markers.
+    package mutating func assessSentiment() -> (score: Int?, trend: Int?) {
+        var isKnown = false
+        for index in lines.indices where lines[index].speaker == .customer {
+            let sentiments = Words.sentences(of: lines[index].text).map { Sentiment(of: $0) }
+            isKnown = isKnown || sentiments.contains { $0 != .unknown }
+            lines[index].markers = sentiments.compactMap { $0 == .positive ? 1 : $0 == .negative ? -1 : nil }
+        }
+        func score(_ markers: ArraySlice<Int>) -> Double {
+            markers.isEmpty ? 0 : 100 * Double(markers.reduce(0, +)) / Double(markers.count)
+        }
+        let markers = lines.flatMap(\.markers)
+        let closing = min(Self.closingMarkers, markers.count / 2)
+        let trend = (score(markers.suffix(closing)) - score(markers.dropLast(closing))) / 2
+        return (isKnown ? Int(score(markers[...]).rounded()) : nil, closing > 0 ? Int(trend.rounded()) : nil)
+    }
+}

@@ -1,0 +1,91 @@
+import AppCore
+import Database
+import FlowRuns
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// The facts of an ended interaction by which policies select it.
+struct InteractionFacts {
+    private static let groups = ExpiringCache<String, [String]>(lifetime: 10, capacity: 10_000)
+
+    let id: Int
+    let conversation: Conversation
+    let ended: Date
+    private let began: Date
+    private let segments: [Segment]
+    private let hasCustomerMessage: Bool
+
+    init(_ interaction: QualityInteraction, _ conversation: Conversation, _ stores: QualityStores) async throws {
+        let end = interaction.endedAt
+        let previous: Date? = try await stores.services.database.query(
+            "SELECT max(ended) FROM quality_interactions WHERE conversation = \(conversation.id) AND ended < \(end)")[0]
+            .optional("max")
+        (id, self.conversation, ended) = (interaction.id, conversation, end)
+        segments = conversation.segments.filter {
+            $0.role == "owner" && $0.connectedAt.map { $0 > previous ?? .distantPast && $0 <= end + 1 } == true
+        }
+        // Only these cases need the messages.
+        let messages =
+            segments.isEmpty || previous != nil
+            ? try await conversation.messages(from: previous ?? .distantPast, to: end, stores) : []
+        hasCustomerMessage = messages.contains { $0.from == "customer" }
+        began =
+            previous == nil
+            ? conversation.createdAt
+            : [messages.first?.time, segments.first?.connectedAt, end].compactMap(\.self).min() ?? end
+    }
+
+    var isWrappingUp: Bool { segments.contains { $0.state != "completed" } }
+
+    static func groups(of agents: [String], _ stores: QualityStores) async throws -> [String] {
+        var all: [String] = []
+        for agent in agents {
+            all += try await groups.value(for: agent, now: stores.services.now) {
+                do {
+                    return try await stores.cluster.json("agents/\(agent)")["groups"]?.list?.compactMap(\.text) ?? []
+                } catch let error as TandemError where error.status == 404 { return [] }
+            }
+        }
+        return all
+    }
+
+    /// Stores the facts and applies the policies, in one transaction. An interaction in which nothing was said is dropped.
+    func store(_ stores: QualityStores) async throws {
+        let services = stores.services
+        guard conversation.mediaType != "workitem", !segments.isEmpty || hasCustomerMessage else {
+            try await services.database.query("DELETE FROM quality_interactions WHERE id = \(id)")
+            return
+        }
+        let (agents, queue) = (Set(segments.map(\.agent)).sorted(), segments.last?.queue ?? conversation.queue)
+        let seconds = segments.reduce(0) { $0 + ($1.endedAt ?? ended).timeIntervalSince($1.connectedAt ?? ended) }
+        let flow =
+            conversation.lease == nil ? nil : try await FlowChannel(services).flow(of: conversation.id, before: ended)
+        try await services.database.query(
+            """
+            UPDATE quality_interactions SET began = \(began), updated = \(began), division = \(conversation.division), queue = \(queue),
+                agent = \(segments.last?.agent ?? ""), flow = \(flow ?? ""), media = \(conversation.mediaType),
+                channel = \(conversation.attributes["channel"].flatMap { $0.fits(pattern: "[A-Za-z-]{1,32}") ? $0 : nil } ?? ""),
+                direction = \(conversation.direction), queues = \(Set(segments.map(\.queue) + [queue]).sorted()), agents = \(agents),
+                groups = \(Self.groups(of: agents, stores)), codes = \(segments.compactMap(\.wrapUpCode)), seconds = \(Int(seconds.rounded()))
+            WHERE id = \(id)
+            """)
+        try await PolicyActions(stores: stores).apply(to: id, conversation)
+    }
+}
+
+extension Conversation {
+    /// The most messages of a conversation that are read.
+    private static let messageLimit = 10_000
+
+    /// Returns the cluster's messages after one time, up to another.
+    func messages(from start: Date, to end: Date, _ stores: QualityStores) async throws -> [Message] {
+        var (all, cursor): ([Message], Int) = ([], 0)
+        while cursor < min(messageCount ?? 0, Self.messageLimit) {
+            let page = try await stores.cluster.messages(in: id, after: cursor)
+            all += page.filter { $0.time > start && $0.time <= end }
+            cursor = page.last.flatMap { $0.time <= end ? $0.number : nil } ?? .max
+        }
+        return all
+    }
+}

@@ -1,0 +1,46 @@
+import AppCore
+import Database
+import Foundation
+import TandemSDK
+
+/// Applies the policies to an interaction that has ended, exactly once.
+struct PolicyActions {
+    let stores: QualityStores
+
+    func apply(to id: Int, _ conversation: Conversation) async throws {
+        let services = stores.services
+        guard let interaction = try await QualityInteraction.all(where: "id = \(id)", in: services.database).first
+        else { return }
+        let matched = try await stores.policies(matching: "SELECT * FROM quality_interactions WHERE id = \(id)")
+        let isDeleted = matched.contains(where: \.document.delete)
+        let acting = isDeleted ? [] : matched
+        func latest(_ days: [Int?]) -> Date? {
+            days.contains(nil) ? nil : days.compactMap(\.self).max().map { interaction.endedAt + 86_400 * Double($0) }
+        }
+        let retentions = acting.compactMap(\.document.retain)
+        var invitation: SurveyInvitation?
+        if let survey = acting.compactMap(\.document.survey).first, interaction.agent != nil {
+            invitation = try await SurveyInvitation(survey, after: interaction, conversation, stores)
+        }
+        var selections: [Quotas.Selection] = []
+        for (policy, document) in acting where interaction.agent != nil {
+            selections += try await Quotas(stores: stores).selections(of: document, id: policy)
+        }
+        try await services.database.transaction { transaction in
+            let changed = try await transaction.query(
+                """
+                UPDATE quality_interactions SET is_new = false, policies = \(matched.map(\.id)),
+                    delete_at = \(isDeleted ? interaction.endedAt : latest(retentions.map(\.days))),
+                    archive_at = \(latest(retentions.filter { $0.archiveAfterDays != nil }.map(\.archiveAfterDays))),
+                    screens_delete_at = coalesce(\(latest(acting.compactMap(\.document.screens).map(\.days))), ended),
+                    exported = \(acting.contains(where: \.document.export) ? 0 : nil)
+                WHERE id = \(id) AND is_new RETURNING 1
+                """)
+            guard !changed.isEmpty else { return }
+            try await invitation?.send(in: transaction)
+            for selection in selections {
+                try await Quotas(stores: stores).offer(interaction, to: selection, in: transaction)
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+import AppCore
+import Database
+import Recordings
+
+/// Quality and compliance.
+package enum Quality: RecordingObserver {
+    package static let name = "quality"
+    package static let permissions: [Permission] = [
+        .manageQuality, .reviewQuality, .evaluate, .assignEvaluations, .readOwnEvaluations, .protectInteractions,
+        .pauseRecordings,
+    ]
+    package static let fileTables = ["screen_chunks"]
+    package static let automaticTables = ["quality_interactions", "quality_transcripts"]
+    package static let migrations = [schema]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { QualityData(services: services) }
+
+    package static func didStoreRecording(
+        of conversation: String, _ services: Services, in transaction: Transaction
+    ) async throws {
+        try await InteractionJob.revise(where: "conversation = \(conversation)", services, in: transaction)
+    }
+
+    package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM quality_searches WHERE owner = \(id)")
+        // A new user with the same id must not inherit them.
+        try await transaction.query("UPDATE evaluations SET is_agent_deleted = true WHERE agent = \(id)")
+    }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let stores = QualityStores(services)
+        registry.add(stores.topics)
+        registry.add(stores.programs)
+        registry.add(stores.forms)
+        registry.add(stores.surveyForms)
+        registry.add(stores.policies)
+        registry.routes +=
+            InteractionRoutes(stores: stores).routes + SearchRoutes(stores: stores).routes
+            + TopicRoutes(stores: stores).routes
+        registry.routes +=
+            PolicyRoutes(stores: stores).routes + FormRoutes(stores: stores).routes
+            + EvaluationRoutes(stores: stores).routes
+        registry.routes +=
+            CalibrationRoutes(stores: stores).routes + SurveyRoutes(services: services).routes
+            + ScreenRoutes(stores: stores).routes
+        registry.jobs += [InteractionJob(stores: stores).kind, Quotas(stores: stores).job]
+        registry.feedConsumers.append(InteractionConsumer(services: services))
+        QualityReports.register()
+    }
+}
+
+extension Permission {
+    static let manageQuality = Permission("quality.manage", roles: [.admin], extraRoles: [.qualityAdmin])
+    static let reviewQuality = Permission(
+        "quality.review", roles: [.admin, .supervisor, .compliance], extraRoles: [.qualityAdmin, .qualityEvaluator])
+    static let evaluate = Permission(
+        "evaluations.score", roles: [.admin, .supervisor], extraRoles: [.qualityAdmin, .qualityEvaluator])
+    static let assignEvaluations = Permission(
+        "evaluations.assign", roles: [.admin, .supervisor], extraRoles: [.qualityAdmin])
+    static let readOwnEvaluations = Permission("evaluations.own", roles: [.agent])
+    static let protectInteractions = Permission(
+        "recordings.protect", roles: [.admin, .compliance], extraRoles: [.qualityAdmin])
+    static let pauseRecordings = Permission(
+        "recordings.pause", roles: [.admin, .supervisor, .integration, .agent], isEmbeddable: true)
+}
+
+extension KindInfo {
+    static func quality(_ path: String, _ title: String, _ singular: String, _ description: String) -> KindInfo {
+        KindInfo(
+            path: path, title: title, singular: singular, description: description, read: .reviewQuality,
+            write: .manageQuality)
+    }
+}
+
+extension Principal {
+    /// A condition on the column `division`.
+    var visibleRows: SQL { seesAllDivisions ? "true" : "division = ANY(\(divisions + [""]))" }
+}

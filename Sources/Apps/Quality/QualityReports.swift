@@ -1,0 +1,129 @@
+import Reporting
+
+/// The reports over evaluations, surveys and analysed transcripts.
+enum QualityReports {
+    static let form = ReportDimension("form", "Form", names: "evaluationForm", references: "evaluation-forms")
+    static let surveyForm = ReportDimension("form", "Survey", names: "surveyForm", references: "survey-forms")
+    static let evaluator = ReportDimension("evaluator", "Evaluator", names: "evaluator")
+    static let topic = ReportDimension(
+        "topic", "Topic", column: "topics", names: "topic", items: "topics", references: "topics")
+
+    /// SQL for the name of the column `agent`.
+    static let agentName = ReportDimension.agent.label(of: "agent")
+
+    private static let common = ["division", "queue", "agent", "media"]
+
+    static func register() {
+        let evaluations = FactSource(
+            "evaluations", .moments(interaction: nil), columns: common + ["evaluator", "form"])
+        ReportView.register(
+            ReportView(
+                "evaluations", "Evaluations",
+                "Released evaluations with their latest scores. Calibrations are left out.",
+                parts: [(evaluations, ofEvaluations)],
+                dimensions: [.agent, evaluator, form, .queue, .mediaType, .division],
+                defaultColumns: ["released", "averageScore", "averageCriticalScore", "fatal", "disputed"],
+                isForAgents: true))
+        let surveys = FactSource("surveys", .moments(interaction: nil), columns: common + ["channel", "form"])
+        ReportView.register(
+            ReportView(
+                "surveys", "Surveys", "Each survey counts at the start of its interaction.",
+                parts: [(surveys, ofSurveys)],
+                dimensions: [.queue, .agent, surveyForm, .mediaType, .channel, .division],
+                defaultColumns: ["surveysSent", "surveysAnswered", "surveyResponseRate", "satisfaction", "nps"]))
+        for view in ["queues", "agents"] { ReportView.extend(view, with: (surveys, ofSurveys)) }
+        let interactions = FactSource(
+            "quality_interactions", .moments(interaction: nil), columns: common + ["channel", "flow", "topics"])
+        ReportView.register(
+            ReportView(
+                "analytics", "Topics and sentiment",
+                "An interaction counts under each of its topics, and once in the total.",
+                parts: [(interactions, ofTranscripts)],
+                dimensions: [
+                    topic, .agent, .queue, ReportDimension("flow", "Flow", references: "flows"), .mediaType, .channel,
+                    .division,
+                ],
+                defaultColumns: ["analysed", "averageSentiment", "negative", "positive", "improving", "declining"]))
+    }
+
+    private static var ofEvaluations: [Metric] {
+        let isReal = "calibration = '' AND released_at IS NOT NULL"
+        let released = count(
+            "released", "Evaluations", "Counted at their first release.", at: "released_at", if: isReal)
+        let critical = count(
+            "withCritical", "With critical questions", "Evaluations that have a critical score.", at: "released_at",
+            if: "\(isReal) AND critical_score IS NOT NULL")
+        return [
+            count("assigned", "Assigned", "Counted at their assignment.", if: "calibration = ''"), released,
+            average(
+                "averageScore", "Average score", "From 0 to 100.", of: "score", at: "released_at", if: isReal,
+                per: released), critical,
+            average(
+                "averageCriticalScore", "Average critical score", "Of the critical questions alone.",
+                of: "critical_score", at: "released_at", if: isReal, per: critical),
+            count(
+                "fatal", "Fatal", "Evaluations with a failed fatal question.", at: "released_at",
+                if: "\(isReal) AND is_fatal"),
+            count(
+                "disputed", "Disputed", "Evaluations whose agent has asked for a review.", at: "released_at",
+                if: #"\#(isReal) AND history @> '[{"action": "dispute"}]'"#),
+        ]
+    }
+
+    private static var ofSurveys: [Metric] {
+        let sent = count(
+            "surveysSent", "Surveys sent", "Invitations that were queued for sending.", if: "omission IS NULL")
+        let answered = count(
+            "surveysAnswered", "Surveys answered", "Invitations with a response.", if: "answered_at IS NOT NULL")
+        let rated = count(
+            "satisfactionAnswers", "Satisfaction answers", "Responses with a satisfaction rating.",
+            if: "satisfaction IS NOT NULL")
+        let scored = count("npsAnswers", "NPS answers", "Responses with a recommendation score.", if: "nps IS NOT NULL")
+        return [
+            sent, answered,
+            Metric(
+                "surveyResponseRate", "Survey response rate", "The share of invitations with a response.", answered,
+                per: sent), rated,
+            average(
+                "satisfaction", "Satisfaction", "The average rating, from 1 to 5.", of: "satisfaction",
+                if: "satisfaction IS NOT NULL", per: rated), scored,
+            average(
+                "nps", "NPS", "The percentage who answered 9 or 10, less the percentage who answered 0 to 6.",
+                of: "CASE WHEN nps >= 9 THEN 100 WHEN nps <= 6 THEN -100 ELSE 0 END", if: "nps IS NOT NULL", per: scored
+            ),
+        ]
+    }
+
+    private static var ofTranscripts: [Metric] {
+        let scored = count(
+            "withSentiment", "With sentiment", "Interactions in which the customer wrote or spoke English.",
+            if: "sentiment IS NOT NULL")
+        return [
+            count(
+                "analysed", "Interactions", "Ended interactions with an agent or a customer's message.",
+                if: "NOT is_new"), scored,
+            average(
+                "averageSentiment", "Average sentiment", "From -100 to 100.", of: "sentiment",
+                if: "sentiment IS NOT NULL", per: scored),
+            count("negative", "Negative", "Interactions with a sentiment below 0.", if: "sentiment < 0"),
+            count("positive", "Positive", "Interactions with a sentiment above 0.", if: "sentiment > 0"),
+            count("improving", "Improving", "Interactions that ended better than they began.", if: "trend > 0"),
+            count("declining", "Declining", "Interactions that ended worse than they began.", if: "trend < 0"),
+        ]
+    }
+
+    private static func count(
+        _ id: String, _ title: String, _ note: String, at time: String = "began", if condition: String
+    ) -> Metric {
+        Metric(id, title, note, Measure("count_" + id.lowercased(), at: time, if: condition))
+    }
+
+    private static func average(
+        _ id: String, _ title: String, _ note: String, of value: String, at time: String = "began",
+        if condition: String, per divisor: Metric
+    ) -> Metric {
+        let measure = Measure("sum_" + id.lowercased(), at: time, if: condition).summing(
+            "(\(value))::float8", as: .number)
+        return Metric(id, title, note, Metric(id, "Sum of the values", note, measure), per: divisor)
+    }
+}

@@ -1,0 +1,111 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// The record of who has had access to recordings, and of what happened to them. It holds ids only, and outlasts erasures.
+package struct RecordingAudit {
+    package enum Action: String, Choice {
+        case play, download, pause, resume, protect, unprotect, archive, restore, export, delete, deleteScreens,
+            deletionHeld
+    }
+
+    private struct RecordingAccess: APIModel {
+        static let rules = ["user": FieldRule(note: "The word policy stands for the system.")]
+        let id: Int
+        let time: Date
+        let user: String
+        let action: Action
+        let refused: Bool
+        let conversation: String
+        let recording: String?
+    }
+
+    package static let purpose = Schema.Field.optional(
+        "purpose", .choice(["play", "download"]), "For the audit; by default play. A download needs its own permission."
+    )
+
+    private let services: Services
+
+    package init(_ services: Services) { self.services = services }
+
+    static var route: Route {
+        let filters: [Schema.Field] = [
+            .optional("conversation", .identifier), .optional("user", .text(1...255)),
+            .optional("action", .choice(Action.allCases.map(\.rawValue))),
+            .optional("refused", .choice(["true", "false"])),
+        ]
+        return Route(
+            .get, "/recording-audit", "List accesses to recordings, newest first",
+            access: .permission(.readRecordingAudit), query: filters + QueryPeriod.fields + Route.paging
+        ) { call, user in
+            let columns = [
+                "conversation": "conversation", "user": "author", "action": "action", "refused": "is_refused",
+            ]
+            var conditions: [SQL] = try [
+                "id < \(call.descendingCursor())", QueryPeriod(call, defaultDays: 3_650).condition(on: "time"),
+            ]
+            conditions += columns.compactMap { name, column in call.query[name].map { "\(raw: column) = \($0)" } }
+            if !user.seesAllDivisions { conditions.append("division = ANY(\(user.divisions + [""]))") }
+            let rows = try await call.services.database.query(
+                "SELECT * FROM recording_audit WHERE \(sql: conditions.joined(" AND ")) ORDER BY id DESC LIMIT \(call.limit + 1)"
+            )
+            let items = try rows.map {
+                try RecordingAccess(
+                    id: $0.get("id"), time: $0.get("time"), user: $0.get("author"),
+                    action: Action(rawValue: $0.get("action")) ?? .play, refused: $0.get("is_refused"),
+                    conversation: $0.get("conversation"), recording: $0.optional("recording"))
+            }
+            return ItemList(items, limit: call.limit) { "\($0.id)" }
+        }
+    }
+
+    package func record(
+        _ action: Action, of conversation: String, in division: String?, by author: String, recording: String? = nil,
+        isRefused: Bool = false, in database: some SQLExecutor
+    ) async throws {
+        try await database.query(
+            """
+            INSERT INTO recording_audit (time, author, action, is_refused, conversation, division, recording)
+            VALUES (\(services.now), \(author), \(action.rawValue), \(isRefused), \(conversation), \(division), \(recording))
+            """)
+    }
+
+    /// Checks a request for a recording of the conversation `{id}`, and records the access or its refusal before any content leaves.
+    /// - Parameter isVoicemail: lets the conversation's agents play it.
+    package func admit(
+        _ call: Call, _ user: Principal, to recording: String, exists: Bool, isVoicemail: Bool = false
+    ) async throws {
+        let (id, action): (String, Action) = (call["id"], call.query["purpose"] == "download" ? .download : .play)
+        var refusal: (any Error)?
+        do {
+            if action == .download {
+                try user.require(.downloadRecordings)
+            } else if !isVoicemail {
+                try user.require(.playRecordings)
+            }
+            try await Self.requireReader(user, of: id, services)
+        } catch  where [403, 404].contains(Problem(error).status) {
+            refusal = error
+        }
+        if exists {
+            let division = try await services.cluster.client(forChannel: Recordings.name).conversationIfPresent(id)?
+                .division
+            try await record(
+                action, of: id, in: division, by: user.id, recording: recording, isRefused: refusal != nil,
+                in: services.database)
+        }
+        if let refusal { throw refusal }
+    }
+
+    /// Lets the cluster decide. Reviewers need only see the conversation, and others its transcript.
+    static func requireReader(_ user: Principal, of conversation: String, _ services: Services) async throws {
+        let cluster = services.cluster.client(for: user)
+        if user.has(.playRecordings) {
+            _ = try await cluster.conversation(conversation)
+        } else {
+            _ = try await cluster.messages(in: conversation, limit: 1)
+        }
+    }
+}

@@ -1,0 +1,115 @@
+import AppCore
+import Database
+import FileStorage
+import Foundation
+import PhoneAudio
+
+package struct StoredRecording: APIModel {
+    package static let schemaName = "Recording"
+    package static let rules = [
+        "waveforms": FieldRule(note: "Peaks from 0 to 100: the customer's track, and in a call the other side's."),
+        "isArchived": FieldRule(note: "It must be restored before it can be played."),
+    ]
+
+    package let id: String
+    let kind: RecordingPart.Kind
+    package let startedAt: Date
+    let seconds: Double
+    let waveforms: [[Int]]
+    package let isArchived: Bool
+}
+
+/// Reads, archives and deletes stored recordings.
+package struct RecordingStore: Sendable {
+    private static let tidyName = "recordings.tidy"
+    private static let listLimit = 500
+
+    private let services: Services
+
+    package init(_ services: Services) { self.services = services }
+
+    /// Deletes the copy that a move has left behind, once the move is committed.
+    var tidyJob: JobKind {
+        JobKind(Self.tidyName, .atLeastOnce(attempts: 100)) { job in
+            try await services.database.transaction { transaction in
+                guard
+                    let row = try await transaction.query(
+                        "SELECT is_archived FROM recordings WHERE id = \(job.key) FOR UPDATE"
+                    ).first
+                else { return }
+                let isArchived: Bool = try row.get("is_archived")
+                try await store(archive: !isArchived).delete(Self.key(job.key, isArchived: !isArchived))
+            }
+            return .done
+        }
+    }
+
+    package func recordings(where condition: SQL) async throws -> [StoredRecording] {
+        try await services.database.query(
+            "SELECT * FROM recordings WHERE \(sql: condition) ORDER BY started_at LIMIT \(Self.listLimit)"
+        ).map {
+            try StoredRecording(
+                id: $0.get("id"), kind: RecordingPart.Kind(rawValue: $0.get("kind")) ?? .call,
+                startedAt: $0.get("started_at"),
+                seconds: $0.get("samples", as: Double.self) / Double(WAV.rate), waveforms: $0.json("waveforms"),
+                isArchived: $0.get("is_archived"))
+        }
+    }
+
+    /// The customer is on the left.
+    package func wav(of recording: StoredRecording) async throws -> [UInt8] {
+        WAV.file(of: try await samples(of: recording), channels: recording.waveforms.count)
+    }
+
+    /// The customer's is the first.
+    package func tracks(of recording: StoredRecording) async throws -> [[Int16]] {
+        let (samples, count) = (try await samples(of: recording), recording.waveforms.count)
+        return (0..<count).map { stride(from: $0, to: samples.count, by: count).map { samples[$0] } }
+    }
+
+    /// Copies recordings to or from the archive, and returns their number.
+    @discardableResult
+    package func setArchived(_ isArchived: Bool, where condition: SQL, in transaction: Transaction) async throws -> Int
+    {
+        let rows = try await transaction.query(
+            "UPDATE recordings SET is_archived = \(isArchived) WHERE is_archived = \(!isArchived) AND \(sql: condition) RETURNING id"
+        )
+        for id: String in try rows.map({ try $0.get("id") }) {
+            guard let content = try await store(archive: !isArchived).get(Self.key(id, isArchived: !isArchived)) else {
+                throw Problem.conflict(
+                    "A recording's file is missing from the \(isArchived ? "file store" : "archive").")
+            }
+            try await store(archive: isArchived).put(content, key: Self.key(id, isArchived: isArchived))
+            try await services.jobs.schedule(Self.tidyName, key: id, at: services.now, in: transaction)
+        }
+        return rows.count
+    }
+
+    package func delete(where condition: SQL, in transaction: Transaction) async throws {
+        for row in try await transaction.query("DELETE FROM recordings WHERE \(sql: condition) RETURNING id") {
+            for isArchived in [false, true] {
+                try await store(archive: isArchived).delete(Self.key(row.get("id"), isArchived: isArchived))
+            }
+        }
+    }
+
+    private func samples(of recording: StoredRecording) async throws -> [Int16] {
+        guard
+            let sealed = try await store(archive: recording.isArchived).get(
+                Self.key(recording.id, isArchived: recording.isArchived))
+        else {
+            throw Problem.notFound("recording '\(recording.id)'")
+        }
+        guard let bytes = services.secrets.open(bytes: sealed, for: Recordings.owner(recording.id)) else {
+            throw Problem.conflict("The recording cannot be decrypted: it is damaged, or keys.secret has changed.")
+        }
+        return MuLaw.samples(in: bytes)
+    }
+
+    private func store(archive: Bool) throws -> any FileStore {
+        archive ? try services.store(for: .archive) : services.files
+    }
+
+    /// The archive can be the same bucket.
+    private static func key(_ id: String, isArchived: Bool) -> String { isArchived ? "archived-\(id)" : id }
+}
