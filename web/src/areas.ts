@@ -8,6 +8,7 @@ import { listeningArea } from "./listening";
 import { mailReviewArea } from "./mail";
 import { filteredMailArea } from "./mailfolder";
 import { outboundArea } from "./outbound";
+import { qualityArea } from "./quality";
 import { reportsArea } from "./reports";
 import type { Area } from "./shell";
 import { liveArea } from "./supervision";
@@ -24,6 +25,7 @@ export const areas: readonly Area[] = [
   customersArea,
   outboundArea,
   reportsArea,
+  qualityArea,
   journeysArea,
   listeningArea,
   whatIfArea,
