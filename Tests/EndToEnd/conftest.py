@@ -19,6 +19,7 @@ from support.outbound import Outbound
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
+from support.quality import Quality
 from support.receiver import Receiver
 from support.site import Site
 from support.speech_stand_in import SpeechStandIn
@@ -141,6 +142,11 @@ def capture(work, crm):
 @pytest.fixture
 def assisted(centre):
     return Assisted(centre)
+
+
+@pytest.fixture
+def quality(centre):
+    return Quality(centre)
 
 
 @pytest.fixture
