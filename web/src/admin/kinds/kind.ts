@@ -23,7 +23,7 @@ export const KindsContext = createContext<Kind[]>([]);
 /** The role that may write a kind of the cluster, beside administrators. */
 const otherWriters: Record<string, string> = { members: "supervisor", treatments: "rulesAuthor" };
 
-/** The kinds that have their editors under Automation or Outbound. */
+/** The kinds that have their editors under Automation, Outbound or Quality. */
 export const kindsOfOtherAreas = [
   "rules-schemas",
   "decision-tables",
@@ -44,6 +44,11 @@ export const kindsOfOtherAreas = [
   "callable-times",
   "campaign-rule-sets",
   "notification-templates",
+  "quality-policies",
+  "evaluation-forms",
+  "survey-forms",
+  "topics",
+  "topic-programs",
 ];
 
 /** A node of an earlier release has no catalogue, and the applications can run without channels. */

@@ -23,6 +23,8 @@ export const builtIn = [
   "supervisor",
   "admin",
   "analyst",
+  "qualityAdmin",
+  "qualityEvaluator",
   "rulesAuthor",
   "reporting",
   "compliance",
