@@ -18,7 +18,7 @@ export type ServerEvent =
   | { type: "event"; event: CloudEvent }
   | { type: "watching"; conversations: string[] }
   | { type: "typing"; conversation: string; from: "customer" | "agent"; agent?: string }
-  | { type: "read" | "note" | "guidance" | "channel" | "assist" | "spoken"; conversation: string };
+  | { type: "read" | "note" | "guidance" | "channel" | "assist" | "spoken" | "recording"; conversation: string };
 
 /** `reconnecting`: the socket is lost. `offline`: the socket is open, but the server reaches no routing node. */
 export type ConnectionState = "connecting" | "live" | "reconnecting" | "offline";

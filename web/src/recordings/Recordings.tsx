@@ -1,7 +1,6 @@
 import { api, hasStatus, usePolled } from "../api";
 import { ErrorState } from "../ui";
 import { Player } from "./Player";
-import "./Recordings.css";
 
 /** A part is stored a moment after it ends, and no event announces it. */
 const refreshMs = 5000;

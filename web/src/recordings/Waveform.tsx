@@ -1,7 +1,6 @@
-import { Fragment, type KeyboardEvent, type MouseEvent, memo } from "react";
-import type { Recording } from "../api/generated";
+import { Fragment, type KeyboardEvent, type MouseEvent, memo, type ReactNode } from "react";
 import { formatDuration } from "../text";
-import { gapBefore, lengthOf, startOf } from "./parts";
+import { type DrawnPart, gapBefore, lengthOf, startOf } from "./parts";
 import { t } from "./texts";
 
 const keySteps: Record<string, number> = {
@@ -16,14 +15,16 @@ const keySteps: Record<string, number> = {
 };
 
 interface WaveformProps {
-  parts: readonly Recording[];
+  parts: readonly DrawnPart[];
+  /** Draws over the part with this index. */
+  overlay?: (index: number) => ReactNode;
   position: number;
   onSeek: (position: number) => void;
   onToggle: () => void;
 }
 
 /** The parts side by side, each as wide as it is long, with one lane for each side of the call. */
-export function Waveform({ parts, position, onSeek, onToggle }: WaveformProps) {
+export function Waveform({ parts, overlay, position, onSeek, onToggle }: WaveformProps) {
   const length = lengthOf(parts);
   // Telephone audio is quiet, so the loudest peak fills its lane. The floor keeps mere noise small.
   const loudest = Math.max(10, ...parts.map(({ waveforms }) => Math.max(...waveforms.flat())));
@@ -59,12 +60,13 @@ export function Waveform({ parts, position, onSeek, onToggle }: WaveformProps) {
         const hasCursor = played >= 0 && (played < 1 || index === parts.length - 1);
         return (
           <Fragment key={id}>
-            {index > 0 && (
+            {gapBefore(parts, index) > 0 && (
               <div className="recordings-gap" title={t("gap", { length: formatDuration(gapBefore(parts, index)) })} />
             )}
             <div className="recordings-part" style={{ flexGrow: (100 * seconds) / length }}>
               <Lanes waveforms={waveforms} loudest={loudest} />
               <div className="recordings-played" data-cursor={hasCursor} style={{ width: `${100 * clamp(played)}%` }} />
+              {overlay?.(index)}
             </div>
           </Fragment>
         );

@@ -1,2 +1,5 @@
+export { audioDownloads, type Download, readAudio } from "./files";
+export { PlayerFrame } from "./PlayerFrame";
+export { type DrawnPart, indexAt, startOf } from "./parts";
 export { Recordings } from "./Recordings";
-export { usePlayback } from "./usePlayback";
+export { type Playback, usePlayback } from "./usePlayback";

@@ -4,6 +4,12 @@ export interface Part {
   seconds: number;
 }
 
+/** A part with its start on the server's clock, and the peaks of each side of the call. */
+export interface DrawnPart extends Part {
+  startedAt: string;
+  waveforms: number[][];
+}
+
 export const lengthOf = (parts: readonly Part[]) => parts.reduce((sum, { seconds }) => sum + seconds, 0);
 
 export const startOf = (parts: readonly Part[], index: number) => lengthOf(parts.slice(0, index));
@@ -14,9 +20,10 @@ export function indexAt(parts: readonly Part[], position: number): number {
   return index < 0 ? parts.length - 1 : index;
 }
 
-/** Returns the seconds between a part and the one before it. */
-export function gapBefore(parts: readonly (Part & { startedAt: string })[], index: number): number {
+/** Returns the seconds between a part and the one before it, or 0 if they adjoin. */
+export function gapBefore(parts: readonly DrawnPart[], index: number): number {
   const [earlier, later] = [parts[index - 1], parts[index]];
   if (!earlier || !later) return 0;
-  return Math.max(0, (Date.parse(later.startedAt) - Date.parse(earlier.startedAt)) / 1000 - earlier.seconds);
+  const seconds = (Date.parse(later.startedAt) - Date.parse(earlier.startedAt)) / 1000 - earlier.seconds;
+  return seconds < 0.01 ? 0 : seconds;
 }

@@ -4,6 +4,8 @@ import { useLatest } from "../state";
 import { indexAt, lengthOf, type Part, startOf } from "./parts";
 import { t } from "./texts";
 
+export type Playback = ReturnType<typeof usePlayback>;
+
 /** Stops the player that is playing, so that two never sound at once. */
 let stopOther: (() => void) | undefined;
 
@@ -86,7 +88,6 @@ export function usePlayback(parts: readonly Part[], read: (part: Part) => Promis
     position,
     speed,
     error,
-    fileOf,
     toggle: () => (state === "paused" ? void playFrom(position < lengthOf(parts) ? position : 0) : pause()),
     seek(wanted: number) {
       const to = Math.min(Math.max(wanted, 0), lengthOf(parts));
