@@ -20,6 +20,7 @@ PARTS = [
     "mail",
     "reports",
     "rules",
+    "search",
     "speech",
     "voice",
     "whatif",

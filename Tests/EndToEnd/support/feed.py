@@ -17,7 +17,11 @@ def wait_for_consumers(api: Api, state: str = "consuming") -> None:
     until_equal(lambda: set(consumer_states(api).values()), {state})
 
 
+def database_url(stack: Stack) -> str:
+    return (stack.directory / "apps/postgres/url").read_text().strip()
+
+
 def postgres_client(stack: Stack, program: str, *arguments: str) -> str:
     """Runs `psql` or `pg_dump` on the stack's database and returns the output."""
-    url = (stack.directory / "apps/postgres/url").read_text().strip()
-    return subprocess.run([program, "-d", url, *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout
+    command = [program, "-d", database_url(stack), *arguments]
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
