@@ -1,3 +1,10 @@
 import { defineTexts } from "../text";
 
-export const t = defineTexts({ area: "Quality" } as const);
+export const t = defineTexts({
+  area: "Quality",
+  search: "Search",
+  evaluations: "Evaluations",
+  calibrations: "Calibrations",
+  surveys: "Surveys",
+  audit: "Recording audit",
+} as const);

@@ -29,6 +29,8 @@ export { MessageCards, QuickReplies } from "./MessageCards";
 export { MultiSelect, type SelectOption } from "./MultiSelect";
 export { mediumOf } from "./media";
 export { Page, Section } from "./Page";
+export { Pager, usePaging } from "./Pager";
+export { Pages } from "./Pages";
 export { describePeriod, PeriodPicker, TimeZoneSelect } from "./PeriodPicker";
 export { type PickItem, PickList } from "./PickList";
 export { Popover } from "./Popover";

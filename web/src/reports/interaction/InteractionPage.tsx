@@ -22,6 +22,7 @@ import { useReports } from "../context";
 import { cellText, definitionOf, formatMetric, isMetric } from "../model/columns";
 import { zoneOf } from "../model/query";
 import { ParticipantData } from "./ParticipantData";
+import { QualityLinks } from "./QualityLinks";
 import { Receipts } from "./Receipts";
 import { Segments, Timeline } from "./Timeline";
 import { Transcript } from "./Transcript";
@@ -115,6 +116,7 @@ function Detail({
           </Tabs>
         </div>
         <div className="stack">
+          <QualityLinks id={detail.id} />
           {phone.data && <CallFacts {...phone.data} userName={userName} />}
           {interactions.map((row, index) => (
             <Section

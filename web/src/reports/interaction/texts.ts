@@ -5,6 +5,8 @@ export const t = defineTexts({
   participantData: "Participant data",
   details: "Details",
   numbered: "Interaction {number}",
+  review: "Open in Quality",
+  reviewNumbered: "Open interaction {number} in Quality",
   history: "History",
   timeline: "Timeline",
   transcript: "Transcript",

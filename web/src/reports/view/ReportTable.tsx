@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { useLoad } from "../../api";
+import { useLoad, useSession } from "../../api";
 import type { ReportColumn, ReportPage } from "../../api/generated";
 import { Link } from "../../router";
 import { Button, type Column, ErrorState, Table } from "../../ui";
@@ -7,6 +7,7 @@ import { type Dimension, isOfTasks, runQuery, useReports } from "../context";
 import { drillDownPath, interactionPath, reportPath } from "../model/address";
 import { cellText, definitionOf, formatMetric, isMetric, type Row } from "../model/columns";
 import { intervalLabel } from "../model/intervals";
+import { qualitySearchPath } from "../model/qualitySearch";
 import { trendOf, withFilter, zoneOf } from "../model/query";
 import { t } from "../texts";
 import type { QueryProps } from "./Filters";
@@ -30,13 +31,14 @@ export function ReportTable(props: ReportTableProps) {
   // A drill-down has columns that its own view lacks.
   const dimensions = useReports().views.flatMap((each) => each.dimensions);
   const isList = view.isList || !!query.drillDown;
+  const maySearch = useSession().permissions.includes("quality.review");
   if (later.error !== undefined) return <ErrorState error={later.error} onRetry={later.reload} />;
   return (
     <>
       <Table
         scrolls
         label={isList ? t(isOfTasks(view) ? "tasks" : "interactions") : view.title}
-        columns={first.columns.map((column) => tableColumn(column, isList, dimensions, props))}
+        columns={first.columns.map((column) => tableColumn(column, isList, dimensions, maySearch, props))}
         rows={rows.map((row, index) => ({ ...row, id: String(index) }))}
         link={isList ? ({ key }) => interactionPath(key.conversation ?? "", zoneOf(first)) : undefined}
         sort={query.sort ?? undefined}
@@ -67,17 +69,22 @@ function tableColumn(
   column: ReportColumn,
   isList: boolean,
   dimensions: Dimension[],
+  maySearch: boolean,
   { query, page }: ReportTableProps,
 ): Column<Row> {
   const { id, title } = column;
-  const figure = (value: number | undefined, key?: Row["key"]) =>
-    value && column.canDrillDown && !isList ? (
-      <Link className="reports-figure" to={drillDownPath(query, id, key)}>
+  const figure = (value: number | undefined, key?: Row["key"]) => {
+    const to = column.canDrillDown
+      ? drillDownPath(query, id, key)
+      : maySearch && qualitySearchPath(query, page, id, key);
+    return value && to && !isList ? (
+      <Link className="reports-figure" to={to}>
         {formatMetric(column, value)}
       </Link>
     ) : (
       formatMetric(column, value)
     );
+  };
   const cell = (row: Row) => {
     if (isMetric(column)) return figure(row.numbers[id], row.key);
     const value = row.key[id];
