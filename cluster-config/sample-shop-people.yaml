@@ -3,9 +3,9 @@
 # The id is also the user name. Passwords are random, and are written to logins.json.
 users:
   - {id: admin, name: Robin Hale, roles: [admin], divisions: ["*"]}
-  - {id: supervisor, name: Jordan Blake, roles: [supervisor], divisions: ["*"]}
+  - {id: supervisor, name: Jordan Blake, roles: [supervisor, qualityAdmin], divisions: ["*"]}
   - {id: alex, name: Alex Rivera, roles: [agent], divisions: [shop]}
-  - {id: sam, name: Sam Okafor, roles: [agent], divisions: [shop]}
+  - {id: sam, name: Sam Okafor, roles: [agent, qualityEvaluator], divisions: [shop]}
   - {id: noor, name: Noor Haddad, roles: [agent], divisions: [shop]}
 
 # `hoursAgo` counts back from the time of loading.
