@@ -4,6 +4,7 @@ import { NewMessageCommand } from "./channel/NewMessage";
 import { OfferStack } from "./offers/OfferStack";
 import { PresenceCommands } from "./presence/PresenceCommands";
 import { Signals } from "./Signals";
+import { ScreenRecording } from "./screens/ScreenRecording";
 import { DesktopContext } from "./state/context";
 import { Desktop } from "./state/Desktop";
 
@@ -15,6 +16,7 @@ export function DesktopProvider({ children }: { children: ReactNode }) {
   return (
     <DesktopContext.Provider value={desktop}>
       <OfferStack />
+      <ScreenRecording />
       {children}
       <PresenceCommands />
       <NewMessageCommand />
