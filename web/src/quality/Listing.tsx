@@ -1,0 +1,74 @@
+import type { ReactNode } from "react";
+import { type ListPage, request, usePolled } from "../api";
+import type { Listed } from "../editing";
+import { fromSearch, type SearchParameters, toSearch, useQueryParameter, useSearch } from "../router";
+import { Pager, Select, usePaging, WhenLoaded } from "../ui";
+import "./Listing.css";
+
+const pauseMs = 15_000;
+
+interface ListingProps<Item> {
+  path: string;
+  filters?: SearchParameters;
+  empty: ReactNode;
+  children: (items: Item[]) => ReactNode;
+}
+
+/** One page of a list, which renews itself. */
+export function Listing<Item>({ path, filters = {}, empty, children }: ListingProps<Item>) {
+  const paging = usePaging(toSearch(filters));
+  const query = { ...filters, ...paging.query };
+  const page = usePolled(
+    async (signal) => (await request<ListPage<Item>>("GET", path, { query, signal })).data,
+    [path, query],
+    pauseMs,
+  );
+  return (
+    <>
+      <WhenLoaded result={page}>{({ items }) => (items.length > 0 ? children(items) : empty)}</WhenLoaded>
+      <Pager paging={paging} next={page.data?.nextCursor} />
+    </>
+  );
+}
+
+interface Filter {
+  /** The query parameter that holds the choice. */
+  name: string;
+  label: string;
+  /** The choice that filters nothing. */
+  all: string;
+  /** Absent if the user may not read them, which hides the filter. */
+  options?: readonly Listed[];
+}
+
+export function ListFilters({ filters }: { filters: readonly Filter[] }) {
+  return (
+    <div className="quality-list-filters row">
+      {filters.map((filter) => (
+        <ListFilter key={filter.name} {...filter} />
+      ))}
+    </div>
+  );
+}
+
+function ListFilter({ name, label, all, options }: Filter) {
+  const [value, setValue] = useQueryParameter(name);
+  if (!options && !value) return null;
+  return (
+    <Select aria-label={label} value={value} onChange={({ target }) => setValue(target.value)}>
+      <option value="">{all}</option>
+      {value && !options?.some(({ id }) => id === value) && <option>{value}</option>}
+      {options?.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </Select>
+  );
+}
+
+/** Returns the chosen filters. */
+export function useListFilters(names: readonly string[]): SearchParameters {
+  const search = fromSearch(useSearch());
+  return Object.fromEntries(names.map((name) => [name, search[name] || undefined]));
+}
