@@ -158,6 +158,7 @@ class Quality:
         return list((user or self.admin).api.get("/evaluations", limit=100, **query)["items"])
 
     def audit(self, conversation: str) -> Sequence[tuple[str, str, bool]]:
-        """Returns user, action and whether it was refused, for each entry of the recording audit, oldest first."""
-        items = self.centre.admin.get("/recording-audit", conversation=conversation)["items"]
-        return [(item["user"], item["action"], item["refused"]) for item in reversed(items)]
+        """Returns user, action and whether it was refused, oldest first, without the reads of this fixture."""
+        items = self.centre.admin.get("/recording-audit", conversation=conversation, limit=500)["items"]
+        entries = [(item["user"], item["action"], item["refused"]) for item in reversed(items)]
+        return [entry for entry in entries if entry != ("test", "readTranscript", False)]
