@@ -20,8 +20,6 @@ export const t = defineTexts({
   "mode.agentless": "Agentless",
   "mode.campaign": "Campaign message",
   "mode.api": "API message",
-  previous: "Previous",
-  next: "Next",
   stale: "This page is out of date. {reason}",
 
   calls: "Calls",

@@ -4,19 +4,18 @@ import { type ReactNode, useState } from "react";
 import { type ListPage, useLoad } from "../api";
 import { useDebounced } from "../state";
 import {
-  Button,
   type Column,
   ConfirmDialog,
   EmptyState,
   ErrorState,
   IconButton,
+  Pager,
   SearchInput,
   Table,
+  usePaging,
   WhenLoaded,
 } from "../ui";
 import { t } from "./texts";
-
-const pageSize = 50;
 
 type ReadPage<Row> = (
   query: { q: string; cursor?: string; limit: number },
@@ -27,12 +26,10 @@ type ReadPage<Row> = (
 export function usePagedRows<Row>(read: ReadPage<Row>) {
   const [typed, setTyped] = useState("");
   const q = useDebounced(typed.trim());
-  const [position, setPosition] = useState({ q, cursors: [] as string[] });
-  const cursors = position.q === q ? position.cursors : [];
-  const page = useLoad((signal) => read({ q, cursor: cursors.at(-1), limit: pageSize }, signal), [q, cursors], {
-    keepPrevious: true,
-  });
-  return { typed, setTyped, q, cursors, page, goTo: (next: string[]) => setPosition({ q, cursors: next }) };
+  const paging = usePaging(q);
+  const query = { q, ...paging.query };
+  const page = useLoad((signal) => read(query, signal), [query], { keepPrevious: true });
+  return { typed, setTyped, q, paging, page };
 }
 
 interface Deletion<Row> {
@@ -55,7 +52,7 @@ interface PagedRowsProps<Row> {
 
 export function PagedRows<Row extends { id: string }>(props: PagedRowsProps<Row>) {
   const { label, searchLabel, rows, columns, empty, deletion, children } = props;
-  const { page, cursors, goTo } = rows;
+  const { page, paging } = rows;
   const [chosen, setChosen] = useState<Row>();
   const actions: Column<Row>[] = deletion
     ? [
@@ -74,26 +71,12 @@ export function PagedRows<Row extends { id: string }>(props: PagedRowsProps<Row>
       ]
     : [];
   const content = ({ items, nextCursor }: ListPage<Row>) => {
-    if (items.length === 0 && cursors.length === 0)
+    if (items.length === 0 && paging.cursors.length === 0)
       return rows.q ? <EmptyState icon={searchIcon} title={t("noMatch")} /> : empty;
     return (
       <>
         <Table label={label} columns={[...columns, ...actions]} rows={items} scrolls />
-        {(nextCursor || cursors.length > 0) && (
-          <div className="contacts-pager row">
-            <Button size="small" disabled={cursors.length === 0} onClick={() => goTo(cursors.slice(0, -1))}>
-              {t("previous")}
-            </Button>
-            <span className="muted">{t("page", { number: cursors.length + 1 })}</span>
-            <Button
-              size="small"
-              disabled={!nextCursor}
-              onClick={() => nextCursor && !page.loading && goTo([...cursors, nextCursor])}
-            >
-              {t("next")}
-            </Button>
-          </div>
-        )}
+        <Pager paging={paging} next={nextCursor} isLoading={page.loading} />
       </>
     );
   };

@@ -63,7 +63,7 @@ export function Contacts({ list }: { list: ContactList }) {
   const close = () => setDialog(undefined);
   const reload = () => {
     size.reload();
-    rows.goTo([]);
+    rows.paging.goTo([]);
     rows.page.reload();
   };
   const nameOf = ({ values }: Row) =>

@@ -1,0 +1,39 @@
+import "./Pager.css";
+import { useState } from "react";
+import { Button } from "./Button";
+import { t } from "./texts";
+
+/** The position in a list that is read by cursors. Another `scope`, such as a new search, leads back to the first page. */
+export function usePaging(scope: string) {
+  const [position, setPosition] = useState({ scope, cursors: [] as string[] });
+  if (position.scope !== scope) setPosition({ scope, cursors: [] });
+  const cursors = position.scope === scope ? position.cursors : [];
+  return {
+    /** The cursors that led to the shown page. */
+    cursors,
+    query: { cursor: cursors.at(-1), limit: 50 },
+    goTo: (next: string[]) => setPosition({ scope, cursors: next }),
+  };
+}
+
+interface PagerProps {
+  paging: ReturnType<typeof usePaging>;
+  next?: string | null;
+  /** While it is set, `next` can be that of the page before. */
+  isLoading?: boolean;
+}
+
+export function Pager({ paging: { cursors, goTo }, next, isLoading }: PagerProps) {
+  if (!next && cursors.length === 0) return null;
+  return (
+    <div className="pager row">
+      <Button size="small" disabled={cursors.length === 0} onClick={() => goTo(cursors.slice(0, -1))}>
+        {t("previous")}
+      </Button>
+      <span className="muted">{t("page", { number: cursors.length + 1 })}</span>
+      <Button size="small" disabled={!next} onClick={() => next && !isLoading && goTo([...cursors, next])}>
+        {t("next")}
+      </Button>
+    </div>
+  );
+}
