@@ -104,11 +104,7 @@ function ContactActions({
       {typeof campaign.callable === "boolean" && control("uncallable", !campaign.callable)}
       {asked && (
         <ConfirmDialog
-          title={
-            asked === "uncallable"
-              ? t("uncallable.question")
-              : t("doNotContact.question", { address: campaign.attempt.address ?? "" })
-          }
+          title={t(`${asked}.question`)}
           description={t(`${asked}.hint`)}
           confirmLabel={t(asked)}
           danger

@@ -16,8 +16,9 @@ export const t = defineTexts({
   skip: "Skip",
   notCalled: "This contact cannot be called now. {reason}",
   doNotContact: "Do not contact",
-  "doNotContact.question": "Stop contacting {address}?",
-  "doNotContact.hint": "It goes on the campaign's opt-out list, or on the suppression list. You cannot undo this.",
+  "doNotContact.question": "Stop contacting this person?",
+  "doNotContact.hint":
+    "All their numbers, or for email all their addresses, go on the campaign's opt-out list or on the suppression list. You cannot undo this.",
   "doNotContact.done": "Will not be contacted",
   uncallable: "Make uncallable",
   "uncallable.question": "Make this contact uncallable?",
