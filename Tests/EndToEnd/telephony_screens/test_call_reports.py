@@ -46,7 +46,7 @@ def test_the_health_page_follows_trunks_and_phones(calls, centre, people):
 
 
 @pytest.mark.slow
-def test_a_paused_recording_plays_in_parts(calls, ivr, people, sue):
+def test_a_paused_recording_plays_in_parts(calls, centre, ivr, people, sue):
     ann = calls.agent("Ann Lee", ivr.queue)
     call, conversation = calls.connect(ivr.number(recording="announce"), ann)
     for command, state in [("pauseRecording", "paused"), ("resumeRecording", "on")]:
@@ -76,6 +76,9 @@ def test_a_paused_recording_plays_in_parts(calls, ivr, people, sue):
     expect(position).to_have_attribute("aria-valuenow", length)
     expect(screen.button("Play")).to_be_enabled()
 
+    expect(screen.button("Download")).to_have_count(0)
+    screen = CallPage.open(people, centre.user("Ada", ["admin"]), conversation)
+    page = screen.page
     screen.button("Download").click()
     with page.expect_download() as download:
         page.get_by_role("menuitem", name="Part 2").click()

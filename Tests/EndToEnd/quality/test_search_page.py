@@ -1,0 +1,130 @@
+"""The quality search, an interaction's page and the recording audit, in a browser."""
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import assert_accessible
+from support.quality_pages import PlayerPage, SearchPage
+
+CANCEL, CANCELLED, THANKS = "This is terrible. I want to cancel.", "You cancelled my order.", "Thanks, that is great."
+
+
+def test_a_search_leads_to_the_line_in_the_transcript(quality, people):
+    quality.program(quality.topic("Leaving", "want to cancel"))
+    quality.chat("Hello", "Agent: How can I help?", CANCEL, THANKS)
+    quality.chat(CANCELLED)
+    search = SearchPage(people.signed_in(quality.evaluator(), "/quality"))
+
+    search.search("cancel", "Similar words")
+    search.expect_passages(CANCELLED, CANCEL)
+    search.search("cancel")
+    search.expect_passages(CANCEL)
+    expect(search.hits.locator("mark")).to_have_text("cancel")
+    expect(search.hits).to_contain_text("Ann Lee")
+    search.hits.get_by_role("link").click()
+
+    player = PlayerPage(search.page)
+    expect(player.current_line).to_contain_text(f"CustomerNegativeLeaving{CANCEL}")
+    expect(player.lines.nth(1)).to_contain_text("Ann Lee")
+    player.button("Positive 1").click()
+    expect(player.current_line).to_contain_text(THANKS)
+    expect(player.button("Evaluate")).to_be_visible()
+    expect(player.button("Protect from deletion")).to_have_count(0)
+    search.page.go_back()
+    search.expect_passages(CANCEL)
+
+
+@pytest.mark.slow
+def test_filters_combine_and_can_be_saved(quality, people):
+    quality.program(quality.topic("Leaving", "want to cancel"))
+    quality.chats(CANCEL, CANCELLED, THANKS)
+    page = people.signed_in(quality.admin, "/quality")
+    search = SearchPage(page)
+    search.expect_passages(THANKS, CANCELLED, CANCEL)
+    assert_accessible(page)
+
+    for filter, choice, passages in [
+        ("Topics", "Leaving", [CANCEL]),
+        ("Without topics", "Leaving", [THANKS, CANCELLED]),
+        ("Sentiment", "Positive", [THANKS]),
+        ("Trend", "Improving", []),
+        ("Media", "Email", []),
+    ]:
+        search.choose(filter, choice)
+        search.expect_passages(*passages)
+        search.clear()
+        expect(search.hits).to_have_count(3)
+    search.search("cancel", speaker="From the agent")
+    expect(page.get_by_text("No interactions match")).to_be_visible()
+    search.search("cancel", "Similar words")
+    page.get_by_role("button", name="Add a condition on words").click()
+    search.search("terrible", "Without similar words")
+    search.expect_passages(CANCELLED)
+
+    saved = page.get_by_role("button", name="Saved searches")
+    saved.click()
+    page.get_by_role("menuitem", name="Save this search").click()
+    page.get_by_label("Name").fill("Calm cancellations")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    page.goto("/quality")
+    saved.click()
+    page.get_by_role("menuitemradio", name="Calm cancellations").click()
+    search.expect_passages(CANCELLED)
+    expect(page.get_by_role("searchbox", name="Words").last).to_have_value("terrible")
+    saved.click()
+    page.get_by_role("menuitem", name="Delete").click()
+    saved.click()
+    expect(page.get_by_role("menuitemradio")).to_have_count(0)
+
+    page.goto("/quality?minimumSentiment=500")
+    expect(page.get_by_role("alert")).to_be_visible()
+    search.clear()
+    expect(search.hits).to_have_count(3)
+
+
+@pytest.mark.slow
+def test_the_reports_lead_to_the_search_and_the_interaction(centre, quality, people):
+    negative, _ = quality.chats(CANCEL, THANKS)
+    page = people.signed_in(centre.user("Sue", ["supervisor"]), "/reports/analytics?groupBy=queue&columns=negative")
+
+    page.get_by_role("table").get_by_role("link", name="1", exact=True).click()
+    SearchPage(page).expect_passages(CANCEL)
+    expect(page.get_by_role("button", name="Queues: Support")).to_be_visible()
+
+    page.goto(f"/reports/interactions/{negative['conversation']}")
+    page.get_by_role("link", name="Open in Quality").click()
+    expect(PlayerPage(page).lines).to_contain_text([CANCEL])
+
+
+@pytest.mark.slow
+def test_an_interaction_is_protected_and_restored_under_audit(quality, people):
+    quality.policy("Archive", retain={"archiveAfterDays": 0, "days": 30})
+    interaction = quality.chat(THANKS)
+    quality.evaluate(interaction, quality.form(), quality.evaluator(), greeted=0, solved=1)
+    quality.wait_for(interaction, "storage", "archived")
+    page = people.signed_in(quality.admin, f"/quality/interactions/{interaction['id']}")
+    player = PlayerPage(page)
+    expect(page.get_by_role("listitem").filter(has_text="Ann Lee, by Eve Marsh")).to_contain_text("50%")
+    assert_accessible(page)
+
+    player.button("Restore for a week").click()
+    expect(page.get_by_text("Available", exact=True)).to_be_visible()
+    player.button("Protect from deletion").click()
+    player.button("Protect").click()
+    expect(page.get_by_text("Enter a reason.")).to_be_visible()
+    page.get_by_label("Reason").fill("Complaint 17")
+    player.button("Protect").click()
+    expect(page.get_by_text("Complaint 17")).to_be_visible()
+    player.button("Remove protection").click()
+    page.locator("dialog").get_by_role("button", name="Remove protection").click()
+    expect(player.button("Protect from deletion")).to_be_visible()
+
+    page.get_by_role("link", name="Who has had access").click()
+    rows = page.get_by_role("table", name="Recording audit").locator("tbody tr")
+    expect(rows).to_contain_text(["Remove protection", "Quinn AdlerProtect", "Restore", "A policyArchive"])
+    assert_accessible(page)
+    page.get_by_label("Action").select_option(label="Restore")
+    expect(rows).to_have_count(1)
+    page.get_by_label("Only refusals").check()
+    expect(page.get_by_text("No entries match")).to_be_visible()
