@@ -35,7 +35,7 @@ def test_CE12_check_1_an_oauth_client_sends_an_agentless_message(centre, sms, su
     attempt = Notification(sms, customer, api, text="Your order has shipped").expect("delivered")
 
     assert [(message.to, message.text) for message in sms.sent()] == [(customer, "Your order has shipped")]
-    listed = {"direction": "outbound", "campaign": "Agentless (API)", "campaignResult": "delivered"}
+    listed = {"direction": "outbound", "campaign": "Agentless (API)", "campaignResult": "Delivered"}
     until_equal(lambda: interactions(supervisor), {attempt["conversation"]: listed})
 
 
@@ -143,7 +143,7 @@ def test_CE12_check_12_a_rejection_shows_on_the_interaction_and_in_the_report(ce
     [attempt] = campaign.attempts()
     until_equal(lambda: delivery_of(centre, attempt).get("state"), "failed")
     assert "invalid recipient" in delivery_of(centre, attempt)["reason"]
-    listed = {"direction": "outbound", "campaign": "Reminders", "campaignResult": "rejected"}
+    listed = {"direction": "outbound", "campaign": "Reminders", "campaignResult": "Rejected"}
     until_equal(lambda: interactions(supervisor), {attempt["conversation"]: listed})
     wait_for_totals(supervisor, "notifications", attempts=1, accepted=0, rejected=1)
 

@@ -6,6 +6,7 @@ from support.api import refused
 from support.exports import download, start
 from support.notifications import Notification, mailbox_fixture, number_fixture
 from support.report_api import all_rows, columns_of, figures, report, wait_for_roll_ups, wait_for_totals
+from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.slow
 mail, sms = mailbox_fixture(), number_fixture()
@@ -35,6 +36,40 @@ def test_the_report_groups_by_tag_channel_and_campaign_and_stays_in_its_division
     assert b"Reminders" in download(supervisor, start(supervisor, view="notifications"))
     assert all_rows(api, "campaignCalls") == []
     assert not report(stack.api("reporting", divisions=[other_centre.division]), "notifications")["hasData"]
+
+
+def test_interactions_are_filtered_by_campaign_and_origin(stack, centre, outbound, sms):
+    api, sent = stack.api("reporting", divisions=[centre.division]), {}
+    for name in ("Sale", "Renewal"):
+        campaign = outbound.messaging(outbound.contact_list([sms.new_customer()], name), sms, name, name=name).start()
+        campaign.wait_results(delivered=1)
+        sent[name] = campaign.attempts()[0]["conversation"]
+    sent["Agentless (API)"] = Notification(sms, sms.new_customer()).expect("delivered")["conversation"]
+    chat = centre.abandoned()
+
+    def listed(**filters):
+        rows = all_rows(api, "interactions", columns=["campaign"], filters=filters)
+        return {row["texts"].get("campaign"): row["key"]["conversation"] for row in rows}
+
+    until_equal(listed, sent | {None: chat})
+    assert set(listed(campaign=[centre.id("Sale")])) == {"Sale"}
+    assert set(listed(origin=["campaign"])) == {"Sale", "Renewal"}
+    assert set(listed(origin=["agentless"])) == {"Agentless (API)"}
+    assert listed(origin=["agentless"], campaign=[centre.id("Sale")]) == {}
+    rows = all_rows(api, "notifications", groupBy=["campaign"])
+    assert {row["texts"]["campaign"] for row in rows} == set(sent)
+
+
+def test_erasing_a_customer_removes_the_contacts_that_have_an_address_of_their_profile(centre, outbound, sms):
+    phone, email, kept = sms.new_customer(), centre.email("maya"), sms.new_customer()
+    contacts = outbound.contact_list([{"phone": phone}, {"email": email}, {"phone": kept}])
+    customer = centre.customer(centre.id("Maya"), phones=[phone], emails=[email])
+    until(lambda: centre.admin.get("/customer-search", q=email)["items"], "the customer to be indexed")
+
+    centre.admin.delete(f"/customers/{customer}")
+
+    path = f"/contact-lists/{contacts}/contacts"
+    until_equal(lambda: [each["values"].get("phone") for each in centre.admin.get(path)["items"]], [kept])
 
 
 def test_an_erased_address_leaves_all_lists_and_stays_blocked(centre, outbound, sms):
