@@ -119,7 +119,8 @@ def test_a_legal_hold_survives_edits_and_separation_and_stays_confidential(stack
     centre.admin.post(f"{path}/unmerge", {"customer": second})
 
     for customer in (first, second):
-        assert "legal hold" in refused(centre.admin.request("DELETE", f"/customers/{customer}"), 409)["detail"]
+        refusal = refused(centre.admin.request("DELETE", f"/customers/{customer}"), 409)
+        assert "legal hold: Case 17" in refusal["detail"]
     assert "Case 17" not in json.dumps(officer.get(f"{path}/export"))
     refused(officer.request("DELETE", hold), 403)
     centre.admin.delete(hold)

@@ -120,10 +120,15 @@ def test_only_supervisors_administrators_and_compliance_of_the_division_may_play
 
     for role in ("supervisor", "admin", "compliance"):
         assert status(centre.user(role, [role]).api) == 200, role
-    others = [ann, centre.agent("Bob"), centre.user("Rita", ["reporting"]), other_centre.user("Sue", ["supervisor"])]
-    for api in (*(user.api for user in others), centre.integration):
-        assert status(api) in (403, 404)
+    others = [ann, centre.agent("Bob"), centre.user("Rita", ["reporting"])]
+    outsider = other_centre.user("Sue", ["supervisor"])
+    for api in (*(user.api for user in others), centre.integration, outsider.api):
+        assert status(api) == (404 if api is outsider.api else 403)
         assert recording.details["id"] not in api.request("GET", f"{caller.path}/recordings").text
+    entries = centre.admin.get("/recording-audit", conversation=caller.id)["items"]
+    refusals = {entry["user"]: entry["refused"] for entry in entries}
+    assert [refusals[user.id] for user in (*others, outsider)] == [True] * 4
+    assert refusals[centre.id("supervisor")] is False
     assert status(Api(centre.url)) == 401
     assert status(centre.admin, recording.path.replace(caller.id, centre.abandoned())) == 404
 

@@ -49,6 +49,7 @@ roles:
   - {id: coach, name: Coach, clusterRoles: [supervisor]}
 users:
   - {id: cleo, username: cleo@example.com, name: Cleo, roles: [coach], divisions: ["*"]}
+  - {id: quinn, username: quinn@example.com, name: Quinn, roles: [qualityEvaluator], divisions: ["*"]}
 identityProviders:
   - {id: company, name: Company, issuer: "http://127.0.0.1:9", clientId: 0042, disabled: true}
 groupMappings:
@@ -228,3 +229,30 @@ campaigns:
   - {id: renewals, name: Renewals, list: renewals, queue: east, dialing: {mode: preview, callerId: +4721234567}}
 sendingDomains:
   - {id: shop, name: every-kind.example}
+topics:
+  - {id: refund, name: Refund, phrases: [my money back, 007]}
+topicPrograms:
+  - {id: east, name: East, published: true, queues: [east], topics: [refund], language: no}
+evaluationForms:
+  - id: service
+    name: Service
+    groups:
+      - name: Basics
+        weight: 100
+        questions:
+          - {id: 1, text: "Solved?", assistance: {topic: refund}}
+          - id: 2
+            text: "Polite?"
+            type: choice
+            options: [{text: Yes, value: 1}, {text: No, value: 0}]
+            visibleIf: {question: 1, options: [0]}
+surveyForms:
+  - {id: feedback, name: Feedback, language: no, questions: [{id: again, text: "Again?", type: choice, options: [Yes, No]}]}
+qualityPolicies:
+  - id: east
+    name: East
+    criteria: {queues: [east]}
+    retain: {days: 90, archiveAfterDays: 30}
+    confirmsDeletion: true
+    evaluation: {form: service, evaluators: [quinn], count: 2}
+    survey: {form: feedback, account: smpp-numbers/texts}
