@@ -23,7 +23,7 @@ export const t = defineTexts({
   evaluator: "Evaluator",
   state: "State",
   score: "Score",
-  deviation: "From the mean",
+  deviation: "Deviation",
   answers: "Answers",
   answersAbout: "Agreement is the share of evaluators who gave a question’s most frequent answer.",
   question: "Question",

@@ -24,12 +24,7 @@ function Loaded({ initial }: { initial: Evaluation }) {
     setRescoring(false);
   };
   if (canScore && (isDue || isRescoring)) return <Scoring evaluation={evaluation} onDone={finish} />;
-  const actions = (
-    <>
-      {canRespond && <Respond evaluation={evaluation} onDone={finish} />}
-      {canScore && <Button onClick={() => setRescoring(true)}>{t("startRescoring")}</Button>}
-    </>
-  );
+  const actions = canScore && <Button onClick={() => setRescoring(true)}>{t("startRescoring")}</Button>;
   return (
     <Layout evaluation={evaluation} actions={actions}>
       {sheet ? (
@@ -43,6 +38,7 @@ function Loaded({ initial }: { initial: Evaluation }) {
           <p className="quality-comment">{sheet.comment}</p>
         </div>
       )}
+      {canRespond && <Respond evaluation={evaluation} onDone={finish} />}
     </Layout>
   );
 }

@@ -21,7 +21,7 @@ export function Respond({
     onDone(next);
   };
   return (
-    <>
+    <div className="quality-respond row">
       <Button onClick={() => setAction("dispute")}>{t("dispute")}</Button>
       {summary.state !== "acknowledged" && (
         <Button variant="primary" onClick={() => setAction("acknowledge")}>
@@ -43,6 +43,6 @@ export function Respond({
           )}
         </FormDialog>
       )}
-    </>
+    </div>
   );
 }

@@ -76,7 +76,7 @@ export const t = defineTexts({
   overallComment: "Overall comment",
   notReleased: "{evaluator} has not released this evaluation yet.",
   disputed: "{agent} has asked for a review: “{comment}”",
-  pleaseRespond: "Read the evaluation, then acknowledge it or ask for a review.",
+  pleaseRespond: "Read the evaluation, then acknowledge it or ask for a review at its end.",
   awaitsReview: "You have asked for a review. You get an alert when it is done.",
   acknowledge: "Acknowledge",
   "acknowledge.about": "This confirms that you have read the evaluation. You can still ask for a review afterwards.",

@@ -56,17 +56,20 @@ export function FormEditor({ initial, references }: EditorProps<Draft, Reference
 
   const actions = !isNew && (
     <>
-      {versions.data && <PublishState state={isLive ? "published" : "changed"} publishedVersion={live?.version} />}
+      <div className="quality-form-extras row">
+        {" "}
+        {versions.data && <PublishState state={isLive ? "published" : "changed"} publishedVersion={live?.version} />}
+        <IconButton
+          icon={copyIcon}
+          label={t("duplicate")}
+          onClick={() => navigate(`${formKind.path}/${newId}?copy=${id}`)}
+        />
+      </div>
       {!isLive && versions.data && (
         <Button disabled={isChanged} title={isChanged ? t("saveFirst") : undefined} onClick={() => setPublishing(true)}>
           {t("publish")}
         </Button>
       )}
-      <IconButton
-        icon={copyIcon}
-        label={t("duplicate")}
-        onClick={() => navigate(`${formKind.path}/${newId}?copy=${id}`)}
-      />
     </>
   );
   const provider = (

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { api, useLoad } from "../../api";
 import {
   type Editor,
   FlagField,
@@ -9,10 +10,12 @@ import {
   useValue,
 } from "../../editing";
 import { Field, Section, Switch, TimeZoneInput } from "../../ui";
-import { type ActionName, accountKinds, actionNames, type Draft, hasQuota, type References } from "./model";
+import { type ActionName, actionNames, type Draft, hasQuota, type References } from "./model";
 import { t } from "./texts";
 
 const periods = (["week", "day", "month"] as const).map((id) => [id, t(`per.${id}`)] as const);
+
+const senderKinds = ["mailboxes", "smpp-numbers", "twilio-numbers"];
 
 const initialValues: Record<ActionName, unknown> = {
   retain: {},
@@ -110,9 +113,11 @@ function Assignment({ name, references }: { name: "evaluation" | "calibration"; 
 }
 
 function Survey({ references }: { references: References }) {
-  const accounts = accountKinds.some((kind) => references[kind])
-    ? accountKinds.flatMap((kind) => references[kind]?.map((each) => ({ ...each, id: `${kind}/${each.id}` })) ?? [])
-    : undefined;
+  const channels = useLoad((signal) => api.get("/channels", { signal }), []);
+  const senders = (channels.data?.items ?? [])
+    .filter(({ kind }) => senderKinds.includes(kind))
+    .map(({ kind, id, name, address }) => ({ id: `${kind}/${id}`, name: `${name} (${address})` }));
+  const accounts = channels.error === undefined ? senders : undefined;
   return (
     <>
       <div className="editing-row">

@@ -3,7 +3,6 @@ import type { Listed } from "../../editing";
 
 export type Draft = Omit<QualityPolicyInput, "id"> & { id?: string };
 
-export const accountKinds = ["mailboxes", "smpp-numbers", "twilio-numbers"] as const;
 export const referencedKinds = [
   "queues",
   "agents",
@@ -13,7 +12,6 @@ export const referencedKinds = [
   "evaluators",
   "survey-forms",
   "notification-templates",
-  ...accountKinds,
 ] as const;
 export type References = Partial<Record<(typeof referencedKinds)[number], Listed[]>>;
 
