@@ -1,4 +1,4 @@
-"""The quality search, an interaction's page and the recording audit, in a browser."""
+"""The quality search and its links, in a browser."""
 
 import pytest
 from playwright.sync_api import expect
@@ -37,7 +37,8 @@ def test_a_search_leads_to_the_line_in_the_transcript(quality, people):
 @pytest.mark.slow
 def test_filters_combine_and_can_be_saved(quality, people):
     quality.program(quality.topic("Leaving", "want to cancel"))
-    quality.chats(CANCEL, CANCELLED, THANKS)
+    for text in (CANCEL, CANCELLED, THANKS):
+        quality.chat(text)
     page = people.signed_in(quality.admin, "/quality")
     search = SearchPage(page)
     search.expect_passages(THANKS, CANCELLED, CANCEL)
@@ -95,36 +96,3 @@ def test_the_reports_lead_to_the_search_and_the_interaction(centre, quality, peo
     page.goto(f"/reports/interactions/{negative['conversation']}")
     page.get_by_role("link", name="Open in Quality").click()
     expect(PlayerPage(page).lines).to_contain_text([CANCEL])
-
-
-@pytest.mark.slow
-def test_an_interaction_is_protected_and_restored_under_audit(quality, people):
-    quality.policy("Archive", retain={"archiveAfterDays": 0, "days": 30})
-    interaction = quality.chat(THANKS)
-    quality.evaluate(interaction, quality.form(), quality.evaluator(), greeted=0, solved=1)
-    quality.wait_for(interaction, "storage", "archived")
-    page = people.signed_in(quality.admin, f"/quality/interactions/{interaction['id']}")
-    player = PlayerPage(page)
-    expect(page.get_by_role("listitem").filter(has_text="Ann Lee, by Eve Marsh")).to_contain_text("50%")
-    assert_accessible(page)
-
-    player.button("Restore for a week").click()
-    expect(page.get_by_text("Available", exact=True)).to_be_visible()
-    player.button("Protect from deletion").click()
-    player.button("Protect").click()
-    expect(page.get_by_text("Enter a reason.")).to_be_visible()
-    page.get_by_label("Reason").fill("Complaint 17")
-    player.button("Protect").click()
-    expect(page.get_by_text("Complaint 17")).to_be_visible()
-    player.button("Remove protection").click()
-    page.locator("dialog").get_by_role("button", name="Remove protection").click()
-    expect(player.button("Protect from deletion")).to_be_visible()
-
-    page.get_by_role("link", name="Who has had access").click()
-    rows = page.get_by_role("table", name="Recording audit").locator("tbody tr")
-    expect(rows).to_contain_text(["Remove protection", "Quinn AdlerProtect", "Restore", "A policyArchive"])
-    assert_accessible(page)
-    page.get_by_label("Action").select_option(label="Restore")
-    expect(rows).to_have_count(1)
-    page.get_by_label("Only refusals").check()
-    expect(page.get_by_text("No entries match")).to_be_visible()

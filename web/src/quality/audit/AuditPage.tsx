@@ -1,8 +1,8 @@
 import auditIcon from "icons/journal-text.svg";
-import { api, useLoad } from "../../api";
+import { api, useLoad, useSession } from "../../api";
 import type { RecordingAccess } from "../../api/generated";
 import { type Listed, nameOf, readLists } from "../../editing";
-import { Link, useQueryParameter, withSearch } from "../../router";
+import { Link, useQueryParameter } from "../../router";
 import { useDebounced } from "../../state";
 import { formatTimeAs } from "../../text";
 import {
@@ -38,6 +38,7 @@ export function AuditPage() {
   const [refused, setRefused] = useQueryParameter("refused");
   const [conversation, setConversation] = useQueryParameter("conversation");
   const people = useLoad(readPeople, []).data ?? [];
+  const mayOpen = useSession().permissions.includes("reports.readAll");
   const action = chosenAction as RecordingAccess["action"];
   const query = {
     ...range,
@@ -59,14 +60,12 @@ export function AuditPage() {
     },
     {
       header: t("conversation"),
-      cell: (row) => (
-        <Link
-          to={withSearch("/quality/audit", { period, conversation: row.conversation })}
-          title={t("showConversation")}
-        >
-          {row.conversation}
-        </Link>
-      ),
+      cell: (row) =>
+        mayOpen ? (
+          <Link to={`/reports/interactions/${encodeURIComponent(row.conversation)}`}>{row.conversation}</Link>
+        ) : (
+          row.conversation
+        ),
     },
   ];
   const filters = (

@@ -11,7 +11,6 @@ export const t = defineTexts({
   conversation: "Conversation",
   onlyRefused: "Only refusals",
   refused: "Refused",
-  showConversation: "Show only this conversation",
   empty: "No entries match",
   emptyHint:
     "Every playback, download, pause and deletion of a recording is listed here. Choose a longer period or fewer filters.",

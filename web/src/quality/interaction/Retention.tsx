@@ -1,13 +1,24 @@
 import protectIcon from "icons/shield-lock.svg";
 import { useState } from "react";
-import { api, useLoad, useSession } from "../../api";
+import { api, serverNow, useLoad, useSession } from "../../api";
 import type { QualityInteraction } from "../../api/generated";
-import { Facts } from "../../conversation";
+import { Facts, isSpoken } from "../../conversation";
 import { type Listed, nameOf, readLists } from "../../editing";
 import { Link, withSearch } from "../../router";
 import { useFields } from "../../state";
 import { formatDate, formatList } from "../../text";
-import { Banner, Button, ConfirmDialog, Field, FormDialog, Input, rejectFields, Section } from "../../ui";
+import {
+  Banner,
+  Button,
+  ConfirmDialog,
+  calendarDay,
+  Field,
+  FormDialog,
+  Input,
+  localTimeZone,
+  rejectFields,
+  Section,
+} from "../../ui";
 import { t } from "./texts";
 
 interface RetentionProps {
@@ -19,6 +30,9 @@ export function Retention({ interaction, onChange }: RetentionProps) {
   const { conversation, storage, policies, archiveAt, deleteAt, screensDeleteAt, protection, isHeld } = interaction;
   const { permissions } = useSession();
   const { data } = useLoad((signal) => readLists<{ "quality-policies"?: Listed[] }>(["quality-policies"], signal), []);
+  const period = [Date.parse(interaction.startedAt), serverNow()]
+    .map((time) => calendarDay(time, localTimeZone))
+    .join("..");
   const isStored = storage !== "deleted";
   return (
     <Section title={t("retention")}>
@@ -26,7 +40,10 @@ export function Retention({ interaction, onChange }: RetentionProps) {
         facts={[
           [t("storage"), t(storage)],
           [t("policies"), formatList(policies.map((id) => nameOf(data?.["quality-policies"], id)))],
-          [t("archiveAt"), storage === "available" && archiveAt && formatDate(archiveAt)],
+          [
+            t("archiveAt"),
+            isSpoken(interaction.mediaType) && storage === "available" && archiveAt && formatDate(archiveAt),
+          ],
           [t("deleteAt"), isStored && (deleteAt ? formatDate(deleteAt) : t("noDeletion"))],
           [t("screensDeleteAt"), isStored && screensDeleteAt && formatDate(screensDeleteAt)],
           [t("protected"), protection],
@@ -37,7 +54,7 @@ export function Retention({ interaction, onChange }: RetentionProps) {
         <Protection interaction={interaction} onChange={onChange} />
       )}
       {permissions.includes("recordings.audit") && (
-        <Link to={withSearch("/quality/audit", { conversation })}>{t("audit")}</Link>
+        <Link to={withSearch("/quality/audit", { conversation, period })}>{t("audit")}</Link>
       )}
     </Section>
   );

@@ -27,7 +27,7 @@ export function Hit({
     medium.label,
     queue && nameOf(lists.queues, queue),
     ...agents.map((agent) => nameOf(lists.agents, agent)),
-    agents.length > 0 && formatDuration(seconds),
+    seconds > 0 && formatDuration(seconds),
   ];
   return (
     <li className="quality-hit">

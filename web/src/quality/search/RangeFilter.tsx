@@ -82,12 +82,14 @@ function Choices({ range, bounds, onChange }: RangeFilterProps) {
   const isValid = [low, high].every(Number.isInteger) && min <= low && low <= high && high <= max;
   return (
     <>
-      {presets.map((preset) => (
-        <Button key={preset.label} onClick={() => onChange(preset)}>
-          {preset.label}
-        </Button>
-      ))}
       <FieldGroup label={t(range)} hint={t(`hint.${range}`)} error={isValid ? undefined : t("badRange")}>
+        <div className="row">
+          {presets.map((preset) => (
+            <Button key={preset.label} onClick={() => onChange(preset)}>
+              {preset.label}
+            </Button>
+          ))}
+        </div>
         <div className="row">
           {(["minimum", "maximum"] as const).map((name) => (
             <Field key={name} label={t(name)}>
