@@ -3,8 +3,9 @@
 import pytest
 
 from support.api import refused
+from support.marker import stored_files
 from support.notifications import signing_mailbox
-from support.recorded_calls import exported_files, recorded_call, stored_files
+from support.recorded_calls import exported_files, recorded_call
 from support.recordings import listed, recordings, unstored_files, wait_until_stored
 from support.survey_links import survey_action
 from support.telephony.tones import Tone
@@ -97,7 +98,7 @@ def test_WE01_check_4_deletion_wins_over_retention_evaluation_survey_and_export(
     wait_until_stored(stack)
     recordings(centre.admin, caller.id, 0)
     refused(centre.admin.request("GET", first.path), 404)
-    assert stored_files(stack, f"*{first.details['id']}*") == []
+    assert stored_files(stack, first.details["id"]) == []
 
     # A later interaction that only the first policy matches gets all of its actions.
     other = calls.queue("Other")

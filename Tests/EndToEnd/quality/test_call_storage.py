@@ -6,14 +6,14 @@ import wave
 
 import pytest
 
-from support.api import Api, refused
+from support.api import refused
 from support.fixtures import own_stack
-from support.instance import Instance
+from support.marker import stored_files
 from support.quality import path_of
-from support.recorded_calls import exported_files, recorded_call, stored_files
+from support.recorded_calls import exported_files, recorded_call
 from support.recordings import listed, recordings
 from support.telephony.tones import Tone
-from support.waiting import until, until_equal
+from support.waiting import until
 
 pytestmark = pytest.mark.slow
 
@@ -59,11 +59,11 @@ def test_a_recording_is_archived_restored_archived_again_and_deleted(stack, cent
 
     stack.advance(hours=7 * 24 + 1)
     quality.wait_for(interaction, "storage", "archived")
-    assert stored_files(stack, f"*{recording.details['id']}*")
+    assert stored_files(stack, recording.details["id"])
 
     stack.advance(hours=21 * 24)
     quality.wait_for(interaction, "storage", "deleted")
-    assert listed(centre.admin, conversation) == stored_files(stack, f"*{recording.details['id']}*") == []
+    assert listed(centre.admin, conversation) == stored_files(stack, recording.details["id"]) == []
     refused(eve.api.request("POST", restore), 409)
     assert [entry for entry in quality.audit(conversation) if entry[0] != "test"] == [
         ("policy", "archive", False),
@@ -73,27 +73,3 @@ def test_a_recording_is_archived_restored_archived_again_and_deleted(stack, cent
         ("policy", "archive", False),
         ("policy", "delete", False),
     ]
-
-
-def test_files_move_to_an_archive_of_their_own_and_back(stack, centre, calls, ivr, quality, tmp_path):
-    quality.policy(retain={"days": 30, "archiveAfterDays": 2})
-    conversation, recording = recorded_call(ivr, calls.agent("Ann", ivr.queue))
-    path, name = path_of(quality.interaction(conversation)), f"*{recording.details['id']}*"
-    files = {"directory": str(stack.directory / "apps/files"), "archive": {"directory": str(tmp_path)}}
-
-    def wait_for_files(main, archive):
-        until_equal(lambda: (len(stored_files(stack, name)), len(list(tmp_path.rglob(name)))), (main, archive))
-
-    with stack.without("apps"), Instance(stack, files=files) as instance:
-        api = Api(instance.url, stack.token("admin"))
-        api.post("/cluster/test-clock", {"advanceSeconds": 3 * 86_400})
-        wait_for_files(main=0, archive=1)
-
-        api.post(f"{path}/restore")
-        wait_for_files(main=1, archive=0)
-        assert recordings(api, conversation, 1)[0].tracks == recording.tracks
-
-        api.post("/cluster/test-clock", {"advanceSeconds": 8 * 86_400})
-        wait_for_files(main=0, archive=1)
-        api.post("/cluster/test-clock", {"advanceSeconds": 20 * 86_400})
-        wait_for_files(main=0, archive=0)

@@ -5,7 +5,7 @@ import socket
 import pytest
 
 from support.api import pointers, refused
-from support.recorded_calls import stored_files
+from support.marker import stored_files
 from support.users import COOKIE
 
 pytestmark = pytest.mark.slow
@@ -61,7 +61,7 @@ def test_an_upload_that_breaks_off_keeps_what_had_arrived_and_can_continue(stack
     assert part.video(centre.admin).content == FIRST + SECOND
     [listed] = quality.detail(interaction)["screens"]
     assert (listed["chunks"], listed["bytes"], listed["seconds"]) == (2, len(FIRST + SECOND), 2)
-    files = stored_files(stack, f"{part.id}-*")
+    files = stored_files(stack, part.id)
     assert len(files) == 2 and not any(b"first" in file.read_bytes() for file in files)
 
 
@@ -118,4 +118,4 @@ def test_a_deletion_policy_removes_the_files_of_screens(stack, centre, quality, 
     quality.wait_for(quality.interaction(conversation), "storage", "deleted")
     refused(part.video(centre.admin), 404)
     refused(part.send(1, SECOND), 404)
-    assert stored_files(stack, f"{part.id}-*") == []
+    assert stored_files(stack, part.id) == []

@@ -11,10 +11,5 @@ def recorded_call(ivr, agent, caller=None, **fields):
     return conversation, recording
 
 
-def stored_files(stack, pattern):
-    """Returns the matching files of the main store, the archive and the exports."""
-    return sorted(stack.directory.glob(f"apps/files/**/{pattern}"))
-
-
 def exported_files(stack, conversation):
-    return stored_files(stack, f"exports/{conversation}-*")
+    return sorted(stack.directory.glob(f"apps/files/exports/{conversation}-*"))
