@@ -21,6 +21,8 @@ import screenshots_listening
 import screenshots_live
 import screenshots_mail
 import screenshots_phone
+import screenshots_quality
+import screenshots_quality_search
 import screenshots_reports
 import screenshots_scripts
 import screenshots_tables
@@ -126,6 +128,8 @@ def main() -> None:
         screenshots_assist.capture(browser, site, save, SCREEN)
         screenshots_phone.capture(browser, site, save, SCREEN)
         screenshots_campaigns.capture(browser, site, save, SCREEN)
+        screenshots_quality.capture(browser, site, save, SCREEN)
+        screenshots_quality_search.capture(browser, site, save, SCREEN)
         screenshots_mail.capture(browser, site, save, SCREEN)
         screenshots_capture.capture(browser, site, save, SCREEN)
         screenshots_actions.capture(browser, site, save, SCREEN)
