@@ -170,7 +170,7 @@ enum ImportTable {
         "Quality": Row(
             17,
             feature
-                + " Alerts Campaigns Channels Desktop FlowRuns Hummingbird LanguageModels Messaging NIOCore Notifications "
+                + " Alerts Campaigns Channels Desktop FileStorage FlowRuns Hummingbird LanguageModels Messaging NIOCore Notifications "
                 + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Voice"),
         "tandem-apps": Row(
             18,

@@ -8,7 +8,7 @@ struct Role: ConfigurationKind {
         path: "roles", title: "Roles", singular: "role",
         description:
             "Custom roles, in addition to the built-in ones: admin, supervisor, agent, integration, reporting, "
-            + "analyst, qualityAdmin, qualityEvaluator, compliance and rulesAuthor.",
+            + "analyst, qualityAdmin, qualityEvaluator, planner, compliance and rulesAuthor.",
         read: .manageUsers, write: .manageUsers)
     static let rules = [
         "name": FieldRule(.text(1...100)),

@@ -21,6 +21,18 @@ package struct AlertInbox: Sendable {
         return added > 0
     }
 
+    /// Sends a user a notice, which replaces that user's earlier one about the same subject.
+    package func notify(
+        _ user: String, about subject: String, _ title: String, _ detail: String, link: String,
+        in transaction: any SQLExecutor
+    ) async throws {
+        let key = "\(subject)/\(user)"
+        try await resolve(key, in: transaction)
+        try await raise(
+            Alert(key: key, severity: .info, title: title, detail: detail, link: link, audience: .user(user)),
+            in: transaction)
+    }
+
     /// Adds occurrences to the key's open alert and rewrites it for their total. After an acknowledgement, a new alert
     /// counts from zero. Only one transaction at a time may count under a key.
     package func count(

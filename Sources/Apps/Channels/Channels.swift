@@ -4,7 +4,9 @@ import FlowRuns
 /// Receiving, sending, consent and health for every ``ChannelAccount``.
 package enum Channels: Feature {
     package static let name = "channels"
-    package static let permissions: [Permission] = [.manageChannels, .useChannels, .deliverMessages, .manageConsents]
+    package static let permissions: [Permission] = [
+        .manageChannels, .useChannels, .listChannels, .deliverMessages, .manageConsents,
+    ]
     package static let transientTables = ["channel_failures"]
     package static let migrations = [
         """
@@ -148,6 +150,7 @@ package enum Channels: Feature {
 
 extension Permission {
     package static let manageChannels = Permission("channels.manage", roles: [.admin])
+    static let listChannels = Permission("channels.list", roles: [.admin], extraRoles: [.qualityAdmin])
     static let useChannels = Permission(
         "channels.use", roles: [.admin, .supervisor, .agent, .integration], isEmbeddable: true)
     static let deliverMessages = Permission("channels.deliver", roles: [.admin, .integration])

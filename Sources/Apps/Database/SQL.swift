@@ -75,7 +75,8 @@ extension Bool: SQLParameter {
 }
 
 extension Date: SQLParameter {
-    package var sqlText: String { Date.ISO8601FormatStyle(includingFractionalSeconds: true).format(self) }
+    /// The format truncates, which would write a time that was read as .422 back as .421.
+    package var sqlText: String { Date.ISO8601FormatStyle(includingFractionalSeconds: true).format(self + 0.000_01) }
 }
 
 extension [String]: SQLParameter {

@@ -58,6 +58,7 @@ package enum LanguageModels: Feature {
 }
 
 extension Permission {
-    static let readProviders = Permission("modelProviders.read", roles: [.admin, .rulesAuthor, .supervisor])
+    static let readProviders = Permission(
+        "modelProviders.read", roles: [.admin, .rulesAuthor, .supervisor], extraRoles: [.qualityAdmin])
     static let manageProviders = Permission("modelProviders.manage", roles: [.admin])
 }

@@ -29,17 +29,31 @@ package struct FileType: Sendable {
         FileType(contentType: "\(office).spreadsheetml.sheet", extensions: ["xlsx"], matches: isZip),
     ]
 
+    private static let media = [
+        FileType(contentType: "audio/mpeg", extensions: ["mp3"]) { $0.starts(with: "ID3".utf8) || $0.first == 0xFF },
+        FileType(contentType: "audio/wav", extensions: ["wav"]) {
+            $0.starts(with: "RIFF".utf8) && $0.dropFirst(8).starts(with: "WAVE".utf8)
+        },
+        FileType(contentType: "audio/ogg", extensions: ["ogg", "opus"]) { $0.starts(with: "OggS".utf8) },
+        FileType(contentType: "video/mp4", extensions: ["mp4", "m4a"]) { $0.dropFirst(4).starts(with: "ftyp".utf8) },
+        FileType(contentType: "video/webm", extensions: ["webm"]) { $0.starts(with: [0x1A, 0x45, 0xDF, 0xA3]) },
+        FileType(contentType: "\(office).presentationml.presentation", extensions: ["pptx"], matches: isZip),
+    ]
+
     package static let extensions = (images + documents).flatMap(\.extensions)
 
     /// - Throws: a 415 ``Problem`` that names the reason.
-    package static func of(name: String, content: [UInt8]) throws -> FileType {
+    package static func of(name: String, content: [UInt8], allowsMedia: Bool = false) throws -> FileType {
+        let allowed = images + documents + (allowsMedia ? media : [])
         func refusal(_ detail: String) -> Problem {
             Problem(415, "file-type-not-allowed", "The file type is not allowed", detail)
         }
         let suffix =
             name.contains(".") ? name.split(separator: ".", omittingEmptySubsequences: false).last?.lowercased() : nil
-        guard let suffix, let named = (images + documents).first(where: { $0.extensions.contains(suffix) }) else {
-            throw refusal("This type of file is not allowed. Allowed types: \(extensions.joined(separator: ", ")).")
+        guard let suffix, let named = allowed.first(where: { $0.extensions.contains(suffix) }) else {
+            throw refusal(
+                "This type of file is not allowed. Allowed types: \(allowed.flatMap(\.extensions).joined(separator: ", "))."
+            )
         }
         guard !content.isEmpty else { throw refusal("The file is empty.") }
         // Images are often saved under another image type's extension.

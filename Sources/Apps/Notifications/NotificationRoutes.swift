@@ -53,7 +53,7 @@ struct NotificationRoutes: Sendable {
         let expiresInSeconds: Int
 
         func problems() -> [FieldProblem] {
-            var problems = CallableTimes.problems(ofZone: timeZone, at: "/timeZone")
+            var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone")
             if (text?.nonBlank == nil) == (template == nil) {
                 problems.append(
                     FieldProblem("/text", "is required unless there is a template, and cannot be combined with one"))

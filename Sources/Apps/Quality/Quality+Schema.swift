@@ -11,6 +11,7 @@ extension Quality {
             revision integer NOT NULL DEFAULT 1,
             analysed integer NOT NULL DEFAULT 0,
             exported integer,
+            export_keys text[] NOT NULL DEFAULT '{}',
             division text NOT NULL DEFAULT '',
             queue text NOT NULL DEFAULT '',
             agent text NOT NULL DEFAULT '',
@@ -57,6 +58,7 @@ extension Quality {
             interaction bigint REFERENCES quality_interactions ON DELETE CASCADE,
             pool text NOT NULL,
             period_end timestamptz NOT NULL,
+            agent text NOT NULL,
             is_drawn boolean NOT NULL DEFAULT false,
             PRIMARY KEY (interaction, policy, is_calibration)
         );
@@ -119,7 +121,7 @@ extension Quality {
         CREATE INDEX ON surveys (recipient, invited_at);
         CREATE TABLE screen_parts (
             id text PRIMARY KEY,
-            conversation text NOT NULL,
+            conversation text COLLATE "C" NOT NULL,
             agent text NOT NULL,
             monitor integer NOT NULL,
             started_at timestamptz NOT NULL,
@@ -130,7 +132,7 @@ extension Quality {
         CREATE INDEX ON screen_parts (conversation);
         CREATE TABLE screen_chunks (id text PRIMARY KEY, part text NOT NULL REFERENCES screen_parts, number integer NOT NULL);
         CREATE INDEX ON screen_chunks (part, number);
-        CREATE TABLE recording_pauses (conversation text NOT NULL, began timestamptz NOT NULL, ended timestamptz, author text NOT NULL);
+        CREATE TABLE recording_pauses (conversation text COLLATE "C" NOT NULL, began timestamptz NOT NULL, ended timestamptz, author text NOT NULL);
         CREATE INDEX ON recording_pauses (conversation);
         """
         + ["quality_interactions", "evaluations", "surveys"].map {

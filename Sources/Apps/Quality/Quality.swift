@@ -24,6 +24,7 @@ package enum Quality: RecordingObserver {
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM quality_searches WHERE owner = \(id)")
         // A new user with the same id must not inherit them.
+        try await transaction.query("DELETE FROM evaluations WHERE evaluator = \(id) AND released_at IS NULL")
         try await transaction.query("UPDATE evaluations SET is_agent_deleted = true WHERE agent = \(id)")
     }
 

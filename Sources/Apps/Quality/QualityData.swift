@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Recordings
 
 /// Erases and exports interactions with their transcripts, evaluations, surveys and screen recordings.
 struct QualityData: PersonalData {
@@ -7,12 +8,32 @@ struct QualityData: PersonalData {
 
     func conversations(after cursor: String, limit: Int) -> SQL {
         let parts: [SQL] = ["quality_interactions", "screen_parts", "recording_pauses"].map {
-            "(SELECT DISTINCT conversation COLLATE \"C\" FROM \(raw: $0) WHERE conversation COLLATE \"C\" > \(cursor) ORDER BY 1 LIMIT \(limit))"
+            "(SELECT DISTINCT conversation FROM \(raw: $0) WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))"
         }
         return "\(sql: parts.joined(" UNION ")) ORDER BY 1 LIMIT \(limit)"
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        for row in try await transaction.query(
+            "SELECT unnest(export_keys) AS key FROM quality_interactions WHERE conversation = ANY(\(conversations))")
+        {
+            try await services.store(for: .exports).delete(row.get("key"))
+        }
+        try await delete(conversations, in: transaction)
+    }
+
+    /// Leaves the exports, which are made to outlast the conversation.
+    func expire(_ conversations: [String], in transaction: Transaction) async throws {
+        for interaction in try await QualityInteraction.all(
+            where: "conversation = ANY(\(conversations)) AND storage <> 'deleted'", in: transaction)
+        {
+            try await RecordingAudit(services).record(
+                .delete, of: interaction.conversation, in: interaction.division, by: "policy", in: transaction)
+        }
+        try await delete(conversations, in: transaction)
+    }
+
+    private func delete(_ conversations: [String], in transaction: Transaction) async throws {
         let isTheirs: SQL = "conversation = ANY(\(conversations))"
         try await ScreenParts(services: services).delete(where: isTheirs, in: transaction)
         try await transaction.query("DELETE FROM recording_pauses WHERE \(sql: isTheirs)")
@@ -25,6 +46,15 @@ struct QualityData: PersonalData {
             "analysedTranscripts": """
             SELECT json_build_object('conversation', conversation, 'sentiment', sentiment, 'topics', topics, 'lines', transcript->'lines') AS item
             FROM quality_interactions JOIN quality_transcripts ON interaction = id WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
+            """,
+            "screenRecordings": """
+            SELECT json_build_object('conversation', conversation, 'time', started_at,
+                'url', format('/api/v1/conversations/%s/screens/%s/video', conversation, id)) AS item
+            FROM screen_parts WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)
+            """,
+            "evaluations": """
+            SELECT json_build_object('conversation', conversation, 'sheet', coalesce(sheet, draft), 'history', history) AS item
+            FROM evaluations WHERE interaction IN (SELECT id FROM quality_interactions WHERE conversation = ANY(\(conversations))) ORDER BY id LIMIT \(limit)
             """,
             "surveys": """
             SELECT json_build_object('conversation', conversation, 'answeredAt', answered_at, 'answers', answers) AS item

@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import Hummingbird
 import JSONDocuments
 import TandemSDK
 
@@ -8,7 +9,7 @@ import TandemSDK
 package struct RecordingAudit {
     package enum Action: String, Choice {
         case play, download, pause, resume, protect, unprotect, archive, restore, export, delete, deleteScreens,
-            deletionHeld
+            deletionHeld, readTranscript
     }
 
     private struct RecordingAccess: APIModel {
@@ -25,6 +26,11 @@ package struct RecordingAudit {
     package static let purpose = Schema.Field.optional(
         "purpose", .choice(["play", "download"]), "For the audit; by default play. A download needs its own permission."
     )
+
+    /// The handler calls `admit`, so that a refusal is audited too.
+    package static var access: Access<Principal> {
+        Access(.roles(Permission.playRecordings.roles)) { try await $0.principal() }
+    }
 
     private let services: Services
 
@@ -75,7 +81,8 @@ package struct RecordingAudit {
     /// Checks a request for a recording of the conversation `{id}`, and records the access or its refusal before any content leaves.
     /// - Parameter isVoicemail: lets the conversation's agents play it.
     package func admit(
-        _ call: Call, _ user: Principal, to recording: String, exists: Bool, isVoicemail: Bool = false
+        _ call: Call, _ user: Principal, to recording: String, exists: Bool, isVoicemail: Bool = false,
+        isArchived: Bool = false
     ) async throws {
         let (id, action): (String, Action) = (call["id"], call.query["purpose"] == "download" ? .download : .play)
         var refusal: (any Error)?
@@ -86,9 +93,8 @@ package struct RecordingAudit {
                 try user.require(.playRecordings)
             }
             try await Self.requireReader(user, of: id, services)
-        } catch  where [403, 404].contains(Problem(error).status) {
-            refusal = error
-        }
+        } catch  where [403, 404].contains(Problem(error).status) { refusal = error }
+        if refusal == nil, isArchived { refusal = Problem.conflict("The recording is archived. Restore it first.") }
         if exists {
             let division = try await services.cluster.client(forChannel: Recordings.name).conversationIfPresent(id)?
                 .division
@@ -97,6 +103,13 @@ package struct RecordingAudit {
                 in: services.database)
         }
         if let refusal { throw refusal }
+    }
+
+    /// Only a download is served as an attachment.
+    package static func response(to call: Call, file: String, type: String, body: ResponseBody) -> Response {
+        var response = Response(file: file, type: type, body: body)
+        if call.query["purpose"] != "download" { response.headers[.contentDisposition] = "inline" }
+        return response
     }
 
     /// Lets the cluster decide. Reviewers need only see the conversation, and others its transcript.

@@ -28,12 +28,14 @@ enum RecordingRoutes {
         let (id, store) = (call["recording"], RecordingStore(call.services))
         let found = try await store.recordings(where: "conversation = \(call["id"]) AND id = \(id)").first
         try await RecordingAudit(call.services).admit(
-            call, user, to: id, exists: found != nil, isVoicemail: found?.kind == .voicemail)
+            call, user, to: id, exists: found != nil, isVoicemail: found?.kind == .voicemail,
+            isArchived: found?.isArchived == true)
         guard let recording = found else { throw Problem.notFound("recording '\(id)'") }
-        guard !recording.isArchived else { throw Problem.conflict("The recording is archived. Restore it first.") }
+
         let reservation = try transfers.reserve(
             4 * recording.waveforms.count * Int(recording.seconds) * WAV.rate, for: user.id)
         let body = ResponseBody(try await store.wav(of: recording), holding: reservation)
-        return Response(file: "\(call["id"])-\(id.prefix(8)).wav", type: "audio/wav", body: body)
+        return RecordingAudit.response(
+            to: call, file: "\(call["id"])-\(id.prefix(8)).wav", type: "audio/wav", body: body)
     }
 }

@@ -38,6 +38,9 @@ package struct RecordingStore: Sendable {
                     ).first
                 else { return }
                 let isArchived: Bool = try row.get("is_archived")
+                guard try await store(archive: isArchived).get(Self.key(job.key, isArchived: isArchived)) != nil else {
+                    return
+                }
                 try await store(archive: !isArchived).delete(Self.key(job.key, isArchived: !isArchived))
             }
             return .done
@@ -74,10 +77,11 @@ package struct RecordingStore: Sendable {
         let rows = try await transaction.query(
             "UPDATE recordings SET is_archived = \(isArchived) WHERE is_archived = \(!isArchived) AND \(sql: condition) RETURNING id"
         )
+        // Without an archive the files stay where they are, and so in the backups.
+        guard services.hasArchive else { return rows.count }
         for id: String in try rows.map({ try $0.get("id") }) {
-            guard let content = try await store(archive: !isArchived).get(Self.key(id, isArchived: !isArchived)) else {
-                throw Problem.conflict(
-                    "A recording's file is missing from the \(isArchived ? "file store" : "archive").")
+            guard let content = try await content(of: id) else {
+                throw Problem.conflict("A recording's file is missing.")
             }
             try await store(archive: isArchived).put(content, key: Self.key(id, isArchived: isArchived))
             try await services.jobs.schedule(Self.tidyName, key: id, at: services.now, in: transaction)
@@ -94,16 +98,18 @@ package struct RecordingStore: Sendable {
     }
 
     private func samples(of recording: StoredRecording) async throws -> [Int16] {
-        guard
-            let sealed = try await store(archive: recording.isArchived).get(
-                Self.key(recording.id, isArchived: recording.isArchived))
-        else {
+        guard let sealed = try await content(of: recording.id) else {
             throw Problem.notFound("recording '\(recording.id)'")
         }
         guard let bytes = services.secrets.open(bytes: sealed, for: Recordings.owner(recording.id)) else {
             throw Problem.conflict("The recording cannot be decrypted: it is damaged, or keys.secret has changed.")
         }
         return MuLaw.samples(in: bytes)
+    }
+
+    private func content(of id: String) async throws -> [UInt8]? {
+        if let content = try await services.files.get(id) { return content }
+        return try await store(archive: true).get(Self.key(id, isArchived: true))
     }
 
     private func store(archive: Bool) throws -> any FileStore {

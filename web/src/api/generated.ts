@@ -4183,7 +4183,7 @@ export type Recording = {
 };
 
 export type RecordingAccess = {
-  action: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld";
+  action: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld" | "readTranscript";
   conversation: string;
   id: number;
   recording?: string | null;
@@ -7071,7 +7071,7 @@ export type Routes = {
     "/recording-audit": {
       request: {
         query?: {
-          action?: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld";
+          action?: "play" | "download" | "pause" | "resume" | "protect" | "unprotect" | "archive" | "restore" | "export" | "delete" | "deleteScreens" | "deletionHeld" | "readTranscript";
           conversation?: string;
           cursor?: string;
           from?: string;

@@ -58,6 +58,16 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
             .map { (try $0.get("id"), try decoded($0)) }
     }
 
+    /// Reads the documents whose field is one of some texts, or is a list with one of them, without the cache and ordered by id.
+    package func documents(
+        where field: String, in texts: [String], _ database: some SQLExecutor
+    ) async throws -> [(id: String, document: Kind)] {
+        try await database.query(
+            "SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND (document->\(field)::text)::jsonb ?| \(texts)::text[] ORDER BY id"
+        )
+        .map { (try $0.get("id"), try decoded($0)) }
+    }
+
     func decoded(_ row: Row) throws -> Kind { try TandemJSON.decode(from: withSecrets(row).encoded) }
 
     /// Returns a row's document with the defaults of fields that were added after it was saved.

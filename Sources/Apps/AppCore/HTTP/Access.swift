@@ -37,7 +37,7 @@ extension Access where Identity == Principal {
 
     /// For a route whose handler gives each of these permissions its own view.
     package static func anyPermission(_ permissions: [Permission]) -> Access {
-        Access(.roles(ClusterRole.allCases)) { call in
+        Access(.roles(ClusterRole.allCases.filter(permissions.flatMap(\.roles).contains))) { call in
             let principal = try await call.principal()
             if !permissions.contains(where: principal.has) { try principal.require(permissions[0]) }
             return principal

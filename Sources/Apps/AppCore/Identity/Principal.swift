@@ -5,7 +5,7 @@ package enum ClusterRole: String, Choice {
 
 /// The built-in roles that are no cluster roles. Each has the cluster role `reporting` with its permissions.
 package enum ExtraRole: String, CaseIterable, Sendable {
-    case analyst, qualityAdmin, qualityEvaluator
+    case analyst, qualityAdmin, qualityEvaluator, planner
 }
 
 /// The right to use some of the applications' routes.

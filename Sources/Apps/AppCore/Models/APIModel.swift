@@ -121,6 +121,8 @@ extension Schema {
                     (value[field.name] ?? field.standard).map { .init(field.name, field.schema.fillingDefaults($0)) }
                 })
         case (.list(let item, _, _), .list(let items)): .list(items.map(item.fillingDefaults))
+        case (.map(_, let item, _), .object(let members)):
+            .object(members.map { .init($0.name, item.fillingDefaults($0.value)) })
         default: value
         }
     }

@@ -93,6 +93,8 @@ package final class Services: Sendable {
         }
     }
 
+    package var hasArchive: Bool { settings.files.archive != nil }
+
     /// Returns a further store. By default it is a subfolder of the main one, or the same bucket. Backups do not include it.
     package func store(for purpose: StorePurpose) throws -> any FileStore {
         let files = settings.files

@@ -59,16 +59,6 @@ package struct CallableTimes: ConfigurationKind {
     let zonesByNumber: [Mapping]
     package let division: String?
 
-    package static func problems(ofZone zone: String?, at pointer: String) -> [FieldProblem] {
-        guard let zone, !isZone(zone) else { return [] }
-        return [FieldProblem(pointer, "must be an IANA time zone, such as Europe/Berlin")]
-    }
-
-    /// Refuses abbreviations and offsets, which do not follow daylight saving time.
-    static func isZone(_ name: String) -> Bool {
-        (name == "UTC" || name.contains("/")) && TimeZone(identifier: name) != nil
-    }
-
     package func problems() -> [FieldProblem] {
         var problems: [FieldProblem] = []
         for (index, window) in windows.enumerated() {
@@ -88,7 +78,7 @@ package struct CallableTimes: ConfigurationKind {
                 problems.append(FieldProblem("/zonesByNumber/\(index)/prefix", "must be + and digits"))
             }
             for (position, zone) in mapping.timeZones.enumerated() {
-                problems += Self.problems(ofZone: zone, at: "/zonesByNumber/\(index)/timeZones/\(position)")
+                problems += TimeZone.problems(ofName: zone, at: "/zonesByNumber/\(index)/timeZones/\(position)")
             }
         }
         return problems

@@ -94,7 +94,7 @@ package struct Campaign: ConfigurationKind {
     package var channel: OutboundChannel { messaging?.channel ?? .voice }
 
     package func problems() -> [FieldProblem] {
-        var problems = CallableTimes.problems(ofZone: schedule.timeZone, at: "/schedule/timeZone")
+        var problems = TimeZone.problems(ofName: schedule.timeZone, at: "/schedule/timeZone")
         if (dialing == nil) == (messaging == nil) {
             problems.append(
                 FieldProblem("/dialing", "is required unless there is messaging, and cannot be combined with it"))

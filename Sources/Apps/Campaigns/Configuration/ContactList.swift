@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Expressions
+import Foundation
 import JSONDocuments
 import PhoneNumbers
 
@@ -48,7 +49,7 @@ package struct ContactList: ConfigurationKind {
     package func names(of type: Column.Kind) -> [String] { columns.filter { $0.type == type }.map(\.name) }
 
     package func problems() -> [FieldProblem] {
-        var problems = CallableTimes.problems(ofZone: timeZone, at: "/timeZone") + Self.problems(ofCountry: country)
+        var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone") + Self.problems(ofCountry: country)
         for (index, column) in columns.enumerated() {
             if !CELExpression.isVariableName(column.name) || Self.reservedNames.contains(column.name) {
                 let reserved = Self.reservedNames.joined(separator: ", ")

@@ -97,7 +97,7 @@ package struct ContactReader: Sendable {
         case .number: return try number(text)
         case .key: try Self.refuseSpreadsheetNumber(text)
         case .timeZone:
-            guard zones.contains(text) || CallableTimes.isZone(text) else {
+            guard zones.contains(text) || TimeZone.isName(text) else {
                 throw Self.refusal("is not an IANA time zone, such as Europe/Berlin")
             }
             zones.insert(text)

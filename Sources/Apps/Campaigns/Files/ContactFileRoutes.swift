@@ -179,7 +179,7 @@ extension ContactList.Column {
                     .email
                 } else if ["phone", "tel", "mobil", "cell", "handy"].contains(where: key.hasPrefix)
                     || key.contains("phone") || most({ $0.hasPrefix("+") })
-                { .phone } else if most(CallableTimes.isZone) { .timeZone } else if ["id", "key"].contains(key) {
+                { .phone } else if most(TimeZone.isName) { .timeZone } else if ["id", "key"].contains(key) {
                     .key
                 } else if key == "owner" { .owner } else if key == "previewonly" { .previewOnly } else { .text }
             if ![.phone, .email].contains(type), columns.contains(where: { $0.type == type }) { type = .text }

@@ -194,7 +194,7 @@ extension Candidate {
             row.json("history"), row.optional("last_result"), row.optional("last_code")
         )
         timeZone = plan.list.names(of: .timeZone).first.flatMap { cells[$0] }.flatMap {
-            CallableTimes.isZone($0) ? $0 : nil
+            TimeZone.isName($0) ? $0 : nil
         }
     }
 }

@@ -71,7 +71,9 @@ struct AccountRoutes: Sendable {
             Route(.get, "/channel-kinds", "List the kinds of channel account", access: manage) { _, _ in
                 ItemList(directory.kinds.map { Self.describe($0.type) })
             },
-            Route(.get, "/channels", "List the channel accounts", access: use) { _, user in
+            Route(
+                .get, "/channels", "List the channel accounts", access: .anyPermission([.useChannels, .listChannels])
+            ) { _, user in
                 ItemList(try await directory.accounts().filter { $0.isUsable(by: user) }.map(ChannelSummary.init))
             },
             Route(

@@ -11,7 +11,9 @@ import TextAnalysis
 /// Makes an interaction's transcript, finds its sentiment and topics, and indexes it.
 struct Analysis {
     private static let (lineLimit, lineLength, textLimit) = (2_000, 8_000, 400_000)
-    private static let requestSeconds = 120
+    private static let (requestSeconds, turnSeconds) = (120, 60)
+    /// A resumed transcription repeats this many utterances, so that the masking knows what was said before.
+    private static let repeatedUtterances = 4
     /// The most phrases that the model is told to expect.
     private static let hintLimit = 30
     /// A live line is stored after its pause, and a word takes about this long to say.
@@ -20,30 +22,28 @@ struct Analysis {
     let stores: QualityStores
     private var services: Services { stores.services }
 
-    /// Returns why a recording could not be transcribed. What is known is stored anyway.
-    func update(_ interaction: QualityInteraction, _ conversation: Conversation) async throws -> String? {
+    /// Returns false if its turn ended before the transcription. What is known is stored then, and after a failure too.
+    func update(_ interaction: QualityInteraction, _ conversation: Conversation) async throws -> Bool {
         let program = try await TopicProgram.applying(to: interaction, stores)
         var topics: [String: Topic] = [:]
         for id in program?.topics ?? [] { topics[id] = try await stores.topics.document(id) }
         var transcript = try await Transcript.read(interaction.id, in: services.database)
         transcript.lines.removeAll { $0.recording == nil }
-        var problem: String?
+        var (isDone, failure): (Bool, (any Error)?) = (true, nil)
         if interaction.isSpoken, let program, let provider = try await stores.providers.document(program.provider ?? "")
         {
             let hints = Array(topics.sorted { $0.key < $1.key }.flatMap(\.value.phrases).prefix(Self.hintLimit))
+            let deadline = ContinuousClock.now + .seconds(Self.turnSeconds)
             do {
                 for recording in try await RecordingStore(services).recordings(where: interaction.owns)
-                where !transcript.recordings.contains(recording.id) && !recording.isArchived {
-                    transcript.lines += try await transcribe(recording, of: conversation) {
+                where isDone && !transcript.recordings.contains(recording.id) {
+                    isDone = try await transcribe(recording, of: conversation, into: &transcript, until: deadline) {
                         try await ModelClient(provider, outbound: services.outbound, seconds: Self.requestSeconds)
                             .transcribe(
                                 wav: WAV.file(of: $0), language: String(program.language.prefix(2)), expected: hints)
                     }
-                    transcript.recordings.append(recording.id)
                 }
-            } catch let failure as ModelClient.Failure {
-                problem = "The transcription has failed. \(failure)"
-            }
+            } catch { failure = error }
         }
         if interaction.isSpoken, transcript.lines.isEmpty {
             transcript.lines = try await SpokenMessages(services).messages(in: conversation.id).map {
@@ -59,7 +59,8 @@ struct Analysis {
             return size <= Self.textLimit
         }.map(\.self)
         try await store(transcript, topics: topics, of: interaction.id)
-        return problem
+        if let failure { throw failure }
+        return isDone
     }
 
     private func store(_ given: Transcript, topics: [String: Topic], of id: Int) async throws {
@@ -96,13 +97,20 @@ struct Analysis {
 
     /// Each side has its own track, so the speaker is certain.
     private func transcribe(
-        _ recording: StoredRecording, of conversation: Conversation, with model: ([Int16]) async throws -> String
-    ) async throws -> [TranscriptLine] {
-        var lines: [TranscriptLine] = []
+        _ recording: StoredRecording, of conversation: Conversation, into transcript: inout Transcript,
+        until deadline: ContinuousClock.Instant, with model: ([Int16]) async throws -> String
+    ) async throws -> Bool {
+        var number = 0
+        let done = transcript.utterancesDone ?? 0
         for (index, track) in try await RecordingStore(services).tracks(of: recording).enumerated() {
             var masking = SpokenMasking()
             for (offset, samples) in UtteranceDetector.utterances(in: track) {
+                number += 1
+                guard number > done - Self.repeatedUtterances else { continue }
+                guard number <= done + 1 || ContinuousClock.now < deadline else { return false }
                 let text = masking.masked(Words.cleaned(Words.spoken(try await model(samples)), limit: Self.lineLength))
+                guard number > done else { continue }
+                transcript.utterancesDone = number
                 guard !text.isEmpty else { continue }
                 let time = recording.startedAt + Double(offset) / Double(WAV.rate)
                 let agent = conversation.segments.last {
@@ -111,9 +119,11 @@ struct Analysis {
                 var line = TranscriptLine(
                     index == 0 ? .customer : .agent, agent: index == 0 ? nil : agent, time: time, text: text)
                 line.recording = recording.id
-                lines.append(line)
+                transcript.lines.append(line)
             }
         }
-        return lines
+        transcript.recordings.append(recording.id)
+        transcript.utterancesDone = nil
+        return true
     }
 }

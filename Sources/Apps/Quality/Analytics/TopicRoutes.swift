@@ -55,7 +55,7 @@ struct TopicRoutes: Sendable {
     {
         try await call.services.database.transaction { transaction in
             let ids: [String] = try await transaction.query(
-                "UPDATE quality_interactions SET analysed = 0 WHERE id IN (\(sql: selection(scope, user))) RETURNING id"
+                "UPDATE quality_interactions SET revision = revision + 1 WHERE id IN (\(sql: selection(scope, user))) RETURNING id"
             ).map { try $0.get("id") }
             try await InteractionJob.wake(where: "id = ANY(\(ids)::bigint[])", call.services, in: transaction)
             return Reanalysis(interactions: ids.count)

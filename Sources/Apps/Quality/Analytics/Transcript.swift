@@ -36,6 +36,8 @@ package struct Transcript: Codable, Sendable {
     package var lines: [TranscriptLine] = []
     /// The recordings that are transcribed.
     var recordings: [String] = []
+    /// Of the next recording, if its transcription was interrupted.
+    var utterancesDone: Int?
 
     package init() {}
 

@@ -73,11 +73,9 @@ struct EvaluationSummary: APIModel {
 
     /// Sends an alert, which replaces the user's earlier one about this evaluation.
     func notify(_ user: String, _ title: String, _ services: Services, in transaction: Transaction) async throws {
-        try await clearNotice(of: user, services, in: transaction)
-        let alert = Alert(
-            key: "evaluations/\(id)/\(user)", severity: .info, title: title, detail: "\(formName), for \(agentName).",
-            link: "/quality/evaluations/\(id)", audience: .user(user))
-        try await AlertInbox(services).raise(alert, in: transaction)
+        try await AlertInbox(services).notify(
+            user, about: "evaluations/\(id)", title, "\(formName), for \(agentName).",
+            link: "/quality/evaluations/\(id)", in: transaction)
     }
 
     func clearNotice(of user: String, _ services: Services, in transaction: Transaction) async throws {

@@ -3,6 +3,7 @@ import Channels
 import Database
 import Foundation
 import JSONDocuments
+import Recordings
 
 /// An evaluation from its assignment to its acknowledgement.
 struct EvaluationRoutes: Sendable {
@@ -82,8 +83,12 @@ struct EvaluationRoutes: Sendable {
             Route(
                 .post, "/evaluations", "Assign an interaction for evaluation", access: score, statuses: [201],
                 handler: create),
-            Route(.get, path, "Read an evaluation", access: Self.reader) {
-                try await view(row($0, $1, in: services.database), $1)
+            Route(.get, path, "Read an evaluation", access: Self.reader) { call, user in
+                let row = try await row(call, user, in: services.database)
+                try await RecordingAudit(services).record(
+                    .readTranscript, of: row.get("conversation"), in: row.get("division"), by: user.id,
+                    in: services.database)
+                return try await view(row, user)
             },
             Route(.get, "\(path)/suggestions", "Suggest answers, each with its passage", access: score) { call, user in
                 let summary = try await EvaluationSummary(row(call, user, in: services.database))
@@ -262,7 +267,11 @@ struct EvaluationRoutes: Sendable {
 
     @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
         try await services.database.transaction { transaction in
-            let evaluation = try await EvaluationSummary(row(call, user, locks: true, in: transaction))
+            guard
+                let evaluation = try await EvaluationSummary.all(
+                    where: "id = \(Int(call["id"])) AND \(sql: user.visibleRows) FOR UPDATE", in: transaction
+                ).first
+            else { throw Problem.notFound("such evaluation") }
             guard evaluation.releasedAt == nil else {
                 throw Problem.conflict("A released evaluation cannot be deleted.")
             }

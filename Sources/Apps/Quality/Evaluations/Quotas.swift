@@ -16,6 +16,8 @@ struct Quotas: Sendable {
     }
 
     private static let jobName = "quality.draw"
+    /// A later draw fills a quota that could not be met, for this long after its period.
+    private static let keptPeriod: TimeInterval = 35 * 86_400
 
     let stores: QualityStores
     private var services: Services { stores.services }
@@ -25,9 +27,12 @@ struct Quotas: Sendable {
             let now = services.now
             try await draw(job.key, until: now)
             try await services.database.query(
-                "DELETE FROM evaluation_candidates WHERE policy = \(job.key) AND period_end <= \(now) AND NOT is_drawn")
+                "DELETE FROM evaluation_candidates WHERE policy = \(job.key) AND period_end <= \(now - Self.keptPeriod)"
+            )
             let next: Date? = try await services.database.query(
-                "SELECT min(period_end) FROM evaluation_candidates WHERE policy = \(job.key) AND NOT is_drawn")[0]
+                "SELECT min(period_end) FROM evaluation_candidates WHERE policy = \(job.key) AND period_end > \(now)")[
+                    0
+                ]
                 .optional("min")
             return next.map { .again(at: $0) } ?? .done
         }
@@ -48,18 +53,20 @@ struct Quotas: Sendable {
         return selections
     }
 
-    func offer(_ interaction: QualityInteraction, to selection: Selection, in transaction: Transaction) async throws {
+    func offer(
+        _ interaction: QualityInteraction, of agent: String, to selection: Selection, in transaction: Transaction
+    ) async throws {
         guard selection.assignment.count != nil else {
-            _ = try await assign(interaction, selection, in: transaction)
+            _ = try await assign(interaction, of: agent, selection, in: transaction)
             return
         }
         var calendar = Calendar(identifier: .iso8601)
         calendar.timeZone = TimeZone(identifier: selection.document.timeZone) ?? .gmt
         let unit: Calendar.Component = [.day: .day, .week: .weekOfYear][selection.assignment.per] ?? .month
         guard let end = calendar.dateInterval(of: unit, for: interaction.endedAt)?.end else { return }
-        let pool = selection.isCalibration ? "" : Self.agent(of: interaction, selection)
+        let pool = selection.isCalibration ? "" : agent
         try await transaction.query(
-            "INSERT INTO evaluation_candidates VALUES (\(selection.policy), \(selection.isCalibration), \(interaction.id), \(pool), \(end))"
+            "INSERT INTO evaluation_candidates VALUES (\(selection.policy), \(selection.isCalibration), \(interaction.id), \(pool), \(end), \(agent))"
         )
         try await services.jobs.schedule(Self.jobName, key: selection.policy, at: end, in: transaction)
     }
@@ -75,20 +82,28 @@ struct Quotas: Sendable {
             assigned += try await services.database.transaction { transaction in
                 try await transaction.lock("quality-policies/\(id)")
                 let isOwn: SQL = "policy = \(id) AND is_calibration = \(selection.isCalibration)"
-                let drawn: SQL = """
-                    SELECT interaction FROM (
-                        SELECT interaction, is_drawn, row_number() OVER (PARTITION BY pool, period_end ORDER BY is_drawn DESC, random()) AS place
-                        FROM evaluation_candidates WHERE \(sql: isOwn) AND period_end <= \(time) AND period_end > \(services.now - 400 * 86_400)) AS shuffled
-                    WHERE NOT is_drawn AND place <= \(selection.assignment.count ?? .max)
+                var (count, taken): (Int, [String: Int]) = (0, [:])
+                // Those that were drawn come first, and use up their pool's quota.
+                for row in try await transaction.query(
                     """
-                var count = 0
-                for interaction in try await QualityInteraction.all(
-                    where: "id = ANY(ARRAY(\(sql: drawn)))", in: transaction)
-                where try await assign(interaction, selection, in: transaction) {
-                    try await transaction.query(
-                        "UPDATE evaluation_candidates SET is_drawn = true WHERE \(sql: isOwn) AND interaction = \(interaction.id)"
-                    )
-                    count += 1
+                    SELECT interaction, agent, is_drawn, pool || period_end AS pool FROM evaluation_candidates
+                    WHERE \(sql: isOwn) AND period_end <= \(time) AND period_end > \(services.now - Self.keptPeriod) ORDER BY is_drawn DESC, random()
+                    """)
+                {
+                    let (pool, id): (String, Int) = try (row.get("pool"), row.get("interaction"))
+                    guard taken[pool, default: 0] < selection.assignment.count ?? .max else { continue }
+                    if try !row.get("is_drawn", as: Bool.self) {
+                        guard
+                            let interaction = try await QualityInteraction.all(where: "id = \(id)", in: transaction)
+                                .first,
+                            try await assign(interaction, of: row.get("agent"), selection, in: transaction)
+                        else { continue }
+                        try await transaction.query(
+                            "UPDATE evaluation_candidates SET is_drawn = true WHERE \(sql: isOwn) AND interaction = \(id)"
+                        )
+                        count += 1
+                    }
+                    taken[pool, default: 0] += 1
                 }
                 return count
             }
@@ -98,7 +113,7 @@ struct Quotas: Sendable {
 
     /// An evaluation goes to the evaluator with the fewest open ones.
     private func assign(
-        _ interaction: QualityInteraction, _ selection: Selection, in transaction: Transaction
+        _ interaction: QualityInteraction, of agent: String, _ selection: Selection, in transaction: Transaction
     ) async throws -> Bool {
         var evaluators = selection.evaluators.filter { $0.mayEvaluate(interaction) }
         let version = try await EvaluationFormVersion.all(of: selection.assignment.form, in: transaction).first?.version
@@ -122,16 +137,10 @@ struct Quotas: Sendable {
             evaluators.removeAll { $0.id != least }
         }
         let new = NewEvaluations(
-            interaction: interaction, agent: Self.agent(of: interaction, selection), form: selection.assignment.form,
+            interaction: interaction, agent: agent, form: selection.assignment.form,
             version: version, policy: selection.policy,
             calibration: selection.isCalibration ? Signer.randomID() : "")
         try await AlertInbox(services).resolve("quality-policies/\(selection.policy)", in: transaction)
         return try await !new.assign(to: evaluators, by: nil, services, in: transaction).isEmpty
-    }
-
-    /// Returns the agent whom the policy names, or else the last one.
-    private static func agent(of interaction: QualityInteraction, _ selection: Selection) -> String {
-        ([interaction.agent ?? ""] + interaction.agents).first(where: selection.document.criteria.agents.contains)
-            ?? interaction.agent ?? ""
     }
 }

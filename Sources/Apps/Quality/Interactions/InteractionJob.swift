@@ -1,6 +1,8 @@
 import AppCore
 import Database
+import FileStorage
 import Foundation
+import LanguageModels
 import TandemSDK
 
 /// Brings one interaction up to date: its policies, its transcript, its export, and whatever is due. Each step is safe to repeat.
@@ -10,7 +12,7 @@ struct InteractionJob: Sendable {
     private static let wrapUpWait: TimeInterval = 3_600
     /// The last sentences of a live transcript arrive within this time.
     private static let speechWait: TimeInterval = 10
-    /// A failed transcription or export is repeated this often, for a week.
+    /// A failed transcription or export is repeated for a week, at growing intervals.
     private static let (retryPause, retryPeriod): (TimeInterval, TimeInterval) = (300, 7 * 86_400)
 
     let stores: QualityStores
@@ -56,39 +58,62 @@ struct InteractionJob: Sendable {
             row = reviewed
         }
         let (interaction, storage) = (try QualityInteraction(row), InteractionStorage(stores: stores))
-        var next = try await storage.deleteIfDue(interaction, conversation)
-        guard !next.isDeleted else { return next.outcome }
+        let (revision, isRetried): (Int, Bool) = (
+            try row.get("revision"), services.now < interaction.endedAt + Self.retryPeriod
+        )
+        let owesExport = try row.optional("exported") ?? revision < revision && interaction.storage != .deleted
+        var next = InteractionStorage.Next()
+        if !owesExport {
+            next = try await storage.deleteIfDue(interaction, conversation)
+            guard !next.isDeleted else { return next.outcome }
+        }
         var problem: String?
-        let revision: Int = try row.get("revision")
-        let isFinal = !interaction.isSpoken || services.now > interaction.endedAt + Self.speechWait
-        if !isFinal { next.add(interaction.endedAt + Self.speechWait + 1) }
-        if try row.get("analysed") < revision {
-            problem = try await Analysis(stores: stores).update(interaction, conversation)
-            if problem == nil, isFinal {
-                try await services.database.query(
-                    "UPDATE quality_interactions SET analysed = \(revision) WHERE \(sql: isOwn)")
+        /// A failed step must not keep the later deletion from being scheduled.
+        func attempt(_ name: String, _ step: () async throws -> Void) async throws {
+            do { try await step() } catch let failure as ModelClient.Failure {
+                problem = "The transcription has failed. \(failure)"
+            } catch  where !Task.isCancelled && Problem(error).status != 503 || error is FileStoreError {
+                services.failures.report("the \(name) of an interaction failed", error)
+                problem = "The \(name) has failed. The server's log has the cause."
             }
         }
-        if try row.optional("exported") ?? revision < revision, interaction.storage == .available {
-            do {
-                try await storage.export(interaction)
-                if problem == nil, isFinal {
-                    try await services.database.query(
-                        "UPDATE quality_interactions SET exported = \(revision) WHERE \(sql: isOwn)")
+        func record(_ column: String) async throws {
+            try await services.database.query(
+                "UPDATE quality_interactions SET \(raw: column) = \(revision) WHERE \(sql: isOwn)")
+        }
+        var isComplete = !interaction.isSpoken || services.now > interaction.endedAt + Self.speechWait
+        if !isComplete { next.add(interaction.endedAt + Self.speechWait + 1) }
+        if try row.get("analysed") < revision {
+            try await attempt("analysis") {
+                if try await !Analysis(stores: stores).update(interaction, conversation) {
+                    isComplete = false
+                    next.add(services.now)
                 }
-            } catch  where !Task.isCancelled {
-                services.failures.report("an interaction could not be exported", error)
-                problem = "The export has failed. The server's log has the cause."
+                if isComplete { try await record("analysed") }
             }
+        }
+        // While its transcription fails, an interaction is exported once, and again when that succeeds.
+        if owesExport, isComplete, problem == nil || problem != interaction.problem || !isRetried {
+            try await attempt("export") {
+                try await storage.export(interaction)
+                if problem == nil || !isRetried { try await record("exported") }
+            }
+        }
+        if owesExport, (problem == nil && isComplete) || !isRetried {
+            let later = try await storage.deleteIfDue(interaction, conversation)
+            guard !later.isDeleted else { return later.outcome }
+            next.add(later.time)
+        }
+        if isComplete, problem == nil || !isRetried {
+            try await attempt("archiving") { next.add(try await storage.archiveIfDue(interaction)) }
         }
         if problem != interaction.problem {
             try await services.database.query(
                 "UPDATE quality_interactions SET problem = \(problem) WHERE \(sql: isOwn)")
         }
-        if problem != nil, services.now < interaction.endedAt + Self.retryPeriod {
-            next.add(services.now + Self.retryPause)
+        if problem != nil, isRetried {
+            next.add(services.now + max(Self.retryPause, services.now.timeIntervalSince(interaction.endedAt) / 4))
         }
-        next.add(try await storage.archiveIfDue(interaction))
         return next.outcome
     }
 }

@@ -71,6 +71,8 @@ struct InteractionRoutes: Sendable {
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> QualityDetail {
         let database = services.database
         let interaction = try await QualityInteraction.read(Int(call["id"]), for: user, in: database)
+        try await RecordingAudit(services).record(
+            .readTranscript, of: interaction.conversation, in: interaction.division, by: user.id, in: database)
         var names: [String: String] = [:]
         for topic in interaction.topics { names[topic] = try await stores.topics.document(topic)?.name }
         return try await QualityDetail(

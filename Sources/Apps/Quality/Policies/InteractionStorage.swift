@@ -11,7 +11,7 @@ struct InteractionStorage {
     /// The time of the next work on an interaction.
     struct Next {
         var isDeleted = false
-        private var time: Date?
+        private(set) var time: Date?
 
         var outcome: JobKind.Outcome { time.map { .again(at: $0) } ?? .done }
 
@@ -28,7 +28,10 @@ struct InteractionStorage {
         let (now, screens) = (services.now, ScreenParts(services: services))
         var next = Next()
         let isDue = interaction.deleteAt ?? .distantFuture <= now
-        let hasScreens = try await !screens.all(where: interaction.owns).isEmpty
+        // The next interaction of a reopened conversation has no row before it ends.
+        let reopened = conversation.segments.compactMap(\.connectedAt).filter { $0 > interaction.endedAt + 1 }.min()
+        let owns: SQL = "\(sql: interaction.owns) AND started_at < \(reopened.map { $0 - 1 } ?? .distantFuture)"
+        let hasScreens = try await !screens.all(where: owns).isEmpty
         if !isDue { next.add(interaction.deleteAt) }
         if hasScreens, let time = interaction.screensDeleteAt, time > now { next.add(time) }
         guard isDue || (hasScreens && interaction.screensDeleteAt ?? .distantFuture <= now) else { return next }
@@ -48,13 +51,13 @@ struct InteractionStorage {
                 try await transaction.query("UPDATE quality_interactions SET is_held = true WHERE id = \(current.id)")
                 return next.add(now + Self.holdInterval)
             }
-            try await screens.delete(where: current.owns, in: transaction)
+            try await screens.delete(where: owns, in: transaction)
             if current.storage != .deleted { try await audit(isDue ? .delete : .deleteScreens) }
             try await transaction.query(
                 "UPDATE quality_interactions SET is_held = false, storage = \(isDue ? "deleted" : current.storage.rawValue) WHERE id = \(current.id)"
             )
             guard isDue else { return }
-            try await RecordingStore(services).delete(where: current.owns, in: transaction)
+            try await RecordingStore(services).delete(where: owns, in: transaction)
             try await SpokenMessages(services).delete(of: current.conversation, in: transaction)
             try await transaction.query("DELETE FROM quality_transcripts WHERE interaction = \(current.id)")
             try await transaction.query(
@@ -72,7 +75,7 @@ struct InteractionStorage {
         guard time <= services.now else { return time }
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
-                "SELECT storage FROM quality_interactions WHERE id = \(interaction.id) AND archive_at = \(time) FOR UPDATE"
+                "SELECT storage FROM quality_interactions WHERE id = \(interaction.id) AND archive_at <= \(services.now) FOR UPDATE"
             )
             guard try rows.first?.get("storage") ?? "deleted" != "deleted",
                 try await RecordingStore(services).setArchived(true, where: interaction.owns, in: transaction) > 0
@@ -92,8 +95,15 @@ struct InteractionStorage {
         )
         let stem = "\(interaction.conversation)-\(interaction.id)"
         var files: [JSONValue] = []
+        /// The key is stored first, so that an erasure finds every file.
+        func put(_ content: [UInt8], key: String) async throws {
+            let rows = try await services.database.query(
+                "UPDATE quality_interactions SET export_keys = array_remove(export_keys, \(key)) || \(key)::text WHERE id = \(interaction.id) RETURNING 1"
+            )
+            if !rows.isEmpty { try await store.put(content, key: key) }
+        }
         func write(_ content: [UInt8], _ name: String, startedAt: Date) async throws {
-            try await store.put(content, key: "\(stem)-\(name)")
+            try await put(content, key: "\(stem)-\(name)")
             files.append(["name": .text("\(stem)-\(name)"), "startedAt": .text(TandemJSON.text(of: startedAt))])
         }
         for recording in try await recordings.recordings(where: interaction.owns) {
@@ -111,7 +121,7 @@ struct InteractionStorage {
         let description: JSONValue = try [
             "interaction": current.json(), "transcript": .list(lines.map { try $0.json() }), "files": .list(files),
         ]
-        try await store.put(description.encoded, key: "\(stem).json")
+        try await put(description.encoded, key: "\(stem).json")
         try await RecordingAudit(services).record(
             .export, of: interaction.conversation, in: interaction.division, by: "policy", in: services.database)
     }

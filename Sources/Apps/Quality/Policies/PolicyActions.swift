@@ -22,9 +22,10 @@ struct PolicyActions {
         if let survey = acting.compactMap(\.document.survey).first, interaction.agent != nil {
             invitation = try await SurveyInvitation(survey, after: interaction, conversation, stores)
         }
-        var selections: [Quotas.Selection] = []
+        var selections: [(Quotas.Selection, agent: String)] = []
         for (policy, document) in acting where interaction.agent != nil {
-            selections += try await Quotas(stores: stores).selections(of: document, id: policy)
+            let agent = try await agent(meeting: document.criteria, in: interaction, conversation)
+            selections += try await Quotas(stores: stores).selections(of: document, id: policy).map { ($0, agent) }
         }
         try await services.database.transaction { transaction in
             let changed = try await transaction.query(
@@ -38,9 +39,24 @@ struct PolicyActions {
                 """)
             guard !changed.isEmpty else { return }
             try await invitation?.send(in: transaction)
-            for selection in selections {
-                try await Quotas(stores: stores).offer(interaction, to: selection, in: transaction)
+            for (selection, agent) in selections {
+                try await Quotas(stores: stores).offer(interaction, of: agent, to: selection, in: transaction)
             }
         }
+    }
+
+    /// After a transfer, a policy is about the last agent whose own part meets its criteria.
+    private func agent(
+        meeting criteria: PolicyCriteria, in interaction: QualityInteraction, _ conversation: Conversation
+    ) async throws -> String {
+        for segment in conversation.segments.reversed()
+        where segment.connectedAt != nil && interaction.agents.contains(segment.agent) {
+            let groups = criteria.groups.isEmpty ? [] : try await InteractionFacts.groups(of: [segment.agent], stores)
+            let tests = [
+                (criteria.agents, [segment.agent]), (criteria.queues, [segment.queue]), (criteria.groups, groups),
+            ]
+            if tests.allSatisfy({ $0.isEmpty || $1.contains(where: $0.contains) }) { return segment.agent }
+        }
+        return interaction.agent ?? ""
     }
 }

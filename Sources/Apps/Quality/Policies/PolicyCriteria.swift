@@ -41,7 +41,9 @@ struct PolicyCriteria: APIModel {
         }
         if let from { parts.append("began >= \(from)") }
         if let to { parts.append("began < \(to)") }
-        if !isOpen { parts.append("seconds BETWEEN \(minimumSeconds ?? 0) AND \(maximumSeconds ?? Int(Int32.max))") }
+        if !isOpen, minimumSeconds != nil || maximumSeconds != nil {
+            parts.append("seconds BETWEEN \(minimumSeconds ?? 0) AND \(maximumSeconds ?? Int(Int32.max))")
+        }
         return parts.joined(" AND ")
     }
 

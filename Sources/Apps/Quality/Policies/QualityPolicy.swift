@@ -1,5 +1,5 @@
 import AppCore
-import Campaigns
+
 import Database
 import Foundation
 import JSONDocuments
@@ -105,7 +105,7 @@ struct QualityPolicy: ConfigurationKind {
     let division: String?
 
     func problems() -> [FieldProblem] {
-        var problems = CallableTimes.problems(ofZone: timeZone, at: "/timeZone")
+        var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone")
         let hasOthers =
             export || retain != nil || screens != nil || evaluation != nil || calibration != nil || survey != nil
         if delete == hasOthers {

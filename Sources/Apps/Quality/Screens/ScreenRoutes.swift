@@ -17,7 +17,9 @@ struct ScreenRoutes: Sendable {
             "monitors": FieldRule(
                 note: "The most that are recorded. 0 if no policy asks for it, or the agent's part is over."),
             "isPaused": FieldRule(
-                note: "Also while the call's recording is paused or refused, and during a secure flow."),
+                note:
+                    "Also while the call's recording is paused or refused, and during a secure flow. It stops the recordings of all the agent's conversations."
+            ),
         ]
         var monitors = 0
         var includesWrapUp = false
@@ -67,14 +69,14 @@ struct ScreenRoutes: Sendable {
                 query: [.required("milliseconds", .integer(0...1_200_000), "The part's length with this chunk.")],
                 input: .bytes, handler: append),
             Route(
-                .get, "\(path)/screens/{part}/video", "Play or download a part as WebM", access: .signedIn,
+                .get, "\(path)/screens/{part}/video", "Play or download a part as WebM", access: RecordingAudit.access,
                 query: [RecordingAudit.purpose], output: .bytes, handler: play),
         ]
     }
 
     private func plan(for reader: ConversationReader) async throws -> ScreenRecordingPlan {
         let conversation = try await stores.cluster.conversation(reader.conversation)
-        guard
+        guard conversation.mediaType != "workitem",
             let segment = conversation.segments.last(where: {
                 $0.agent == reader.user.id && $0.role == "owner" && ["connected", "wrapUp"].contains($0.state)
             })
@@ -90,7 +92,7 @@ struct ScreenRoutes: Sendable {
         let screens =
             matched.contains(where: \.delete)
             ? [] : matched.compactMap(\.screens).filter { segment.state == "connected" || $0.includesWrapUp }
-        guard let monitors = screens.map(\.monitors).max() else { return ScreenRecordingPlan() }
+
         let isPaused =
             if let isSuspended = try await Voice.isRecordingSuspended(in: conversation, services) { isSuspended } else {
                 try await !services.database.query(
@@ -98,22 +100,23 @@ struct ScreenRoutes: Sendable {
                 ).isEmpty
             }
         return ScreenRecordingPlan(
-            monitors: monitors, includesWrapUp: screens.contains(where: \.includesWrapUp), isPaused: isPaused)
+            monitors: screens.map(\.monitors).max() ?? 0, includesWrapUp: screens.contains(where: \.includesWrapUp),
+            isPaused: isPaused)
     }
 
     @Sendable private func pause(
         _ call: Call, _ reader: ConversationReader, _ input: RecordingPause
     ) async throws -> NoContent {
         let (user, conversation) = (reader.user, try await stores.cluster.conversation(reader.conversation))
-        let isAgent = user.clusterRoles.allSatisfy { $0 == .agent }
+        let isAgent = !user.clusterRoles.contains { [.admin, .supervisor, .integration].contains($0) }
         if isAgent { try conversation.requireHandled(by: user.id) }
-        try await Voice.pauseRecording(input.paused, in: conversation, byAgent: isAgent, services)
+        let isCall = try await Voice.pauseRecording(input.paused, in: conversation, byAgent: isAgent, services)
         try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(conversation.id, in: transaction)
             try await transaction.query(
                 "UPDATE recording_pauses SET ended = \(services.now) WHERE conversation = \(conversation.id) AND ended IS NULL"
             )
-            if input.paused {
+            if input.paused, !isCall {
                 try await transaction.query(
                     "INSERT INTO recording_pauses VALUES (\(conversation.id), \(services.now), NULL, \(user.id))")
             }
@@ -175,7 +178,7 @@ struct ScreenRoutes: Sendable {
             let isExported: SQL =
                 "conversation = \(call["id"]) AND exported IS NOT NULL AND ended > \(part.startedAt - Self.uploadPeriod)"
             for row in try await transaction.query(
-                "UPDATE quality_interactions SET exported = 0 WHERE \(sql: isExported) RETURNING id")
+                "UPDATE quality_interactions SET revision = revision + 1 WHERE \(sql: isExported) RETURNING id")
             {
                 try await services.jobs.schedule(
                     InteractionJob.name, key: row.get("id"), at: services.now + 60, in: transaction)
@@ -192,6 +195,7 @@ struct ScreenRoutes: Sendable {
             try await parts.read(part) { try await writer.write(ByteBuffer(bytes: $0)) }
             try await writer.finish(nil)
         }
-        return Response(file: "\(call["id"])-\(part.id.prefix(8)).webm", type: "video/webm", body: body)
+        return RecordingAudit.response(
+            to: call, file: "\(call["id"])-\(part.id.prefix(8)).webm", type: "video/webm", body: body)
     }
 }

@@ -35,7 +35,7 @@ extension Metric {
         occupancy, signedInSeconds, onQueueSeconds, occupiedSeconds, idleSeconds, notRespondingSeconds, offQueueSeconds,
     ]
     private static let presences = ["available", "busy", "away", "break", "meal", "meeting", "training"]
-    private static let isShortAbandon = "outcome = 'abandoned' AND wait < 5000"
+    static let isShortAbandon = "outcome = 'abandoned' AND wait < 5000"
 
     // MARK: Waits
 

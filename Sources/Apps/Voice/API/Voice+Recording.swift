@@ -14,12 +14,12 @@ extension Voice {
         try await send(.recording(conversation: conversation.id, pauses: nil, byAgent: false), conversation, services)
     }
 
-    /// Does nothing if no call is being recorded.
+    /// Returns false, and does nothing, if no call is being recorded.
     package static func pauseRecording(
         _ pauses: Bool, in conversation: Conversation, byAgent: Bool, _ services: Services
-    ) async throws {
-        _ = try await send(
-            .recording(conversation: conversation.id, pauses: pauses, byAgent: byAgent), conversation, services)
+    ) async throws -> Bool {
+        try await send(
+            .recording(conversation: conversation.id, pauses: pauses, byAgent: byAgent), conversation, services) != nil
     }
 
     private static func send(

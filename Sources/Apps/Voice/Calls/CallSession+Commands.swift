@@ -3,6 +3,7 @@ import CallControl
 import FlowEngine
 import JSONDocuments
 import Payments
+import Recordings
 import TandemSDK
 
 /// A user's view of a call, and the user's commands.
@@ -109,7 +110,13 @@ extension CallSession {
     private func performAsOwner(_ command: CallCommand, _ agent: String) async throws {
         switch command.action {
         case .pauseRecording, .resumeRecording:
-            try pauseRecording(command.action == .pauseRecording, byAgent: true, requiresRecording: true)
+            let pauses = command.action == .pauseRecording
+            try pauseRecording(pauses, byAgent: true, requiresRecording: true)
+            guard let conversation else { break }
+            // The pause must hold while the database is down.
+            try? await RecordingAudit(exchange.services).record(
+                pauses ? .pause : .resume, of: conversation.id, in: conversation.division, by: agent,
+                in: exchange.services.database)
         case .transfer, .consult:
             try await invite(command.number ?? "", as: command.action == .transfer ? .transfer : .consult, by: agent)
         case .conference, .completeTransfer:

@@ -11,7 +11,12 @@ extension CentreSetup {
     ]
     private static let utilizationFields = ["mode", "capacity", "media"]
 
-    func scenario(with present: Set<String>) -> JSONValue {
+    /// - Parameter interactions: encoded, with commas between them, because a tree of them all would be large.
+    package static func file(interactions: [UInt8], _ rest: JSONValue) -> [UInt8] {
+        Array(#"{"interactions":["#.utf8) + interactions + "],".utf8 + rest.encoded.dropFirst()
+    }
+
+    package func scenario(with present: Set<String>) -> JSONValue {
         let agents: [JSONValue] = present.sorted().map { id in
             .fields([
                 "id": .text(id), "onQueue": .flag(false), "skills": self.agents[id]?["skills"],

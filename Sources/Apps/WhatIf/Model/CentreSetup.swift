@@ -1,21 +1,24 @@
+import AppCore
 import JSONDocuments
+import TandemSDK
 
 /// The routing configuration, as the cluster's documents by id.
-struct CentreSetup {
+package struct CentreSetup: Sendable {
     static let kinds = ["queues", "members", "agents", "groups", "skills", "utilization"]
+    private static let pageLimit = 200
 
-    var queues: [String: JSONValue]
-    var agents: [String: JSONValue]
+    package var queues: [String: JSONValue]
+    package var agents: [String: JSONValue]
     /// The memberships of each queue.
     var members: [String: [JSONValue]]
-    var groups: [String: [String]]
+    package var groups: [String: [String]]
     let skills: Set<String>
     let utilization: JSONValue?
 
     /// - Parameters:
     ///   - documents: a list for each of ``kinds``.
     ///   - division: leaves out the queues of other divisions.
-    init(_ documents: JSONValue, division: String?) {
+    package init(_ documents: JSONValue, division: String?) {
         func byID(_ kind: String) -> [String: JSONValue] {
             Dictionary((documents[kind]?.list ?? []).map { ($0["id"]?.text ?? "", $0) }) { first, _ in first }
         }
@@ -27,7 +30,35 @@ struct CentreSetup {
         utilization = documents["utilization"]?.list?.first
     }
 
-    func memberIDs(of queue: String) -> [String] { (members[queue] ?? []).compactMap { $0["agent"]?.text } }
+    /// Reads a list for each of ``kinds``.
+    package static func documents(from cluster: TandemClient) async throws -> JSONValue {
+        var documents: JSONValue = [:]
+        for kind in kinds {
+            var (items, cursor) = ([JSONValue](), "")
+            for number in 1... {
+                guard number <= pageLimit else { throw Problem.conflict("There are too many \(kind).") }
+                let response = try await cluster.send(
+                    "GET", "/api/v1/configuration/documents?kind=\(kind)&limit=500\(cursor)")
+                guard response.status == 200 else { throw TandemError(response) }
+                let page = try JSONParser.parse(response.body, valueLimit: response.body.count)
+                items += page["items"]?.list ?? []
+                guard let next = page["nextCursor"]?.text else { break }
+                cursor = "&cursor=\(next)"
+            }
+            documents = documents.setting(kind, to: .list(items))
+        }
+        return documents
+    }
+
+    package func keeping(queues ids: [String]) -> CentreSetup {
+        var setup = self
+        setup.queues = queues.filter { ids.contains($0.key) }
+        return setup
+    }
+
+    package func staff(of queue: String) -> Set<String> { keeping(queues: [queue]).staff }
+
+    package func memberIDs(of queue: String) -> [String] { (members[queue] ?? []).compactMap { $0["agent"]?.text } }
 
     /// The groups that rings and conditional rules open.
     var usedGroups: Set<String> {

@@ -40,7 +40,7 @@ struct DayModel {
         if work.hasGaps { warnings.append("Reporting missed some events of this day, so the record is incomplete.") }
     }
 
-    /// Returns the scenario file. Contacts are encoded one by one, because a tree of them all would be large.
+    /// Returns the scenario file.
     func scenario() -> [UInt8] {
         let present = setup.staff.filter { shifts[$0]?.isEmpty == false }
         var controls: [JSONValue] = []
@@ -62,10 +62,7 @@ struct DayModel {
         }
         let rest = setup.scenario(with: present).setting("controls", to: .list(controls)).setting(
             "until", to: Self.time(end))
-        list.insert(contentsOf: #"{"interactions":["#.utf8, at: 0)
-        list += "],".utf8
-        list += rest.encoded.dropFirst()
-        return list
+        return CentreSetup.file(interactions: list, rest)
     }
 
     private func interaction(_ contact: Contact, _ index: Int) -> JSONValue {

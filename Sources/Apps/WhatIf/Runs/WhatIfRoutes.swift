@@ -10,7 +10,6 @@ struct WhatIfRoutes: Sendable {
     private static let unfinishedLimit = 5
     /// A user's further runs replace their oldest.
     private static let storedLimit = 100
-    private static let pageLimit = 200
 
     let services: Services
 
@@ -33,7 +32,7 @@ struct WhatIfRoutes: Sendable {
     @Sendable private func start(_ call: Call, _ user: Principal, _ request: WhatIfRequest) async throws -> WhatIfRun {
         let (day, now) = (try LocalDay(request.date, in: request.timeZone), services.now)
         guard day.start < now else { throw Problem.invalid("/date", "must not be in the future") }
-        let documents = try await configuration(seenBy: user)
+        let documents = try await CentreSetup.documents(from: services.cluster.client(for: user))
         let setup = CentreSetup(documents, division: request.division)
         guard !setup.queues.isEmpty else { throw Problem.invalid("/division", "has no queue that you can see") }
         // Applying the changes to an empty day validates them.
@@ -75,26 +74,6 @@ struct WhatIfRoutes: Sendable {
             DELETE FROM what_ifs
             WHERE id IN (SELECT id FROM what_ifs WHERE owner = \(user.id) ORDER BY id DESC OFFSET \(Self.storedLimit - 1))
             """)
-    }
-
-    private func configuration(seenBy user: Principal) async throws -> JSONValue {
-        let cluster = services.cluster.client(for: user)
-        var documents: JSONValue = [:]
-        for kind in CentreSetup.kinds {
-            var (items, cursor) = ([JSONValue](), "")
-            for number in 1... {
-                guard number <= Self.pageLimit else { throw Problem.conflict("There are too many \(kind) to replay.") }
-                let response = try await cluster.send(
-                    "GET", "/api/v1/configuration/documents?kind=\(kind)&limit=500\(cursor)")
-                guard response.status == 200 else { throw TandemError(response) }
-                let page = try JSONParser.parse(response.body, valueLimit: response.body.count)
-                items += page["items"]?.list ?? []
-                guard let next = page["nextCursor"]?.text else { break }
-                cursor = "&cursor=\(next)"
-            }
-            documents = documents.setting(kind, to: .list(items))
-        }
-        return documents
     }
 
     private func runs(_ condition: SQL, _ user: Principal, in database: any SQLExecutor) async throws -> [WhatIfRun] {

@@ -144,6 +144,7 @@ struct DevStack: Sendable {
             // Its extensions name the users.
             try await applications.apply(sample.phone)
             try await applications.createCampaigns(of: sample)
+            try await applications.createQualityPolicy(of: sample)
         }
         try PrivateFile.replace(layout.loginsFile, with: try logins.json(pretty: true))
         var loaded = state

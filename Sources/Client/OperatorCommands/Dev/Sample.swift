@@ -39,6 +39,7 @@ package struct Sample: Sendable {
     static let articlesFile = "sample-shop-articles.csv"
     static let phoneFile = "sample-shop-phone.yaml"
     static let outboundFile = "sample-shop-outbound.yaml"
+    static let qualityFile = "sample-shop-quality.yaml"
     static let contactsFile = "sample-shop-contacts.csv"
     static let doNotContactFile = "sample-shop-do-not-contact.csv"
     static let backOfficeFile = "sample-back-office.yaml"
@@ -50,6 +51,7 @@ package struct Sample: Sendable {
     let backOffice: CentreFile
     let phone: CentreFile
     let outbound: CentreFile
+    let quality: CentreFile
     /// The CSV of the shop's contact list, and that of its do-not-contact list.
     let contacts: String
     let doNotContact: String
@@ -64,6 +66,7 @@ package struct Sample: Sendable {
         articles = try String(contentsOfFile: "\(directory)/\(Self.articlesFile)", encoding: .utf8)
         phone = try CentreFile(paths: ["\(directory)/\(Self.phoneFile)"]).checked()
         outbound = try CentreFile(paths: ["\(directory)/\(Self.outboundFile)"]).checked()
+        quality = try CentreFile(paths: ["\(directory)/\(Self.qualityFile)"]).checked()
         contacts = try String(contentsOfFile: "\(directory)/\(Self.contactsFile)", encoding: .utf8)
         doNotContact = try String(contentsOfFile: "\(directory)/\(Self.doNotContactFile)", encoding: .utf8)
         backOffice = try CentreFile(paths: ["\(directory)/\(Self.backOfficeFile)"]).checked()

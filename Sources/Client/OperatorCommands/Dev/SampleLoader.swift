@@ -48,6 +48,12 @@ struct SampleLoader: Sendable {
         try await upload(csv, from: Sample.articlesFile, to: path, key: "articles")
     }
 
+    /// The policy names users, so they must exist.
+    func createQualityPolicy(of sample: Sample) async throws {
+        try await apply(sample.quality)
+        try await send("POST", "evaluation-forms/shop-service/publish")
+    }
+
     /// Creates the campaigns, which stay off, and fills their lists.
     func createCampaigns(of sample: Sample) async throws {
         try await apply(sample.outbound)

@@ -31,6 +31,9 @@ struct ReplayCommand: ParsableCommand {
     @Flag(help: "Write only statistics, queues, intervals and warnings.")
     var summary = false
 
+    @Flag(help: "Like --summary, with starts and abandoned.")
+    var waits = false
+
     @Option(help: "End the process with SIGALRM after this many seconds.")
     var maxSeconds: UInt32?
 
@@ -70,7 +73,13 @@ struct ReplayCommand: ParsableCommand {
         let warnings = scenario.warnings
         for warning in warnings { Output.error("warning: \(warning)") }
         let (result, queues) = Replay.run(scenario, nodes: nodes)
-        let report = (summary ? ["statistics": result.statistics.json] : result.json)
+        var report = summary ? ["statistics": result.statistics.json] : result.json
+        if waits {
+            report = .object(
+                (result.json.members ?? []).filter { ["statistics", "starts", "abandoned"].contains($0.name) })
+        }
+        report =
+            report
             .setting("queues", to: queues.totals)
             .setting("intervals", to: queues.intervals(ofSeconds: Int64(interval) * 60))
             .setting("warnings", to: .list(warnings.map(JSONValue.text)))

@@ -1,0 +1,14 @@
+import Foundation
+import JSONDocuments
+
+extension TimeZone {
+    package static func problems(ofName zone: String?, at pointer: String) -> [FieldProblem] {
+        guard let zone, !isName(zone) else { return [] }
+        return [FieldProblem(pointer, "must be an IANA time zone, such as Europe/Berlin")]
+    }
+
+    /// Refuses abbreviations and offsets, which do not follow daylight saving time.
+    package static func isName(_ name: String) -> Bool {
+        (name == "UTC" || name.contains("/")) && TimeZone(identifier: name) != nil
+    }
+}
