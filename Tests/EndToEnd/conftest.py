@@ -25,6 +25,7 @@ from support.site import Site
 from support.speech_stand_in import SpeechStandIn
 from support.stack import Stack
 from support.work import Work
+from support.workforce import Workforce
 
 FAILURES = ROOT / ".build/end-to-end"
 
@@ -147,6 +148,11 @@ def assisted(centre):
 @pytest.fixture
 def quality(centre):
     return Quality(centre)
+
+
+@pytest.fixture
+def workforce(centre):
+    return Workforce(centre)
 
 
 @pytest.fixture
