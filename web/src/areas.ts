@@ -14,6 +14,7 @@ import type { Area } from "./shell";
 import { liveArea } from "./supervision";
 import { whatIfArea } from "./whatif";
 import { tasksArea } from "./work";
+import { workforceArea } from "./workforce";
 
 /** Every feature's area, in the order of the rail. */
 export const areas: readonly Area[] = [
@@ -26,6 +27,7 @@ export const areas: readonly Area[] = [
   outboundArea,
   reportsArea,
   qualityArea,
+  workforceArea,
   journeysArea,
   listeningArea,
   whatIfArea,

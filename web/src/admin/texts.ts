@@ -133,6 +133,8 @@ export const t = defineTexts({
   "role.qualityAdmin.hint": "Manages quality policies, forms and topics, and assigns evaluations.",
   "role.qualityEvaluator": "Quality evaluator",
   "role.qualityEvaluator.hint": "Searches, plays and scores interactions.",
+  "role.planner": "Planner",
+  "role.planner.hint": "Forecasts contacts, plans schedules, and decides on time off and trades.",
   "role.rulesAuthor": "Rules author",
   "role.rulesAuthor.hint": "Writes treatments, decision tables and flows.",
   "role.reporting": "Reporting",

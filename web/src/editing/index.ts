@@ -13,7 +13,7 @@ export { type DocumentKind, type Editor, mayEdit, useEditor } from "./form/useEd
 export { idProblem, newId, suggestId } from "./identifiers";
 export { LeaveGuard } from "./LeaveGuard";
 export { type Language, languages } from "./languages";
-export { type Listed, nameOf, readLists } from "./lists";
+export { type Listed, nameOf, readAll, readLists } from "./lists";
 export { NameDialog, type Naming } from "./NameDialog";
 export { type ListedProblem, ProblemList } from "./ProblemList";
 export { PublishDialog } from "./PublishDialog";

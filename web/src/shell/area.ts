@@ -28,4 +28,6 @@ export interface Area {
 /** A feature's part of an area that several features share. With React's `lazy`, its page loads on first use. */
 export interface AreaSection extends Pick<Area, "path" | "icon" | "allows" | "Page"> {
   title: string;
+  /** The heading above it in the navigation. */
+  group?: string;
 }

@@ -42,8 +42,12 @@ function Sections({ area, sections }: { area: Heading; sections: readonly AreaSe
   );
   // The pages below a section's list are editors, which need the whole width.
   if (!matchPath(section.path, path)) return page;
+  const groups = [...new Set(allowed.map(({ group }) => group))].map((title) => ({
+    title,
+    links: allowed.filter(({ group }) => group === title).map((each) => ({ ...each, to: each.path })),
+  }));
   return (
-    <SideNavigation label={area.label} groups={[{ links: allowed.map((each) => ({ ...each, to: each.path })) }]}>
+    <SideNavigation label={area.label} groups={groups}>
       {page}
     </SideNavigation>
   );

@@ -25,6 +25,7 @@ export const builtIn = [
   "analyst",
   "qualityAdmin",
   "qualityEvaluator",
+  "planner",
   "rulesAuthor",
   "reporting",
   "compliance",

@@ -1,0 +1,6 @@
+import icon from "icons/calendar3-week.svg";
+import { sectionedArea } from "../shell";
+import { sections } from "./sections";
+import { t } from "./texts";
+
+export const workforceArea = sectionedArea({ path: "/workforce", label: t("area"), icon }, sections);

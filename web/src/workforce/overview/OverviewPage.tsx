@@ -1,0 +1,6 @@
+import { t } from "../texts";
+import { UnitPage } from "../unit";
+
+export function OverviewPage() {
+  return <UnitPage title={t("overview")}>{({ timeZone }) => <p>{timeZone}</p>}</UnitPage>;
+}
