@@ -172,9 +172,13 @@ enum ImportTable {
             feature
                 + " Alerts Campaigns Channels Desktop FileStorage FlowRuns Hummingbird LanguageModels Messaging NIOCore Notifications "
                 + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Voice"),
+        "Planning": Row(2, "Foundation Primitives TextFiles"),
+        "Workforce": Row(
+            10, feature + " Alerts Cryptography Hummingbird NIOPosix Planning Primitives Reporting TextFiles WhatIf"),
+        "Performance": Row(11, feature + " Alerts Hummingbird Messaging Planning Reporting Workforce"),
         "tandem-apps": Row(
             18,
-            "Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
+            "Performance Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
                 + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
                 + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives Quality "
                 + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"

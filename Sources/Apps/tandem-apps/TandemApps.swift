@@ -30,6 +30,7 @@ import LanguageModels
 import Logging
 import Messaging
 import Payments
+import Performance
 import Quality
 import Recordings
 import ReportExports
@@ -42,6 +43,7 @@ import WebChat
 import Webhooks
 import WhatIf
 import WorkCapture
+import Workforce
 import WorkTriggers
 
 @main
@@ -51,7 +53,7 @@ struct TandemApps: AsyncParsableCommand {
         abstract: "Serve Tandem's web app, widget and API in front of a cluster.",
         discussion:
             "Runs until SIGTERM or SIGINT; SIGHUP reloads the certificate and key set. Exits with 1 if it cannot start.",
-        subcommands: [MailCommand.self, IntentsCommand.self, PacingCommand.self]
+        subcommands: [MailCommand.self, IntentsCommand.self, PacingCommand.self, ForecastCommand.self]
     )
 
     /// Every feature, in the order of their migrations.
@@ -65,7 +67,7 @@ struct TandemApps: AsyncParsableCommand {
         Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
         MailReplies.self, SocialNetworks.self,
         MetaChannels.self, Telephony.self, Recordings.self, Voice.self, Notifications.self, Campaigns.self,
-        Quality.self,
+        Quality.self, Workforce.self, Performance.self,
     ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)

@@ -4,10 +4,57 @@ export type AcceptedOffer = { conversation: string; offerId: string; segment: st
 
 export type AcknowledgedAlerts = { acknowledged: number };
 
+export type ActivityCode = {
+  category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
+  division?: string | null;
+  id: string;
+  isPaid?: boolean | null;
+  isWork?: boolean | null;
+  minutes?: number | null;
+  name: string;
+};
+
+export type ActivityCodeInput = {
+  category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
+  division?: string | null;
+  id?: string | null;
+  isPaid?: boolean | null;
+  isWork?: boolean | null;
+  minutes?: number | null;
+  name: string;
+};
+
+export type ActivityCodeList = { items: ActivityCode[]; nextCursor?: string | null };
+
+export type AdherenceException = { actual: string; end: string; scheduled?: string | null; start: string };
+
+export type AdherenceHistory = {
+  days: AgentAdherence[];
+  names: Record<string, string>;
+  targetPercent: number;
+  timeZone: string;
+};
+
+export type AdherenceSettings = {
+  ignoredCategories?: ("onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable")[] | null;
+  targetPercent?: number | null;
+  thresholdMinutes?: number | null;
+};
+
 export type AfterContactWork = {
   fixed?: boolean | null;
   kind: "none" | "optional" | "mandatory" | "mandatoryTimed" | "agentRequested";
   seconds?: number | null;
+};
+
+export type AgendaEntry = {
+  category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
+  code: string;
+  date: string;
+  end: string;
+  link?: string | null;
+  name: string;
+  start: string;
 };
 
 export type Agent = {
@@ -39,6 +86,18 @@ export type AgentActivity = {
 };
 
 export type AgentActivityList = { asOf: string; items: AgentActivity[]; total: number };
+
+export type AgentAdherence = {
+  adherent: number;
+  agent: string;
+  date: string;
+  exceptions: AdherenceException[];
+  onQueue: number;
+  scheduled: number;
+  scheduledOnQueue: number;
+};
+
+export type AgentDay = { agent: string; date: string };
 
 export type AgentInput = {
   division?: string | null;
@@ -73,6 +132,18 @@ export type AgentScriptInput = {
 };
 
 export type AgentScriptList = { items: AgentScript[]; nextCursor?: string | null };
+
+export type AgentShifts = {
+  agent: string;
+  daysOff: string[];
+  name: string;
+  overlays: AgendaEntry[];
+  paidMinutes: number;
+  shifts: Shift[];
+  warnings: ScheduleWarning[];
+};
+
+export type AgentShiftsList = { items: AgentShifts[]; nextCursor?: string | null };
 
 export type AgentSkill = { proficiency?: number | null; skill: string };
 
@@ -532,10 +603,34 @@ export type BrokenRule = { detail: string; rule: number };
 
 export type BrokenRuleList = { items: BrokenRule[]; nextCursor?: string | null };
 
+export type BusinessUnit = {
+  division?: string | null;
+  historyWeeks?: number | null;
+  holidays?: PlanningHoliday[] | null;
+  id: string;
+  name: string;
+  timeZone?: string | null;
+  weekStart?: "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday" | null;
+};
+
+export type BusinessUnitInput = {
+  division?: string | null;
+  historyWeeks?: number | null;
+  holidays?: PlanningHoliday[] | null;
+  id?: string | null;
+  name: string;
+  timeZone?: string | null;
+  weekStart?: "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday" | null;
+};
+
+export type BusinessUnitList = { items: BusinessUnit[]; nextCursor?: string | null };
+
+export type CalendarLink = { url: string };
+
 export type Calibration = {
   agreement: Record<string, number>;
   entries: CalibrationEntry[];
-  form: EvaluationForm;
+  form: PublishedEvaluationForm;
   id: string;
   mean?: number | null;
   range?: number | null;
@@ -1167,6 +1262,46 @@ export type ClusterNode = {
   zone?: string | null;
 };
 
+export type CoachingAppointment = {
+  agentName: string;
+  facilitatorName: string;
+  id: number;
+  plan: CoachingPlan;
+  state: "scheduled" | "inProgress" | "completed" | "cancelled";
+};
+
+export type CoachingAppointmentList = { items: CoachingAppointment[]; nextCursor?: string | null };
+
+export type CoachingDetail = { appointment: CoachingAppointment; files: DevelopmentFile[]; notes: CoachingNote[] };
+
+export type CoachingNote = {
+  author: string;
+  authorName: string;
+  id: number;
+  isPrivate: boolean;
+  text: string;
+  time: string;
+};
+
+export type CoachingPlan = {
+  agent: string;
+  conversations?: string[] | null;
+  date?: string | null;
+  description?: string | null;
+  facilitator?: string | null;
+  files?: string[] | null;
+  links?: string[] | null;
+  minutes?: number | null;
+  start?: string | null;
+  title: string;
+};
+
+export type CoachingSlot = { spareAgents: number; start: string };
+
+export type CoachingSlots = { slots: CoachingSlot[]; timeZone?: string | null };
+
+export type CoachingStateChange = { state: "inProgress" | "completed" | "cancelled" };
+
 export type CompetingQueue = {
   ordering: "priorityAndAge" | "priority";
   queue: string;
@@ -1781,6 +1916,8 @@ export type DeskPhoneInput = {
 
 export type DeskPhoneList = { items: DeskPhone[]; nextCursor?: string | null };
 
+export type DevelopmentFile = { contentType: string; id: string; name: string; size: number };
+
 export type DialTest = { division?: string | null; number: string };
 
 export type DialTestResult = {
@@ -1901,7 +2038,7 @@ export type Escalation = {
 export type Evaluation = {
   canRespond: boolean;
   canScore: boolean;
-  form: EvaluationForm;
+  form: PublishedEvaluationForm;
   history: EvaluationEvent[];
   lines: TranscriptLine[];
   revision: number;
@@ -1931,6 +2068,7 @@ export type EvaluationEvent = {
 export type EvaluationForm = {
   division?: string | null;
   groups: EvaluationGroup[];
+  id: string;
   name: string;
   provider?: string | null;
 };
@@ -1945,7 +2083,7 @@ export type EvaluationFormInput = {
 
 export type EvaluationFormList = { items: EvaluationForm[]; nextCursor?: string | null };
 
-export type EvaluationFormVersion = { author: string; form: EvaluationForm; time: string; version: number };
+export type EvaluationFormVersion = { author: string; form: PublishedEvaluationForm; time: string; version: number };
 
 export type EvaluationFormVersionList = { items: EvaluationFormVersion[]; nextCursor?: string | null };
 
@@ -2373,6 +2511,53 @@ export type FollowUpInput = {
   timeZone?: string | null;
 };
 
+export type Forecast = {
+  author: string;
+  businessUnit: string;
+  changes: ForecastChange[];
+  createdAt: string;
+  description: string;
+  id: number;
+  method: "automatic" | "weighted" | "imported";
+  revision: number;
+  start: string;
+  weeks: number;
+};
+
+export type ForecastChange = {
+  from: string;
+  group: string;
+  metric?: "offered" | "handleSeconds" | null;
+  note?: string | null;
+  operation?: "percent" | "add" | "set" | null;
+  to: string;
+  value: number;
+};
+
+export type ForecastChanges = { changes: ForecastChange[]; revision: number };
+
+export type ForecastDetail = {
+  forecast: Forecast;
+  groups: ForecastSeries[];
+  required: Record<string, number[]>;
+  startsAt: string;
+  timeZone: string;
+  unchanged: Record<string, number[]>;
+};
+
+export type ForecastList = { items: Forecast[]; nextCursor?: string | null };
+
+export type ForecastSeries = {
+  errors: Record<string, number>;
+  group: string;
+  handleSeconds: number[];
+  high: number[];
+  low: number[];
+  method?: string | null;
+  notes: string[];
+  offered: number[];
+};
+
 export type FoundCustomer = {
   emails: string[];
   id: string;
@@ -2382,6 +2567,30 @@ export type FoundCustomer = {
 };
 
 export type FrequentQuery = { count: number; text: string };
+
+export type GamificationProfile = {
+  division?: string | null;
+  id: string;
+  members: StaffRule;
+  name: string;
+  objectives: PointObjective[];
+  startDate?: string | null;
+  timeZone?: string | null;
+};
+
+export type GamificationProfileInput = {
+  division?: string | null;
+  id?: string | null;
+  members: StaffRule;
+  name: string;
+  objectives: PointObjective[];
+  startDate?: string | null;
+  timeZone?: string | null;
+};
+
+export type GamificationProfileList = { items: GamificationProfile[]; nextCursor?: string | null };
+
+export type GamificationSettings = { active: boolean; startDate?: string | null };
 
 export type GoogleBusinessLocation = {
   accountId: string;
@@ -2416,6 +2625,18 @@ export type GoogleBusinessLocationList = { items: GoogleBusinessLocation[]; next
 export type GraphQLRequest = { headers?: DataActionHeader[] | null; path?: string | null; query: string };
 
 export type Group = { id: string; members?: string[] | null; name: string };
+
+export type GroupCoverage = {
+  estimated: number[];
+  expected?: ReplayCounts | null;
+  goalPercent: number;
+  group: string;
+  meetsGoal?: boolean | null;
+  name: string;
+  offered: number[];
+  required: number[];
+  scheduled: number[];
+};
 
 export type GroupInput = { id?: string | null; members?: string[] | null; name: string };
 
@@ -2454,6 +2675,8 @@ export type Health = { status: string };
 export type HeldTaskAction = { action: "retry" | "release" | "discard"; tasks?: string[] | null };
 
 export type HeldTaskCount = { count: number; hasMore: boolean };
+
+export type HistoryImport = { days: number; firstDay: string; groups: string[]; lastDay: string };
 
 export type IdentityProvider = {
   agentClaim?: string | null;
@@ -2684,6 +2907,31 @@ export type InterventionInput = { reason?: string | null };
 
 export type InterventionReason = { conversation: string; reason: string };
 
+export type Intraday = {
+  forecast?: number | null;
+  groups: IntradayGroup[];
+  now: string;
+  schedule?: number | null;
+  startsAt: string;
+  timeZone: string;
+};
+
+export type IntradayGroup = {
+  forecast: number[];
+  forecastHandleSeconds: number[];
+  goalPercent: number;
+  group: string;
+  handleSeconds: number[];
+  handled: number[];
+  inTarget: number[];
+  name: string;
+  offered: number[];
+  onQueue: number[];
+  rated: number[];
+  required: number[];
+  scheduled: number[];
+};
+
 export type JoinToken = { expiresAt: string; id: string; node?: string | null };
 
 export type JoinTokenInput = { expiresInSeconds?: number | null; node?: string | null };
@@ -2846,6 +3094,73 @@ export type LastAgentStage = { waitSeconds?: number | null };
 
 export type LeaderTransferInput = { to: string };
 
+export type Leaderboard = { members: number; standings: Standing[] };
+
+export type LearningAssignment = {
+  agent: string;
+  agentName: string;
+  assignedAt: string;
+  assignedBy?: string | null;
+  attempts: number;
+  completedAt?: string | null;
+  due?: string | null;
+  id: number;
+  module: string;
+  moduleName: string;
+  score?: number | null;
+};
+
+export type LearningAssignmentList = { items: LearningAssignment[]; nextCursor?: string | null };
+
+export type LearningModule = {
+  content?: LearningSection[] | null;
+  description?: string | null;
+  division?: string | null;
+  dueDays?: number | null;
+  id: string;
+  name: string;
+  passPercent?: number | null;
+  published?: boolean | null;
+  questions?: LearningQuestion[] | null;
+  rule?: StaffRule | null;
+  timeZone?: string | null;
+};
+
+export type LearningModuleInput = {
+  content?: LearningSection[] | null;
+  description?: string | null;
+  division?: string | null;
+  dueDays?: number | null;
+  id?: string | null;
+  name: string;
+  passPercent?: number | null;
+  published?: boolean | null;
+  questions?: LearningQuestion[] | null;
+  rule?: StaffRule | null;
+  timeZone?: string | null;
+};
+
+export type LearningModuleList = { items: LearningModule[]; nextCursor?: string | null };
+
+export type LearningProgress = {
+  assigned: number;
+  completed: number;
+  completionPercent: number;
+  module: string;
+  overdue: number;
+};
+
+export type LearningProgressList = { items: LearningProgress[]; nextCursor?: string | null };
+
+export type LearningQuestion = { correct: number; options: string[]; text: string };
+
+export type LearningSection = {
+  file?: string | null;
+  link?: string | null;
+  text?: string | null;
+  title?: string | null;
+};
+
 export type Lease = {
   expiresAt?: string | null;
   holder: string;
@@ -2885,6 +3200,19 @@ export type LegalHold = {
 };
 
 export type LegalHoldInput = { reason: string };
+
+export type Lesson = {
+  assignment: LearningAssignment;
+  content: LearningSection[];
+  description?: string | null;
+  files: DevelopmentFile[];
+  passPercent: number;
+  questions: LessonQuestion[];
+};
+
+export type LessonAnswers = { answers?: number[] | null };
+
+export type LessonQuestion = { options: string[]; text: string };
 
 export type LineResult = { detail?: string | null; errors?: FieldProblem[] | null; line: number; status: number };
 
@@ -2973,6 +3301,16 @@ export type ListeningViewEntry = {
 };
 
 export type ListeningViewEntryList = { items: ListeningViewEntry[]; nextCursor?: string | null };
+
+export type LiveAdherence = {
+  actual: string;
+  agent: string;
+  name: string;
+  next?: AgendaEntry | null;
+  scheduled?: AgendaEntry | null;
+  since?: string | null;
+  state: "inAdherence" | "withinThreshold" | "outOfAdherence" | "unscheduled";
+};
 
 export type LiveAgent = {
   id: string;
@@ -3115,6 +3453,34 @@ export type MailboxInput = {
 };
 
 export type MailboxList = { items: Mailbox[]; nextCursor?: string | null };
+
+export type ManagementUnit = {
+  adherence?: AdherenceSettings | null;
+  agents?: string[] | null;
+  businessUnit: string;
+  division?: string | null;
+  id: string;
+  maximumOccupancyPercent?: number | null;
+  name: string;
+  periodStart?: string | null;
+  periodWeeks?: number | null;
+  trading?: TradingSettings | null;
+};
+
+export type ManagementUnitInput = {
+  adherence?: AdherenceSettings | null;
+  agents?: string[] | null;
+  businessUnit: string;
+  division?: string | null;
+  id?: string | null;
+  maximumOccupancyPercent?: number | null;
+  name: string;
+  periodStart?: string | null;
+  periodWeeks?: number | null;
+  trading?: TradingSettings | null;
+};
+
+export type ManagementUnitList = { items: ManagementUnit[]; nextCursor?: string | null };
 
 export type MappedPresence = {
   agent: string;
@@ -3349,6 +3715,8 @@ export type NewChannelConversation = { clientId: string; queue?: string | null; 
 
 export type NewClientSecret = { expiresInDays?: number | null };
 
+export type NewCoachingNote = { isPrivate?: boolean | null; text: string };
+
 export type NewContacts = { contacts: Record<string, string>[]; first?: boolean | null };
 
 export type NewDoNotContactEntries = { addresses: string[]; expiresAt?: string | null };
@@ -3365,6 +3733,16 @@ export type NewFlowRun = {
   serviceLine?: string | null;
   threadKey?: string | null;
 };
+
+export type NewForecast = {
+  businessUnit: string;
+  description?: string | null;
+  sourceWeeks?: SourceWeek[] | null;
+  start: string;
+  weeks?: number | null;
+};
+
+export type NewLearningAssignments = { agents: string[]; due?: string | null; module: string };
 
 export type NewMailDraft = { files?: string[] | null; options?: ReplyOptions | null; text?: string | null };
 
@@ -3399,7 +3777,28 @@ export type NewReply = {
 
 export type NewReportExport = { format: "csv" | "xlsx" | "pdf"; name: string; query: ReportQuery };
 
+export type NewSchedule = {
+  backlog?: Record<string, number> | null;
+  businessUnit: string;
+  description?: string | null;
+  forecast?: number | null;
+  solve?: SolveRequest | null;
+  start: string;
+  weeks?: number | null;
+};
+
 export type NewScreenPart = { ageMilliseconds?: number | null; monitor: number };
+
+export type NewTimeOff = {
+  agent?: string | null;
+  code?: string | null;
+  dates: string[];
+  from?: string | null;
+  note?: string | null;
+  to?: string | null;
+};
+
+export type NewTrade = { date: string; note?: string | null };
 
 export type NewWidgetMessage = {
   choice?: WidgetChoice | null;
@@ -3694,6 +4093,20 @@ export type Overflow = {
   whenNoAgents?: "keep" | "flowOut" | null;
 };
 
+export type OwnSchedule = {
+  canTrade: boolean;
+  daysOff: string[];
+  entries: AgendaEntry[];
+  hasCalendarLink: boolean;
+  paidMinutes: number;
+  preferences: ShiftPreferences;
+  shifts: Shift[];
+  timeOffCodes: WorkforceActivity[];
+  timeZone?: string | null;
+  today: string;
+  weekStart: "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday";
+};
+
 export type Participant = {
   agent?: string | null;
   role: "owner" | "consult" | "conference" | "monitor" | "coach";
@@ -3826,6 +4239,59 @@ export type PlacementStep = {
   to: string[];
 };
 
+export type PlanningGroup = {
+  businessUnit: string;
+  concurrency?: number | null;
+  division?: string | null;
+  handleSeconds?: number | null;
+  hours?: PlanningHours[] | null;
+  id: string;
+  mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem" | null;
+  name: string;
+  patienceSeconds?: number | null;
+  priority?: number | null;
+  queue: string;
+  serviceGoal: string;
+  shrinkagePercent?: number | null;
+  skills?: string[] | null;
+};
+
+export type PlanningGroupInput = {
+  businessUnit: string;
+  concurrency?: number | null;
+  division?: string | null;
+  handleSeconds?: number | null;
+  hours?: PlanningHours[] | null;
+  id?: string | null;
+  mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem" | null;
+  name: string;
+  patienceSeconds?: number | null;
+  priority?: number | null;
+  queue: string;
+  serviceGoal: string;
+  shrinkagePercent?: number | null;
+  skills?: string[] | null;
+};
+
+export type PlanningGroupList = { items: PlanningGroup[]; nextCursor?: string | null };
+
+export type PlanningHoliday = { date: string; name?: string | null; volumePercent?: number | null };
+
+export type PlanningHours = {
+  days: ("monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday")[];
+  from: string;
+  to: string;
+};
+
+export type PointBand = { atLeast?: number | null; atMost?: number | null; points: number };
+
+export type PointEntry = { date: string; metric: string; points: number; value: number };
+
+export type PointObjective = {
+  bands: PointBand[];
+  metric: "handled" | "averageHandleSeconds" | "averageTalkSeconds" | "averageHoldSeconds" | "averageAfterContactWorkSeconds" | "transferRate" | "promptRate" | "occupancy" | "adherence" | "conformance" | "averageScore" | "satisfaction" | "nps";
+};
+
 export type PolicyAssignment = {
   count?: number | null;
   evaluators: string[];
@@ -3910,6 +4376,13 @@ export type ProviderTest = { error?: string | null };
 export type ProvisionedGroup = { externalId?: string | null; id: string; members: number; name: string };
 
 export type ProvisionedGroupList = { items: ProvisionedGroup[]; nextCursor?: string | null };
+
+export type PublishedEvaluationForm = {
+  division?: string | null;
+  groups: EvaluationGroup[];
+  name: string;
+  provider?: string | null;
+};
 
 export type QualityDetail = {
   evaluations: EvaluationSummary[];
@@ -4199,6 +4672,14 @@ export type RecordingList = { items: Recording[]; nextCursor?: string | null };
 export type RecordingPause = { paused: boolean };
 
 export type RefusedRow = { column?: string | null; line: number; reason: string };
+
+export type ReplayCounts = {
+  abandoned: number[];
+  answered: number[];
+  counted: number[];
+  inTime: number[];
+  waitSeconds: number[];
+};
 
 export type ReplyOptions = {
   inReplyTo?: number | null;
@@ -4580,11 +5061,35 @@ export type SavedViewEntryList = { items: SavedViewEntry[]; nextCursor?: string 
 
 export type Schedule = { id: string; name: string; openings: Opening[]; timeZone: string };
 
+export type ScheduleCoverage = { groups: GroupCoverage[]; paidHours: number; startsAt: string; timeZone: string };
+
 export type ScheduleInput = { id?: string | null; name: string; openings: Opening[]; timeZone: string };
 
 export type SchedulePage = { asOf: string; items: Schedule[]; nextCursor?: string | null };
 
+export type SchedulePublication = { replaces?: boolean | null; revision: number };
+
+export type ScheduleSettings = {
+  backlog?: Record<string, number> | null;
+  description?: string | null;
+  forecast?: number | null;
+};
+
+export type ScheduleWarning = { agent: string; date: string; rule: string; text: string };
+
 export type ScoreSheet = { answers?: Record<string, EvaluationAnswer> | null; comment?: string | null };
+
+export type Scorecard = {
+  active: boolean;
+  agent: string;
+  entries: PointEntry[];
+  name: string;
+  objectives: PointObjective[];
+  profile?: string | null;
+  profileName?: string | null;
+  today: string;
+  total: number;
+};
 
 export type ScoredAgent = { agent: string; score: number };
 
@@ -4761,6 +5266,28 @@ export type SentReply = { number: number; options: ReplyOptions };
 
 export type SentWidgetMessage = { id: string };
 
+export type ServiceGoal = {
+  abandonPercent?: number | null;
+  answeredPercent?: number | null;
+  averageSpeedSeconds?: number | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  withinSeconds?: number | null;
+};
+
+export type ServiceGoalInput = {
+  abandonPercent?: number | null;
+  answeredPercent?: number | null;
+  averageSpeedSeconds?: number | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  withinSeconds?: number | null;
+};
+
+export type ServiceGoalList = { items: ServiceGoal[]; nextCursor?: string | null };
+
 export type ServiceLevelGoal = { percent: number; seconds: number };
 
 export type ServiceLevelGoals = {
@@ -4876,6 +5403,36 @@ export type ShardReplica = {
   snapshot?: number | null;
 };
 
+export type Shift = { activities: ShiftActivity[]; agent: string; date: string; start: string };
+
+export type ShiftActivity = { code: string; minutes: number };
+
+export type ShiftChanges = { remove?: AgentDay[] | null; revision: number; set?: Shift[] | null };
+
+export type ShiftPreferences = {
+  daysOff?: ("monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday")[] | null;
+  earliestStart?: string | null;
+  latestEnd?: string | null;
+};
+
+export type ShiftTrade = {
+  agent: string;
+  agentName: string;
+  createdAt: string;
+  decidedBy?: string | null;
+  id: number;
+  managementUnit: string;
+  note?: string | null;
+  offered: Shift;
+  partner?: string | null;
+  partnerName?: string | null;
+  reasons: string[];
+  returned?: Shift | null;
+  state: "offered" | "matched" | "approved" | "refused" | "cancelled" | "expired";
+};
+
+export type ShiftTradeList = { items: ShiftTrade[]; nextCursor?: string | null };
+
 export type SignInOptions = {
   passwords: "all" | "administrators" | "none";
   providers: SignInProvider[];
@@ -4985,6 +5542,17 @@ export type SocialTopicInput = {
 
 export type SocialTopicList = { items: SocialTopic[]; nextCursor?: string | null };
 
+export type SolveRequest = {
+  agents?: string[] | null;
+  from?: string | null;
+  generates?: boolean | null;
+  replays?: number | null;
+};
+
+export type SolveResult = { bound?: number | null; cost: number; notes: string[] };
+
+export type SourceWeek = { start: string; weight?: number | null };
+
 export type SpecialDay = {
   action: ServiceLineAction;
   end: string;
@@ -5002,6 +5570,16 @@ export type SpokenMessage = {
 };
 
 export type SpokenMessageList = { items: SpokenMessage[]; nextCursor?: string | null };
+
+export type StaffRule = { exclude?: StaffSelection | null; include?: StaffSelection | null };
+
+export type StaffSelection = {
+  agents?: string[] | null;
+  divisions?: string[] | null;
+  groups?: string[] | null;
+  queues?: string[] | null;
+  skills?: string[] | null;
+};
 
 export type StandardResponse = {
   division?: string | null;
@@ -5022,6 +5600,8 @@ export type StandardResponseInput = {
 };
 
 export type StandardResponseList = { items: StandardResponse[]; nextCursor?: string | null };
+
+export type Standing = { agent: string; name: string; points: number; rank: number };
 
 export type StartedCall = { conversation?: string | null; id: string };
 
@@ -5287,6 +5867,82 @@ export type ThresholdBreach = {
   severity: "info" | "warning" | "critical";
 };
 
+export type TimeOffDay = {
+  approvedMinutes: number;
+  date: string;
+  isWorkday: boolean;
+  limitMinutes?: number | null;
+  waiting: number;
+};
+
+export type TimeOffDayList = { items: TimeOffDay[]; nextCursor?: string | null };
+
+export type TimeOffDecision = { exceedsLimit?: boolean | null; reason?: string | null };
+
+export type TimeOffLimit = {
+  division?: string | null;
+  exceptions?: TimeOffLimitDay[] | null;
+  hoursPerDay: number;
+  id: string;
+  name: string;
+};
+
+export type TimeOffLimitDay = { date: string; hours: number };
+
+export type TimeOffLimitInput = {
+  division?: string | null;
+  exceptions?: TimeOffLimitDay[] | null;
+  hoursPerDay: number;
+  id?: string | null;
+  name: string;
+};
+
+export type TimeOffLimitList = { items: TimeOffLimit[]; nextCursor?: string | null };
+
+export type TimeOffPlan = {
+  automatic?: boolean | null;
+  codes?: string[] | null;
+  daysAhead?: number | null;
+  division?: string | null;
+  id: string;
+  limit?: string | null;
+  managementUnit: string;
+  name: string;
+};
+
+export type TimeOffPlanInput = {
+  automatic?: boolean | null;
+  codes?: string[] | null;
+  daysAhead?: number | null;
+  division?: string | null;
+  id?: string | null;
+  limit?: string | null;
+  managementUnit: string;
+  name: string;
+};
+
+export type TimeOffPlanList = { items: TimeOffPlan[]; nextCursor?: string | null };
+
+export type TimeOffRequest = {
+  agent: string;
+  agentName: string;
+  code: string;
+  createdAt: string;
+  dates: string[];
+  decidedBy?: string | null;
+  from?: string | null;
+  id: number;
+  limit?: string | null;
+  managementUnit: string;
+  minutes: number;
+  note?: string | null;
+  position?: number | null;
+  reason?: string | null;
+  state: "pending" | "waitlisted" | "approved" | "denied" | "cancelled";
+};
+
+export type TimeOffRequestList = { items: TimeOffRequest[]; nextCursor?: string | null };
+
 export type TimeZoneMapping = { prefix: string; timeZones: string[] };
 
 export type TokenIdentity = {
@@ -5345,6 +6001,20 @@ export type TopicProgramInput = {
 export type TopicProgramList = { items: TopicProgram[]; nextCursor?: string | null };
 
 export type TopicProposal = { examples: string[]; interactions: number; name: string; phrases: string[] };
+
+export type TradeMatch = { date?: string | null };
+
+export type TradeRefusal = { reason?: string | null };
+
+export type TradingSettings = {
+  automatic?: boolean | null;
+  enabled?: boolean | null;
+  hoursAhead?: number | null;
+  refusesOthers?: boolean | null;
+  reviewedCategories?: ("onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable")[] | null;
+  sameGroups?: boolean | null;
+  samePaidTime?: boolean | null;
+};
 
 export type Transcript = { conversation: string; messages: Message[] };
 
@@ -5572,6 +6242,25 @@ export type TwilioNumberInput = {
 };
 
 export type TwilioNumberList = { items: TwilioNumber[]; nextCursor?: string | null };
+
+export type UnitAdherence = { agents: LiveAdherence[]; now: string };
+
+export type UnitAgent = {
+  groups: string[];
+  id: string;
+  managementUnit: string;
+  name: string;
+  workPlan?: string | null;
+};
+
+export type UnitGroup = { agents: number; id: string; importedDays: number; name: string; warnings: string[] };
+
+export type UnitOverview = {
+  activities: WorkforceActivity[];
+  agents: UnitAgent[];
+  groups: UnitGroup[];
+  today: string;
+};
 
 export type UnmergeInput = { customer: string };
 
@@ -6185,6 +6874,89 @@ export type WorkItemTotal = {
   unassigned: number;
 };
 
+export type WorkPlan = {
+  agents?: string[] | null;
+  division?: string | null;
+  id: string;
+  managementUnit: string;
+  maximumConsecutiveDays?: number | null;
+  maximumConsecutiveWeekends?: number | null;
+  maximumPeriodDaysOff?: number | null;
+  maximumPeriodPaidHours?: number | null;
+  maximumWeekendsPerPeriod?: number | null;
+  maximumWeeklyPaidHours?: number | null;
+  maximumWorkdays?: number | null;
+  minimumHoursBetweenShifts?: number | null;
+  minimumPeriodDaysOff?: number | null;
+  minimumPeriodPaidHours?: number | null;
+  minimumWeeklyPaidHours?: number | null;
+  minimumWeeklyRestHours?: number | null;
+  minimumWorkdays?: number | null;
+  name: string;
+  paidStepMinutes?: number | null;
+  requiredDays?: ("monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday")[] | null;
+  shifts: WorkPlanShift[];
+};
+
+export type WorkPlanActivity = { code: string; earliestMinute: number; latestMinute?: number | null; minutes: number };
+
+export type WorkPlanInput = {
+  agents?: string[] | null;
+  division?: string | null;
+  id?: string | null;
+  managementUnit: string;
+  maximumConsecutiveDays?: number | null;
+  maximumConsecutiveWeekends?: number | null;
+  maximumPeriodDaysOff?: number | null;
+  maximumPeriodPaidHours?: number | null;
+  maximumWeekendsPerPeriod?: number | null;
+  maximumWeeklyPaidHours?: number | null;
+  maximumWorkdays?: number | null;
+  minimumHoursBetweenShifts?: number | null;
+  minimumPeriodDaysOff?: number | null;
+  minimumPeriodPaidHours?: number | null;
+  minimumWeeklyPaidHours?: number | null;
+  minimumWeeklyRestHours?: number | null;
+  minimumWorkdays?: number | null;
+  name: string;
+  paidStepMinutes?: number | null;
+  requiredDays?: ("monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday")[] | null;
+  shifts: WorkPlanShift[];
+};
+
+export type WorkPlanList = { items: WorkPlan[]; nextCursor?: string | null };
+
+export type WorkPlanShift = {
+  activities?: WorkPlanActivity[] | null;
+  days: ("monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday")[];
+  earliestStart: string;
+  latestStart?: string | null;
+  maximumPaidMinutes?: number | null;
+  minimumPaidMinutes: number;
+  name?: string | null;
+  startStepMinutes?: number | null;
+};
+
+export type WorkSchedule = {
+  backlog: Record<string, number>;
+  businessUnit: string;
+  checkedRevision?: number | null;
+  description: string;
+  error?: string | null;
+  forecast?: number | null;
+  id: number;
+  percent: number;
+  publishedAt?: string | null;
+  publishedRevision?: number | null;
+  result?: SolveResult | null;
+  revision: number;
+  start: string;
+  step?: string | null;
+  weeks: number;
+};
+
+export type WorkScheduleList = { items: WorkSchedule[]; nextCursor?: string | null };
+
 export type Workbin = {
   description?: string | null;
   division?: string | null;
@@ -6204,6 +6976,16 @@ export type WorkbinInput = {
 export type WorkbinOwner = { id?: string | null; kind: "general" | "agent" | "group" | "supervisor" };
 
 export type WorkbinPage = { asOf: string; items: Workbin[]; nextCursor?: string | null };
+
+export type WorkforceActivity = {
+  category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
+  id: string;
+  isPaid: boolean;
+  minutes: number;
+  name: string;
+};
+
+export type WorkforceActivityList = { items: WorkforceActivity[]; nextCursor?: string | null };
 
 export type Worktype = {
   attributes?: WorktypeAttribute[] | null;
@@ -6323,6 +7105,15 @@ export type XAccountList = { items: XAccount[]; nextCursor?: string | null };
 
 export type Routes = {
   get: {
+    "/activities": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: WorkforceActivityList;
+    };
+    "/activity-codes": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ActivityCodeList;
+    };
+    "/activity-codes/{id}": { request: { path: { id: string } }; response: ActivityCode };
     "/activity/agents": { request: { query?: { queue?: string } }; response: AgentActivityList };
     "/activity/interactions": {
       request: {
@@ -6416,6 +7207,17 @@ export type Routes = {
       request: { path: { id: string }; query?: { queue?: string } };
       response: IntentProposalList;
     };
+    "/business-units": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: BusinessUnitList;
+    };
+    "/business-units/{id}": { request: { path: { id: string } }; response: BusinessUnit };
+    "/business-units/{id}/intraday": {
+      request: { path: { id: string }; query?: { days?: number; from?: string } };
+      response: Intraday;
+    };
+    "/business-units/{id}/overview": { request: { path: { id: string } }; response: UnitOverview };
+    "/calendars/{token}": { request: { path: { token: string } }; response: Blob };
     "/calibrations": {
       request: { query?: { cursor?: string; limit?: number } };
       response: CalibrationSummaryList;
@@ -6553,6 +7355,35 @@ export type Routes = {
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
     "/cluster/shards": { request: { query?: { leader?: string; node?: string } }; response: ShardList };
     "/cluster/version-floor": { request: unknown; response: VersionFloor };
+    "/coaching-appointments": {
+      request: {
+        query?: {
+          agent?: string;
+          attendee?: string;
+          conversation?: string;
+          cursor?: string;
+          days?: number;
+          from?: string;
+          limit?: number;
+          open?: "true" | "false";
+        };
+      };
+      response: CoachingAppointmentList;
+    };
+    "/coaching-appointments/{id}": { request: { path: { id: string } }; response: CoachingDetail };
+    "/coaching-slots": {
+      request: {
+        query: {
+          agent: string;
+          appointment?: number;
+          days?: number;
+          facilitator?: string;
+          from?: string;
+          minutes?: number;
+        };
+      };
+      response: CoachingSlots;
+    };
     "/configuration-changes": {
       request: {
         query?: {
@@ -6770,6 +7601,7 @@ export type Routes = {
       response: DeskPhoneList;
     };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: DeskPhone };
+    "/development-files/{id}": { request: { path: { id: string } }; response: Blob };
     "/do-not-contact-lists": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: DoNotContactListList;
@@ -6880,6 +7712,29 @@ export type Routes = {
       response: FlowVersionSummaryList;
     };
     "/flows/{id}/versions/{version}": { request: { path: { id: string; version: string } }; response: FlowVersion };
+    "/forecasts": {
+      request: { query?: { businessUnit?: string; cursor?: string; limit?: number } };
+      response: ForecastList;
+    };
+    "/forecasts/{id}": { request: { path: { id: string } }; response: ForecastDetail };
+    "/forecasts/{id}/export": { request: { path: { id: string } }; response: Blob };
+    "/gamification": { request: unknown; response: GamificationSettings };
+    "/gamification-profiles": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: GamificationProfileList;
+    };
+    "/gamification-profiles/{id}": { request: { path: { id: string } }; response: GamificationProfile };
+    "/gamification-profiles/{id}/leaderboard": {
+      request: {
+        path: { id: string };
+        query?: {
+          days?: number;
+          from?: string;
+          metric?: "handled" | "averageHandleSeconds" | "averageTalkSeconds" | "averageHoldSeconds" | "averageAfterContactWorkSeconds" | "transferRate" | "promptRate" | "occupancy" | "adherence" | "conformance" | "averageScore" | "satisfaction" | "nps";
+        };
+      };
+      response: Leaderboard;
+    };
     "/google-business-locations": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: GoogleBusinessLocationList;
@@ -6943,6 +7798,25 @@ export type Routes = {
       request: { path: { id: string }; query?: { from?: string; to?: string } };
       response: KnowledgeReport;
     };
+    "/learning-assignments": {
+      request: {
+        query?: {
+          agent?: string;
+          cursor?: string;
+          limit?: number;
+          module?: string;
+          open?: "true" | "false";
+        };
+      };
+      response: LearningAssignmentList;
+    };
+    "/learning-assignments/{id}": { request: { path: { id: string } }; response: Lesson };
+    "/learning-modules": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: LearningModuleList;
+    };
+    "/learning-modules/{id}": { request: { path: { id: string } }; response: LearningModule };
+    "/learning-progress": { request: unknown; response: LearningProgressList };
     "/listening-views": {
       request: { query?: { cursor?: string; limit?: number } };
       response: ListeningViewEntryList;
@@ -6962,6 +7836,16 @@ export type Routes = {
       response: MailboxList;
     };
     "/mailboxes/{id}": { request: { path: { id: string } }; response: Mailbox };
+    "/management-units": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ManagementUnitList;
+    };
+    "/management-units/{id}": { request: { path: { id: string } }; response: ManagementUnit };
+    "/management-units/{id}/adherence": { request: { path: { id: string } }; response: UnitAdherence };
+    "/management-units/{id}/adherence-history": {
+      request: { path: { id: string }; query?: { agent?: string; days?: number; from?: string } };
+      response: AdherenceHistory;
+    };
     "/mastodon-accounts": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: MastodonAccountList;
@@ -6977,6 +7861,7 @@ export type Routes = {
       response: ModelProviderList;
     };
     "/model-providers/{id}": { request: { path: { id: string } }; response: ModelProvider };
+    "/my-schedule": { request: { query?: { days?: number; from?: string } }; response: OwnSchedule };
     "/notification-templates": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: NotificationTemplateList;
@@ -7025,6 +7910,11 @@ export type Routes = {
     };
     "/phone-numbers/{id}": { request: { path: { id: string } }; response: AssignedNumber };
     "/phone/calls/{id}/secure-flows": { request: { path: { id: string } }; response: SecureFlowChoiceList };
+    "/planning-groups": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: PlanningGroupList;
+    };
+    "/planning-groups/{id}": { request: { path: { id: string } }; response: PlanningGroup };
     "/provisioned-groups": {
       request: { query?: { cursor?: string; limit?: number } };
       response: ProvisionedGroupList;
@@ -7111,6 +8001,10 @@ export type Routes = {
       response: SchedulePage;
     };
     "/schedules/{id}": { request: { path: { id: string } }; response: Schedule };
+    "/scorecards/{id}": {
+      request: { path: { id: string }; query?: { days?: number; from?: string } };
+      response: Scorecard;
+    };
     "/screen-pops": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: ScreenPopList;
@@ -7122,6 +8016,11 @@ export type Routes = {
     };
     "/sending-domains/{id}": { request: { path: { id: string } }; response: SendingDomain };
     "/sending-domains/{id}/record": { request: { path: { id: string } }; response: DKIMRecord };
+    "/service-goals": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ServiceGoalList;
+    };
+    "/service-goals/{id}": { request: { path: { id: string } }; response: ServiceGoal };
     "/service-lines": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: ServiceLinePage;
@@ -7129,6 +8028,17 @@ export type Routes = {
     "/service-lines/{id}": { request: { path: { id: string } }; response: ServiceLine };
     "/session": { request: unknown; response: Session };
     "/setup": { request: unknown; response: SetupState };
+    "/shift-trades": {
+      request: {
+        query?: {
+          cursor?: string;
+          limit?: number;
+          state?: "offered" | "matched" | "approved" | "refused" | "cancelled" | "expired";
+          unit?: string;
+        };
+      };
+      response: ShiftTradeList;
+    };
     "/sign-in-options": { request: unknown; response: SignInOptions };
     "/skills": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
@@ -7203,6 +8113,32 @@ export type Routes = {
     };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: TelegramBot };
     "/telephony/health": { request: unknown; response: TelephonyHealth };
+    "/time-off-days": {
+      request: { query?: { agent?: string; code?: string; days?: number; from?: string } };
+      response: TimeOffDayList;
+    };
+    "/time-off-limits": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TimeOffLimitList;
+    };
+    "/time-off-limits/{id}": { request: { path: { id: string } }; response: TimeOffLimit };
+    "/time-off-plans": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TimeOffPlanList;
+    };
+    "/time-off-plans/{id}": { request: { path: { id: string } }; response: TimeOffPlan };
+    "/time-off-requests": {
+      request: {
+        query?: {
+          agent?: string;
+          cursor?: string;
+          limit?: number;
+          state?: "pending" | "waitlisted" | "approved" | "denied" | "cancelled";
+          unit?: string;
+        };
+      };
+      response: TimeOffRequestList;
+    };
     "/topic-programs": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: TopicProgramList;
@@ -7310,6 +8246,36 @@ export type Routes = {
     "/widget/files/{id}": { request: { path: { id: string } }; response: Blob };
     "/widget/messages": { request: { query?: { after?: string } }; response: WidgetMessageList };
     "/widget/status": { request: unknown; response: WidgetStatus };
+    "/work-plans": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: WorkPlanList;
+    };
+    "/work-plans/{id}": { request: { path: { id: string } }; response: WorkPlan };
+    "/work-schedules": {
+      request: { query?: { businessUnit?: string; cursor?: string; limit?: number } };
+      response: WorkScheduleList;
+    };
+    "/work-schedules/{id}": { request: { path: { id: string } }; response: WorkSchedule };
+    "/work-schedules/{id}/coverage": {
+      request: { path: { id: string }; query?: { days?: number; from?: string } };
+      response: ScheduleCoverage;
+    };
+    "/work-schedules/{id}/export": { request: { path: { id: string } }; response: Blob };
+    "/work-schedules/{id}/shifts": {
+      request: {
+        path: { id: string };
+        query?: {
+          agent?: string;
+          cursor?: string;
+          days?: number;
+          from?: string;
+          limit?: number;
+          managementUnit?: string;
+          q?: string;
+        };
+      };
+      response: AgentShiftsList;
+    };
     "/workbins": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: WorkbinPage;
@@ -7401,6 +8367,14 @@ export type Routes = {
     };
     "/bot-analyses": { request: { body: BotAnalysisInput }; response: IntentEvaluation };
     "/bot-trials": { request: { body: BotTrialInput }; response: BotTrial };
+    "/business-units/{id}/forecast-imports": {
+      request: { path: { id: string }; query?: { description?: string; group?: string }; body: Blob };
+      response: Forecast;
+    };
+    "/business-units/{id}/history": {
+      request: { path: { id: string }; query?: { group?: string }; body: Blob };
+      response: HistoryImport;
+    };
     "/calibrations": { request: { body: NewCalibration }; response: CalibrationSummary };
     "/callbacks": { request: { body: CallbackInput }; response: Conversation };
     "/callbacks/{id}/attempts": { request: { path: { id: string }; body: CallbackAttemptInput }; response: Conversation };
@@ -7539,6 +8513,8 @@ export type Routes = {
     "/cluster/shards/{n}/move": { request: { path: { n: string }; body: ShardMoveInput }; response: Operation };
     "/cluster/shards/{n}/transfer-leader": { request: { path: { n: string }; body: LeaderTransferInput }; response: ShardLeader };
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
+    "/coaching-appointments": { request: { body: CoachingPlan }; response: CoachingAppointment };
+    "/coaching-appointments/{id}/notes": { request: { path: { id: string }; body: NewCoachingNote }; response: CoachingDetail };
     "/configuration/apply": { request: { body: ApplyRequest }; response: ApplyReport };
     "/consents": { request: { body: NewChannelConsent }; response: undefined };
     "/contact-erasures": { request: { body: ContactErasure }; response: ContactCount };
@@ -7630,6 +8606,7 @@ export type Routes = {
     "/decision-tables/{id}/import": { request: { path: { id: string }; body: TableImportInput }; response: TableImport };
     "/decision-tables/{id}/publish": { request: { path: { id: string }; body?: RulePublishInput }; response: DecisionTable };
     "/decision-tables/{id}/rollback": { request: { path: { id: string }; body: RuleRollbackInput }; response: DecisionTable };
+    "/development-files": { request: { query: { name: string }; body: Blob }; response: DevelopmentFile };
     "/do-not-contact-lists/{id}/entries": { request: { path: { id: string }; body: NewDoNotContactEntries }; response: undefined };
     "/do-not-contact-lists/{id}/imports": { request: { path: { id: string }; body: Blob }; response: ListImport };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
@@ -7656,6 +8633,9 @@ export type Routes = {
       response: Flow;
     };
     "/flows/{id}/runs": { request: { path: { id: string }; body: NewFlowRun }; response: FlowRun };
+    "/forecasts": { request: { body: NewForecast }; response: Forecast };
+    "/forecasts/{id}/reforecast": { request: { path: { id: string } }; response: ForecastDetail };
+    "/gamification-profiles/{id}/reset": { request: { path: { id: string } }; response: undefined };
     "/identity-providers/{id}/test": { request: { path: { id: string } }; response: ProviderTest };
     "/inbound-messages": { request: { body: InboundMessage }; response: InboundResult };
     "/journey-events/batch": { request: { body: Blob }; response: Blob };
@@ -7673,8 +8653,11 @@ export type Routes = {
       response: ArticleImport;
     };
     "/knowledge-bases/{id}/search": { request: { path: { id: string }; body: KnowledgeSearch }; response: ArticleMatchList };
+    "/learning-assignments": { request: { body: NewLearningAssignments }; response: LearningAssignmentList };
+    "/learning-assignments/{id}/complete": { request: { path: { id: string }; body: LessonAnswers }; response: LearningAssignment };
     "/mail-reviews/{id}/decision": { request: { path: { id: string }; body: MailReviewDecision }; response: MailReview };
     "/model-providers/{id}/test": { request: { path: { id: string } }; response: ModelProviderTest };
+    "/my-schedule/calendar-link": { request: unknown; response: CalendarLink };
     "/notification-previews": { request: { body: NotificationDraft }; response: NotificationPreview };
     "/notifications": { request: { body: NewNotification }; response: CampaignAttempt };
     "/oauth-clients/{id}/secrets": { request: { path: { id: string }; body: NewClientSecret }; response: ClientSecret };
@@ -7706,11 +8689,20 @@ export type Routes = {
     "/session": { request: { body: Credentials }; response: Session };
     "/session/embed-token": { request: { body: EmbedTokenRequest }; response: EmbedGrant };
     "/setup": { request: { body: FirstAdministrator }; response: Session };
+    "/shift-trades": { request: { body: NewTrade }; response: ShiftTrade };
+    "/shift-trades/{id}/approve": { request: { path: { id: string } }; response: ShiftTrade };
+    "/shift-trades/{id}/cancel": { request: { path: { id: string } }; response: ShiftTrade };
+    "/shift-trades/{id}/match": { request: { path: { id: string }; body: TradeMatch }; response: ShiftTrade };
+    "/shift-trades/{id}/refuse": { request: { path: { id: string }; body: TradeRefusal }; response: ShiftTrade };
     "/social-authors/erase": { request: { body: SocialAuthor }; response: ErasedSocialPosts };
     "/social-authors/export": { request: { body: SocialAuthor }; response: ListenedPostList };
     "/social-listening/posts": { request: { body: ListenedPostQuery }; response: ListenedPostList };
     "/social-listening/summary": { request: { body: ListeningSummaryQuery }; response: ListeningSummary };
     "/telephony/dial-test": { request: { body: DialTest }; response: DialTestResult };
+    "/time-off-requests": { request: { body: NewTimeOff }; response: TimeOffRequest };
+    "/time-off-requests/{id}/approve": { request: { path: { id: string }; body: TimeOffDecision }; response: TimeOffRequest };
+    "/time-off-requests/{id}/cancel": { request: { path: { id: string } }; response: TimeOffRequest };
+    "/time-off-requests/{id}/deny": { request: { path: { id: string }; body: TimeOffDecision }; response: TimeOffRequest };
     "/topic-proposals": { request: { body: AnalysisScope }; response: MinedTopics };
     "/trigger-previews": { request: { body: TriggerPreviewInput }; response: TriggerPreview };
     "/trigger-runs/discard": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
@@ -7725,6 +8717,12 @@ export type Routes = {
     "/widget/end": { request: unknown; response: undefined };
     "/widget/files": { request: { query: { name: string }; body: Blob }; response: StoredFile };
     "/widget/messages": { request: { body: NewWidgetMessage }; response: SentWidgetMessage };
+    "/work-schedules": { request: { body: NewSchedule }; response: WorkSchedule };
+    "/work-schedules/{id}/cancel": { request: { path: { id: string } }; response: WorkSchedule };
+    "/work-schedules/{id}/publish": { request: { path: { id: string }; body: SchedulePublication }; response: WorkSchedule };
+    "/work-schedules/{id}/shifts": { request: { path: { id: string }; body: ShiftChanges }; response: WorkSchedule };
+    "/work-schedules/{id}/solve": { request: { path: { id: string }; body: SolveRequest }; response: WorkSchedule };
+    "/work-schedules/{id}/withdraw": { request: { path: { id: string } }; response: WorkSchedule };
     "/workitems": {
       request: { query?: { dryRun?: "true" | "false" }; body: WorkItemInput };
       response: WorkItem;
@@ -7745,6 +8743,7 @@ export type Routes = {
     "/workitems/{id}/take": { request: { path: { id: string }; body?: TakeInput }; response: WorkItem };
   };
   put: {
+    "/activity-codes/{id}": { request: { path: { id: string }; body: ActivityCodeInput }; response: ActivityCode };
     "/agent-scripts/{id}": { request: { path: { id: string }; body: AgentScriptInput }; response: AgentScript };
     "/agents/{id}": { request: { path: { id: string }; body: AgentInput }; response: AgentSummary };
     "/agents/{id}/direct-call": { request: { path: { id: string }; body: DirectCallInput }; response: Agent };
@@ -7754,6 +8753,7 @@ export type Routes = {
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
     "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
+    "/business-units/{id}": { request: { path: { id: string }; body: BusinessUnitInput }; response: BusinessUnit };
     "/callable-times/{id}": { request: { path: { id: string }; body: CallableTimesInput }; response: CallableTimes };
     "/campaign-rule-sets/{id}": {
       request: { path: { id: string }; body: CampaignRuleSetInput };
@@ -7763,6 +8763,11 @@ export type Routes = {
     "/capture-points/{id}": { request: { path: { id: string }; body: CapturePointInput }; response: CapturePoint };
     "/case-systems/{id}": { request: { path: { id: string }; body: CaseSystemInput }; response: CaseSystem };
     "/case-systems/{id}/presence": { request: { path: { id: string }; body: MappedPresenceInput }; response: MappedPresence };
+    "/coaching-appointments/{id}": { request: { path: { id: string }; body: CoachingPlan }; response: CoachingAppointment };
+    "/coaching-appointments/{id}/state": {
+      request: { path: { id: string }; body: CoachingStateChange };
+      response: CoachingAppointment;
+    };
     "/contact-lists/{id}": { request: { path: { id: string }; body: ContactListInput }; response: ContactList };
     "/conversations/{id}/contact": { request: { path: { id: string }; body: ContactChoice }; response: Guidance };
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
@@ -7813,6 +8818,12 @@ export type Routes = {
     "/facebook-pages/{id}": { request: { path: { id: string }; body: FacebookPageInput }; response: FacebookPage };
     "/flows/{id}": { request: { path: { id: string }; body: unknown }; response: Flow };
     "/flows/{id}/draft": { request: { path: { id: string }; body: unknown }; response: Flow };
+    "/forecasts/{id}/changes": { request: { path: { id: string }; body: ForecastChanges }; response: ForecastDetail };
+    "/gamification": { request: { body: GamificationSettings }; response: GamificationSettings };
+    "/gamification-profiles/{id}": {
+      request: { path: { id: string }; body: GamificationProfileInput };
+      response: GamificationProfile;
+    };
     "/google-business-locations/{id}": {
       request: { path: { id: string }; body: GoogleBusinessLocationInput };
       response: GoogleBusinessLocation;
@@ -7834,15 +8845,18 @@ export type Routes = {
       request: { path: { article: string; id: string }; body: ArticleInput };
       response: Article;
     };
+    "/learning-modules/{id}": { request: { path: { id: string }; body: LearningModuleInput }; response: LearningModule };
     "/listening-views/{id}": { request: { path: { id: string }; body: ListeningView }; response: ListeningViewEntry };
     "/mail-signature": { request: { body: MailSignature }; response: MailSignature };
     "/mailboxes/{id}": { request: { path: { id: string }; body: MailboxInput }; response: Mailbox };
+    "/management-units/{id}": { request: { path: { id: string }; body: ManagementUnitInput }; response: ManagementUnit };
     "/mastodon-accounts/{id}": {
       request: { path: { id: string }; body: MastodonAccountInput };
       response: MastodonAccount;
     };
     "/matrix-accounts/{id}": { request: { path: { id: string }; body: MatrixAccountInput }; response: MatrixAccount };
     "/model-providers/{id}": { request: { path: { id: string }; body: ModelProviderInput }; response: ModelProvider };
+    "/my-schedule/preferences": { request: { body: ShiftPreferences }; response: ShiftPreferences };
     "/notification-templates/{id}": {
       request: { path: { id: string }; body: NotificationTemplateInput };
       response: NotificationTemplate;
@@ -7864,6 +8878,7 @@ export type Routes = {
       response: PaymentApplication;
     };
     "/phone-numbers/{id}": { request: { path: { id: string }; body: AssignedNumberInput }; response: AssignedNumber };
+    "/planning-groups/{id}": { request: { path: { id: string }; body: PlanningGroupInput }; response: PlanningGroup };
     "/quality-interactions/{id}/protection": {
       request: { path: { id: string }; body: InteractionProtection };
       response: QualityInteraction;
@@ -7888,6 +8903,7 @@ export type Routes = {
     "/schedules/{id}": { request: { path: { id: string }; body: ScheduleInput }; response: Schedule };
     "/screen-pops/{id}": { request: { path: { id: string }; body: ScreenPopInput }; response: ScreenPop };
     "/sending-domains/{id}": { request: { path: { id: string }; body: SendingDomainInput }; response: SendingDomain };
+    "/service-goals/{id}": { request: { path: { id: string }; body: ServiceGoalInput }; response: ServiceGoal };
     "/service-lines/{id}": { request: { path: { id: string }; body: ServiceLineInput }; response: ServiceLine };
     "/service-lines/{id}/emergency": { request: { path: { id: string }; body: EmergencyStateInput }; response: ServiceLine };
     "/session/password": { request: { body: PasswordChange }; response: undefined };
@@ -7909,6 +8925,9 @@ export type Routes = {
     "/survey-forms/{id}": { request: { path: { id: string }; body: SurveyFormInput }; response: SurveyForm };
     "/task-views/{id}": { request: { path: { id: string }; body: TaskView }; response: TaskViewEntry };
     "/telegram-bots/{id}": { request: { path: { id: string }; body: TelegramBotInput }; response: TelegramBot };
+    "/time-off-limits/{id}": { request: { path: { id: string }; body: TimeOffLimitInput }; response: TimeOffLimit };
+    "/time-off-plans/{id}": { request: { path: { id: string }; body: TimeOffPlanInput }; response: TimeOffPlan };
+    "/time-off-requests/{id}": { request: { path: { id: string }; body: NewTimeOff }; response: TimeOffRequest };
     "/topic-programs/{id}": { request: { path: { id: string }; body: TopicProgramInput }; response: TopicProgram };
     "/topics/{id}": { request: { path: { id: string }; body: TopicInput }; response: Topic };
     "/treatments/{id}": { request: { path: { id: string }; body: TreatmentInput }; response: Treatment };
@@ -7925,6 +8944,8 @@ export type Routes = {
     "/whatsapp-numbers/{id}": { request: { path: { id: string }; body: WhatsAppNumberInput }; response: WhatsAppNumber };
     "/widget/delivery-mark": { request: { body: WidgetDeliveryMark }; response: undefined };
     "/widget/read-mark": { request: { body: WidgetReadMark }; response: undefined };
+    "/work-plans/{id}": { request: { path: { id: string }; body: WorkPlanInput }; response: WorkPlan };
+    "/work-schedules/{id}": { request: { path: { id: string }; body: ScheduleSettings }; response: WorkSchedule };
     "/workbins/{id}": { request: { path: { id: string }; body: WorkbinInput }; response: Workbin };
     "/worktypes/{id}": { request: { path: { id: string }; body: WorktypeInput }; response: Worktype };
     "/wrap-up-codes/{id}": { request: { path: { id: string }; body: WrapUpCodeInput }; response: WrapUpCode };
@@ -7949,11 +8970,13 @@ export type Routes = {
     "/workitems/{id}": { request: { path: { id: string }; body: WorkItemChange }; response: WorkItem };
   };
   delete: {
+    "/activity-codes/{id}": { request: { path: { id: string } }; response: undefined };
     "/agent-scripts/{id}": { request: { path: { id: string } }; response: undefined };
     "/agents/{id}": { request: { path: { id: string } }; response: undefined };
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/bots/{id}": { request: { path: { id: string } }; response: undefined };
+    "/business-units/{id}": { request: { path: { id: string } }; response: undefined };
     "/callable-times/{id}": { request: { path: { id: string } }; response: undefined };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
     "/campaign-rule-sets/{id}": { request: { path: { id: string } }; response: undefined };
@@ -7961,6 +8984,7 @@ export type Routes = {
     "/capture-points/{id}": { request: { path: { id: string } }; response: undefined };
     "/case-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
+    "/coaching-appointments/{id}/notes/{note}": { request: { path: { id: string; note: string } }; response: undefined };
     "/consents/{id}": { request: { path: { id: string } }; response: undefined };
     "/contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
     "/contact-lists/{id}/contacts": { request: { path: { id: string } }; response: ContactCount };
@@ -7985,6 +9009,8 @@ export type Routes = {
     "/filtered-mail/{id}": { request: { path: { id: string } }; response: undefined };
     "/flows/{id}": { request: { path: { id: string } }; response: undefined };
     "/flows/{id}/draft": { request: { path: { id: string } }; response: Flow };
+    "/forecasts/{id}": { request: { path: { id: string } }; response: undefined };
+    "/gamification-profiles/{id}": { request: { path: { id: string } }; response: undefined };
     "/google-business-locations/{id}": { request: { path: { id: string } }; response: undefined };
     "/group-mappings/{id}": { request: { path: { id: string } }; response: undefined };
     "/groups/{id}": { request: { path: { id: string } }; response: undefined };
@@ -7994,11 +9020,15 @@ export type Routes = {
     "/journeys/{id}": { request: { path: { id: string } }; response: undefined };
     "/knowledge-bases/{id}": { request: { path: { id: string } }; response: undefined };
     "/knowledge-bases/{id}/articles/{article}": { request: { path: { article: string; id: string } }; response: undefined };
+    "/learning-assignments/{id}": { request: { path: { id: string } }; response: undefined };
+    "/learning-modules/{id}": { request: { path: { id: string } }; response: undefined };
     "/listening-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/mailboxes/{id}": { request: { path: { id: string } }; response: undefined };
+    "/management-units/{id}": { request: { path: { id: string } }; response: undefined };
     "/mastodon-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/matrix-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/model-providers/{id}": { request: { path: { id: string } }; response: undefined };
+    "/my-schedule/calendar-link": { request: unknown; response: undefined };
     "/notification-templates/{id}": { request: { path: { id: string } }; response: undefined };
     "/number-plans/{id}": { request: { path: { id: string } }; response: undefined };
     "/oauth-clients/{id}": { request: { path: { id: string } }; response: undefined };
@@ -8009,6 +9039,8 @@ export type Routes = {
     "/payment-applications/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone-numbers/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone/connections/{id}": { request: { path: { id: string } }; response: undefined };
+    "/planning-groups/{id}": { request: { path: { id: string } }; response: undefined };
+    "/planning-groups/{id}/history": { request: { path: { id: string } }; response: undefined };
     "/quality-interactions/{id}/protection": { request: { path: { id: string } }; response: QualityInteraction };
     "/quality-policies/{id}": { request: { path: { id: string } }; response: undefined };
     "/queue-thresholds/{id}": { request: { path: { id: string } }; response: undefined };
@@ -8024,6 +9056,7 @@ export type Routes = {
     "/schedules/{id}": { request: { path: { id: string } }; response: undefined };
     "/screen-pops/{id}": { request: { path: { id: string } }; response: undefined };
     "/sending-domains/{id}": { request: { path: { id: string } }; response: undefined };
+    "/service-goals/{id}": { request: { path: { id: string } }; response: undefined };
     "/service-lines/{id}": { request: { path: { id: string } }; response: undefined };
     "/session": { request: unknown; response: undefined };
     "/skills/{id}": { request: { path: { id: string } }; response: undefined };
@@ -8036,6 +9069,9 @@ export type Routes = {
     "/survey-forms/{id}": { request: { path: { id: string } }; response: undefined };
     "/task-views/{id}": { request: { path: { id: string } }; response: undefined };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: undefined };
+    "/time-off-limits/{id}": { request: { path: { id: string } }; response: undefined };
+    "/time-off-plans/{id}": { request: { path: { id: string } }; response: undefined };
+    "/time-off-requests/{id}": { request: { path: { id: string } }; response: undefined };
     "/topic-programs/{id}": { request: { path: { id: string } }; response: undefined };
     "/topics/{id}": { request: { path: { id: string } }; response: undefined };
     "/treatments/{id}": { request: { path: { id: string } }; response: undefined };
@@ -8051,6 +9087,8 @@ export type Routes = {
     "/webhooks/{id}/dead-letters": { request: { path: { id: string } }; response: undefined };
     "/what-ifs/{id}": { request: { path: { id: string } }; response: undefined };
     "/whatsapp-numbers/{id}": { request: { path: { id: string } }; response: undefined };
+    "/work-plans/{id}": { request: { path: { id: string } }; response: undefined };
+    "/work-schedules/{id}": { request: { path: { id: string } }; response: undefined };
     "/workbins/{id}": { request: { path: { id: string } }; response: undefined };
     "/worktypes/{id}": { request: { path: { id: string } }; response: undefined };
     "/wrap-up-codes/{id}": { request: { path: { id: string } }; response: undefined };

@@ -36,6 +36,7 @@ struct CalibrationRoutes: Sendable {
         }
 
         static let rules = [
+            "form": EvaluationFormVersion.formRule,
             "standardDeviation": FieldRule(note: "Of the population of completed scores."),
             "range": FieldRule(note: "The highest score less the lowest."),
             "agreement": FieldRule(

@@ -19,6 +19,7 @@ struct EvaluationRoutes: Sendable {
 
     private struct Evaluation: APIModel {
         static let rules = [
+            "form": EvaluationFormVersion.formRule,
             "sheet": FieldRule(note: "The draft for a user who may score it now, and otherwise the released answers."),
             "revision": FieldRule(note: "Goes with each change of the draft."),
             "lines": FieldRule(note: "The transcript."),

@@ -6,7 +6,10 @@ import JSONDocuments
 
 /// A published form, which never changes.
 struct EvaluationFormVersion: APIModel {
-    static let rules = ["form": FieldRule(note: "With all options, and with weights that total 100.")]
+    static let formRule = FieldRule(
+        .named("PublishedEvaluationForm", EvaluationForm.schema.unwrapped),
+        note: "With all options, and with weights that total 100.")
+    static let rules = ["form": formRule]
 
     let version: Int
     let author: String

@@ -1,0 +1,93 @@
+import AppCore
+import Database
+import Foundation
+import Planning
+
+/// A business unit with all its documents.
+struct PlanningUnit: Sendable {
+    let id: String
+    let business: BusinessUnit
+    let units: [String: ManagementUnit]
+    let groups: [(id: String, document: PlanningGroup)]
+    let goals: [String: ServiceGoal]
+    let codes: [String: ActivityCode]
+    let plans: [(id: String, document: WorkPlan)]
+    /// In the order of `plans`.
+    let rules: [WorkRules]
+    /// Each agent's management unit, and the position of the work plan.
+    let members: [String: (unit: String, plan: Int?)]
+
+    init(_ id: String, _ services: Services, in database: some SQLExecutor) async throws {
+        guard let business = try await ConfigurationStore<BusinessUnit>(services).document(id, in: database) else {
+            throw Problem.notFound("business unit '\(id)'")
+        }
+        let units = Dictionary(
+            uniqueKeysWithValues: try await ConfigurationStore<ManagementUnit>(services).documents(
+                where: "businessUnit", in: [id], database
+            ).map { ($0, $1) })
+        let codes = try await ActivityCode.all(in: business.division, services, database)
+        (self.id, self.business, self.units, self.codes) = (id, business, units, codes)
+        groups = try await ConfigurationStore<PlanningGroup>(services).documents(
+            where: "businessUnit", in: [id], database)
+        goals = Dictionary(
+            uniqueKeysWithValues: try await ConfigurationStore<ServiceGoal>(services).documents(in: database).map {
+                ($0, $1)
+            })
+        plans = try await ConfigurationStore<WorkPlan>(services).documents(
+            where: "managementUnit", in: Array(units.keys), database)
+        rules = try plans.map {
+            try $1.workRules(periodWeeks: units[$1.managementUnit]?.periodWeeks ?? 1, codes: codes)
+        }
+        var members: [String: (unit: String, plan: Int?)] = [:]
+        for (id, unit) in units { for agent in unit.agents { members[agent] = (id, nil) } }
+        for (index, plan) in plans.enumerated() {
+            for agent in plan.document.agents where members[agent]?.unit == plan.document.managementUnit {
+                members[agent]?.plan = index
+            }
+        }
+        self.members = members
+    }
+
+    /// - Throws: a 404 ``Problem`` unless the user may see it.
+    init(_ id: String, for user: Principal, _ services: Services) async throws {
+        _ = try await ConfigurationStore<BusinessUnit>(services).document(id, for: user)
+        try await self.init(id, services, in: services.database)
+    }
+
+    /// Returns nil for an agent without a management unit.
+    static func of(agent: String, _ services: Services, in database: some SQLExecutor) async throws -> PlanningUnit? {
+        guard
+            let unit = try await ConfigurationStore<ManagementUnit>(services).documents(
+                where: "agents", in: [agent], database
+            ).first
+        else { return nil }
+        return try await PlanningUnit(unit.document.businessUnit, services, in: database)
+    }
+
+    var zone: TimeZone { business.zone }
+    var division: String { business.division ?? "" }
+
+    func timeline(from firstDay: LocalDate, weeks: Int) -> Timeline {
+        Timeline(from: firstDay, days: 7 * weeks, in: zone)
+    }
+
+    func requireWeekStart(_ date: LocalDate, at pointer: String) throws {
+        guard date.weekday == business.weekStart.number else {
+            throw Problem.invalid(
+                pointer,
+                "must be a \(business.weekStart.rawValue.capitalized), the first day of the business unit's week")
+        }
+    }
+
+    /// Serializes all changes to the unit's shifts, time off and trades.
+    func lock(_ transaction: Transaction) async throws { try await transaction.lock("workforce/\(id)") }
+
+    /// Returns the position of the group that a contact counts for.
+    func group(queue: String, mediaType: String, skills: [String]) -> Int? {
+        groups.indices.filter { index in
+            let group = groups[index].document
+            return group.queue == queue && group.mediaType.rawValue == mediaType
+                && group.skills.allSatisfy(skills.contains)
+        }.max { groups[$0].document.skills.count < groups[$1].document.skills.count }
+    }
+}

@@ -1,0 +1,60 @@
+import AppCore
+import Database
+import Foundation
+import Planning
+import Reporting
+
+/// The past contacts of a unit's planning groups.
+extension PlanningUnit {
+    /// Returns each group's recorded contacts by slot.
+    func recorded(on timeline: Timeline, _ services: Services) async throws -> [[RecordedDemand.Counts]] {
+        var counts = groups.map { _ in [RecordedDemand.Counts](repeating: .init(), count: timeline.count) }
+        for quarter in try await RecordedDemand(services).quarters(
+            in: timeline.start..<timeline.end, queues: groups.map(\.document.queue))
+        {
+            guard let group = group(queue: quarter.queue, mediaType: quarter.mediaType, skills: quarter.skills) else {
+                continue
+            }
+            counts[group][timeline.slot(at: quarter.start)].add(quarter.counts)
+        }
+        return counts
+    }
+
+    /// Returns each group's whole days. Imported days replace recorded ones.
+    ///
+    /// Days before a group's first contact, and those of which reporting missed a part, have no data.
+    func history(of dates: Range<LocalDate>, _ services: Services) async throws -> [[DemandDay]] {
+        var days = groups.map { _ in [LocalDate: DemandDay]() }
+        let past = dates.clamped(to: LocalDate(number: 0)..<LocalDate(of: services.now, in: zone))
+        let gaps = try await RecordedDemand(services).gaps()
+        for start in stride(from: past.lowerBound, to: past.upperBound, by: 7) {
+            let week = Timeline(from: start, days: min(7, past.upperBound - start), in: zone)
+            let clock = week.clock
+            for (group, counts) in try await recorded(on: week, services).enumerated() {
+                for date in week.dates {
+                    var day = DemandDay(date)
+                    // Of the hour that the clock shows twice, the first stands for both.
+                    for slot in week.slots(of: date).reversed() {
+                        let quarter = clock[slot].quarter
+                        (day.offered[quarter], day.handled[quarter], day.handleSeconds[quarter]) = (
+                            counts[slot].offered, counts[slot].handled, counts[slot].handleSeconds
+                        )
+                    }
+                    let isWhole = !gaps.contains { $0.overlaps(date.start(in: zone)..<(date + 1).start(in: zone)) }
+                    if isWhole, day.total > 0 || !days[group].isEmpty { days[group][date] = day }
+                }
+            }
+        }
+        for (group, id) in groups.map(\.id).enumerated() {
+            for row in try await services.database.query(
+                "SELECT * FROM imported_demand WHERE planning_group = \(id) AND \(sql: dates.sql)")
+            {
+                var day = DemandDay(try row.get("day"))
+                let series: [[Double]] = try row.json("series")
+                (day.offered, day.handled, day.handleSeconds) = (series[0], series[1], series[2])
+                days[group][day.date] = day
+            }
+        }
+        return days.map { Array($0.values) }
+    }
+}

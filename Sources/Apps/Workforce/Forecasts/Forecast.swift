@@ -1,0 +1,200 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import Planning
+import TandemSDK
+
+/// One planning group's forecast, with a value for each real quarter-hour from the start.
+struct ForecastSeries: APIModel {
+    static let rules = [
+        "low": FieldRule(note: "With high, the range that should hold eight in ten quarter-hours."),
+        "method": FieldRule(note: "The one that the back-test chose."),
+        "errors": FieldRule(note: "Of each method in the back-test, in percent."),
+    ]
+
+    let group: String
+    var offered: [Double]
+    var low: [Double]
+    var high: [Double]
+    var handleSeconds: [Double]
+    let method: String?
+    let errors: [String: Double]
+    var notes: [String]
+
+    init(_ result: Forecaster.Result, of group: (id: String, document: PlanningGroup), on timeline: Timeline) {
+        let days = Dictionary(result.days.map { ($0.date, $0) }) { first, _ in first }
+        let clock = timeline.clock
+        offered = clock.map { days[$0]?.offered[$1].rounded(places: 2) ?? 0 }
+        handleSeconds = clock.map { date, quarter in
+            guard let day = days[date], day.handled[quarter] > 0 else { return Double(group.document.handleSeconds) }
+            return max(1, (day.handleSeconds[quarter] / day.handled[quarter]).rounded())
+        }
+        let ranges = offered.map(result.range)
+        (low, high) = (ranges.map { $0.lowerBound.rounded(places: 1) }, ranges.map { $0.upperBound.rounded(places: 1) })
+        (self.group, method) = (group.id, result.method?.rawValue)
+        errors = Dictionary(uniqueKeysWithValues: result.errors.map { ($0.rawValue, (100 * $1).rounded(places: 2)) })
+        notes =
+            result.outliers.isEmpty
+            ? []
+            : ["Unusual days were left out: \(result.outliers.suffix(20).map(\.description).joined(separator: ", "))."]
+    }
+}
+
+/// A planner's change to a period of a forecast.
+struct ForecastChange: APIModel {
+    enum Metric: String, Choice {
+        case offered, handleSeconds
+    }
+
+    enum Operation: String, Choice {
+        case percent, add, set
+    }
+
+    static let rules = [
+        "group": FieldRule(.identifier), "metric": FieldRule(standard: "offered"),
+        "operation": FieldRule(note: "It applies to each quarter-hour.", standard: "percent"),
+        "value": FieldRule(.number(-100_000...100_000, step: nil)), "note": FieldRule(.text(1...200)),
+    ]
+
+    let group: String
+    let from: Date
+    let to: Date
+    let metric: Metric
+    let operation: Operation
+    let value: Double
+    let note: String?
+
+    func apply(to series: inout ForecastSeries, on timeline: Timeline) {
+        let paths: [WritableKeyPath<ForecastSeries, [Double]>] =
+            metric == .offered ? [\.offered, \.low, \.high] : [\.handleSeconds]
+        let first = timeline.slot(at: from)
+        for slot in (first..<max(first, timeline.slot(at: to))).clamped(to: series.offered.indices) {
+            for path in paths {
+                let old = series[keyPath: path][slot]
+                let new = operation == .percent ? old * (1 + value / 100) : operation == .add ? old + value : value
+                series[keyPath: path][slot] = min(
+                    max(metric == .offered ? 0 : 1, new), metric == .offered ? 1e6 : 86_400
+                ).rounded(places: 2)
+            }
+        }
+    }
+}
+
+struct Forecast: APIModel {
+    enum Method: String, Choice {
+        case automatic, weighted, imported
+    }
+
+    let id: Int
+    let businessUnit: String
+    let start: LocalDate
+    let weeks: Int
+    let description: String
+    let method: Method
+    let author: String
+    let createdAt: Date
+    let revision: Int
+    var changes: [ForecastChange]
+
+    static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Forecast] {
+        try await database.query("SELECT * FROM forecasts WHERE \(sql: condition)").map {
+            try Forecast(
+                id: $0.get("id"), businessUnit: $0.get("unit"), start: $0.get("first_day"), weeks: $0.get("weeks"),
+                description: $0.get("description"),
+                method: Method(rawValue: $0.get("method")) ?? .automatic, author: $0.get("author"),
+                createdAt: $0.get("created_at"), revision: $0.get("revision"), changes: $0.json("changes"))
+        }
+    }
+
+    static func read(_ id: Int?, for user: Principal, in database: some SQLExecutor) async throws -> Forecast {
+        guard let found = try await all(where: "id = \(id) AND \(sql: user.ownDivisions)", in: database).first else {
+            throw Problem.notFound("such forecast")
+        }
+        return found
+    }
+
+    static func store(
+        _ series: [ForecastSeries], of unit: PlanningUnit, on timeline: Timeline, _ method: Method,
+        _ description: String, by user: Principal, _ services: Services
+    ) async throws -> Forecast {
+        try await services.database.transaction { transaction in
+            let id: Int = try await transaction.query(
+                """
+                INSERT INTO forecasts (unit, division, first_day, weeks, description, method, author, created_at)
+                VALUES (\(unit.id), \(unit.division), \(timeline.firstDay), \(timeline.days / 7), \(description), \(method.rawValue), \(user.name), \(services.now)) RETURNING id
+                """)[0].get("id")
+            for one in series {
+                try await transaction.query(
+                    "INSERT INTO forecast_groups VALUES (\(id), \(one.group), \(one.encodedText()))")
+            }
+            return try await read(id, for: user, in: transaction)
+        }
+    }
+
+    func covers(_ dates: Range<LocalDate>) -> Bool {
+        start <= dates.lowerBound && dates.upperBound <= start + 7 * weeks
+    }
+
+    func series(
+        of unit: PlanningUnit, withChanges: Bool = true, in database: some SQLExecutor
+    ) async throws -> [ForecastSeries] {
+        let timeline = unit.timeline(from: start, weeks: weeks)
+        return try await database.query(
+            "SELECT series FROM forecast_groups WHERE forecast = \(id) ORDER BY planning_group"
+        ).map { row in
+            var series: ForecastSeries = try row.json("series")
+            for change in changes where withChanges && change.group == series.group {
+                change.apply(to: &series, on: timeline)
+            }
+            return series
+        }
+    }
+}
+
+extension PlanningUnit {
+    /// Returns each group's workload on a timeline, with one more day for the shifts that run past its end.
+    /// Beyond the forecast, the same time of the week before stands in.
+    func workloads(
+        of forecast: Forecast?, on timeline: Timeline, backlog: [String: Int] = [:], in database: some SQLExecutor
+    ) async throws -> [Workload] {
+        let all = try await forecast?.series(of: self, in: database) ?? []
+        let clock = Timeline(from: timeline.firstDay, days: timeline.days + 1, in: zone).clock
+        let offset = -timeline.slot(at: (forecast?.start ?? timeline.firstDay).start(in: zone))
+        // Of several caps the strictest applies, because the units share the work.
+        let occupancy = units.values.filter { !$0.agents.isEmpty }.map(\.maximumOccupancyPercent).min() ?? 100
+        return groups.map { id, group in
+            let series = all.first { $0.group == id }
+            func values(_ given: [Double]?, or standard: Int) -> [Double] {
+                clock.indices.map { slot in
+                    [offset + slot, offset + slot - 7 * LocalDate.quarters].first {
+                        given?.indices.contains($0) == true
+                    }.flatMap { given?[$0] } ?? Double(standard)
+                }
+            }
+            var workload = Workload(
+                offered: values(series?.offered, or: 0),
+                handleSeconds: values(series?.handleSeconds, or: group.handleSeconds))
+            workload.isOpen = clock.map(group.isOpen)
+            if let goal = goals[group.serviceGoal] {
+                let abandons = group.patienceSeconds == nil ? nil : goal.abandonPercent
+                workload.goal = .init(
+                    level: Double(goal.answeredPercent) / 100,
+                    averageWait: goal.averageSpeedSeconds.map(Double.init) ?? .infinity,
+                    abandonRate: Double(abandons ?? 100) / 100)
+                workload.targetSeconds = Double(goal.withinSeconds)
+            }
+            (workload.patienceSeconds, workload.concurrency) = (
+                group.patienceSeconds.map(Double.init), group.concurrency
+            )
+            (workload.shrinkage, workload.maximumOccupancy, workload.backlog) = (
+                Double(group.shrinkagePercent) / 100, Double(occupancy) / 100, Double(backlog[id] ?? 0)
+            )
+            return workload
+        }
+    }
+}
+
+extension Encodable {
+    package func encodedText() throws -> String { String(decoding: try TandemJSON.encode(self), as: UTF8.self) }
+}

@@ -1,0 +1,254 @@
+import AppCore
+import Database
+import Foundation
+import Hummingbird
+import JSONDocuments
+import NIOPosix
+import Planning
+import TandemSDK
+import TextFiles
+
+enum ForecastRoutes {
+    private struct SourceWeek: APIModel {
+        static let rules = ["weight": FieldRule(.number(0...1_000, step: nil), standard: 1)]
+        let start: LocalDate
+        let weight: Double
+    }
+
+    private struct NewForecast: APIModel {
+        static let rules = [
+            "businessUnit": FieldRule(.identifier), "weeks": FieldRule(.integer(1...Int64(weekLimit)), standard: 1),
+            "description": FieldRule(.text(0...200), standard: ""),
+            "sourceWeeks": FieldRule(
+                note: "Takes their weighted mean. Without them, a back-test chooses the method.", count: 1...104,
+                unique: "start"),
+        ]
+        let businessUnit: String
+        let start: LocalDate
+        let weeks: Int
+        let description: String
+        let sourceWeeks: [SourceWeek]?
+    }
+
+    private struct ForecastDetail: APIModel {
+        static let rules = [
+            "startsAt": FieldRule(note: "The time of the first value."), "groups": FieldRule(note: "With the changes."),
+            "unchanged": FieldRule(note: "The volume of the groups that have changes, without them."),
+            "required": FieldRule(note: "The agents to schedule by the formulas, for each group."),
+        ]
+        let forecast: Forecast
+        let startsAt: Date
+        let timeZone: String
+        let groups: [ForecastSeries]
+        let unchanged: [String: [Double]]
+        let required: [String: [Int]]
+    }
+
+    private struct ForecastChanges: APIModel {
+        static let rules = [
+            "revision": FieldRule(note: "The one that was read."),
+            "changes": FieldRule(note: "They apply in order.", count: 0...changeLimit),
+        ]
+        let revision: Int
+        let changes: [ForecastChange]
+    }
+
+    static let weekLimit = 12
+    private static let changeLimit = 1_000
+    /// A reforecast trusts the day's own contacts as much as the forecast once this many were expected.
+    private static let reforecastCaution = 20.0
+
+    static var routes: [Route] {
+        let (path, read, plan) = (
+            "/forecasts/{id}", Access.permission(.readWorkforce), Access.permission(.planSchedules)
+        )
+        return [
+            Route(
+                .get, "/forecasts", "List forecasts, newest first", access: read,
+                query: [.optional("businessUnit", .identifier)] + Route.paging
+            ) { call, user in
+                let condition: SQL = try
+                    "unit = coalesce(\(call.query["businessUnit"]), unit) AND \(sql: user.ownDivisions) AND id < \(call.descendingCursor())"
+                return ItemList(
+                    try await Forecast.all(
+                        where: "\(sql: condition) ORDER BY id DESC LIMIT \(call.limit + 1)", in: call.services.database),
+                    limit: call.limit
+                ) { "\($0.id)" }
+            },
+            Route(
+                .post, "/forecasts", "Make a forecast from the history", access: plan, statuses: [201], handler: create),
+            Route(.get, path, "Read a forecast with its values", access: read) { try await detail($0, $1) },
+            Route(.get, "\(path)/export", "Download a forecast as CSV", access: read, output: .bytes, handler: export),
+            Route(.put, "\(path)/changes", "Replace a forecast's manual changes", access: plan) {
+                (call, user, input: ForecastChanges) in
+                let (forecast, unit) = try await load(call, user)
+                let timeline = unit.timeline(from: forecast.start, weeks: forecast.weeks)
+                for (index, change) in input.changes.enumerated() {
+                    guard
+                        unit.groups.contains(where: { $0.id == change.group })
+                            || forecast.changes.contains(where: { $0.group == change.group })
+                    else {
+                        throw Problem.invalid("/changes/\(index)/group", "names no planning group of the business unit")
+                    }
+                    guard change.from < timeline.end, change.to > timeline.start,
+                        timeline.slot(at: change.from) < timeline.slot(at: change.to)
+                    else {
+                        throw Problem.invalid(
+                            "/changes/\(index)/to", "and from must include a quarter-hour of the forecast")
+                    }
+                }
+                return try await save(input, call, user)
+            },
+            Route(
+                .post, "\(path)/reforecast", "Scale the rest of today by how the day has gone", access: plan,
+                handler: reforecast),
+            Route(.delete, path, "Delete a forecast that no schedule uses", access: plan) { call, user in
+                let id = try await load(call, user).forecast.id
+                guard
+                    try await !call.services.database.query(
+                        "DELETE FROM forecasts WHERE id = \(id) AND NOT EXISTS (SELECT FROM schedules WHERE forecast = \(id)) RETURNING 1"
+                    ).isEmpty
+                else {
+                    throw Problem.conflict("A schedule uses this forecast. Nothing changed.")
+                }
+                return NoContent()
+            },
+        ]
+    }
+
+    private static func load(_ call: Call, _ user: Principal) async throws -> (forecast: Forecast, unit: PlanningUnit) {
+        let forecast = try await Forecast.read(Int(call["id"]), for: user, in: call.services.database)
+        return (forecast, try await PlanningUnit(forecast.businessUnit, call.services, in: call.services.database))
+    }
+
+    private static func detail(_ call: Call, _ user: Principal) async throws -> ForecastDetail {
+        let ((forecast, unit), database) = (try await load(call, user), call.services.database)
+        let timeline = unit.timeline(from: forecast.start, weeks: forecast.weeks)
+        let workloads = try await unit.workloads(of: forecast, on: timeline, in: database)
+        let needs = try await NIOThreadPool.singleton.runIfActive {
+            workloads.map { Array($0.need.prefix(timeline.count)) }
+        }
+        let changed =
+            forecast.changes.isEmpty
+            ? []
+            : try await forecast.series(of: unit, withChanges: false, in: database).filter {
+                forecast.changes.map(\.group).contains($0.group)
+            }
+        return try await ForecastDetail(
+            forecast: forecast, startsAt: timeline.start, timeZone: unit.business.timeZone,
+            groups: forecast.series(of: unit, in: database),
+            unchanged: Dictionary(uniqueKeysWithValues: changed.map { ($0.group, $0.offered) }),
+            required: Dictionary(uniqueKeysWithValues: zip(unit.groups.map(\.id), needs)))
+    }
+
+    @Sendable private static func create(_ call: Call, _ user: Principal, _ input: NewForecast) async throws -> Forecast
+    {
+        let unit = try await PlanningUnit(input.businessUnit, for: user, call.services)
+        try unit.requireWeekStart(input.start, at: "/start")
+        guard !unit.groups.isEmpty else { throw Problem.conflict("The business unit has no planning groups.") }
+        var history = unit.groups.map { _ in [DemandDay]() }
+        for (index, week) in (input.sourceWeeks ?? []).enumerated() {
+            try unit.requireWeekStart(week.start, at: "/sourceWeeks/\(index)/start")
+            history = zip(history, try await unit.history(of: week.start..<week.start + 7, call.services)).map(+)
+        }
+        if input.sourceWeeks == nil {
+            // An import can end before today, or after it.
+            let imported: LocalDate? = try await call.services.database.query(
+                "SELECT max(day) FROM imported_demand WHERE planning_group = ANY(\(unit.groups.map(\.id))) AND day < \(input.start)"
+            )[0].optional("max")
+            let (today, days) = (LocalDate(of: call.services.now, in: unit.zone), 7 * unit.business.historyWeeks)
+            for end in [min(input.start, max(today, (imported ?? today - 1) + 1)), imported.map { $0 + 1 }].compactMap(
+                \.self) where history.allSatisfy(\.isEmpty)
+            {
+                history = try await unit.history(of: end - days..<end, call.services)
+            }
+        }
+        let timeline = unit.timeline(from: input.start, weeks: input.weeks)
+        let series = try await NIOThreadPool.singleton.runIfActive { [history] in
+            try forecast(unit, from: history, input.sourceWeeks, on: timeline)
+        }
+        return try await Forecast.store(
+            series, of: unit, on: timeline, input.sourceWeeks == nil ? .automatic : .weighted, input.description,
+            by: user, call.services)
+    }
+
+    /// A group with too little history gets zeros and a note, unless no group has enough.
+    private static func forecast(
+        _ unit: PlanningUnit, from history: [[DemandDay]], _ weeks: [SourceWeek]?, on timeline: Timeline
+    ) throws -> [ForecastSeries] {
+        let holidays = Dictionary(
+            uniqueKeysWithValues: unit.business.holidays.map { ($0.date, Double($0.volumePercent) / 100) })
+        let weights = weeks.map { Dictionary(uniqueKeysWithValues: $0.map { ($0.start, $0.weight) }) }
+        var failures: [String] = []
+        let series = zip(unit.groups, history).map { group, days in
+            let forecaster = Forecaster(history: days, holidays: holidays)
+            do {
+                return ForecastSeries(
+                    try weights.map { try forecaster.weighted(timeline.dates, weights: $0) }
+                        ?? forecaster.automatic(timeline.dates), of: group, on: timeline)
+            } catch {
+                failures.append("\(group.document.name): \(error)")
+                var empty = ForecastSeries(Forecaster.Result(days: []), of: group, on: timeline)
+                empty.notes = ["This group is not forecast. \(error)"]
+                return empty
+            }
+        }
+        guard failures.count < series.count else {
+            throw Problem(
+                422, "too-little-history", "There is too little history",
+                "\(failures.prefix(5).joined(separator: " ")) Import history, or import a forecast.")
+        }
+        return series
+    }
+
+    private static func save(_ input: ForecastChanges, _ call: Call, _ user: Principal) async throws -> ForecastDetail {
+        let rows = try await call.services.database.query(
+            "UPDATE forecasts SET changes = \(input.changes.encodedText()), revision = revision + 1 WHERE id = \(Int(call["id"])) AND revision = \(input.revision) RETURNING 1"
+        )
+        guard !rows.isEmpty else { throw Problem.conflict("The forecast has changed. Load it again.") }
+        return try await detail(call, user)
+    }
+
+    @Sendable private static func reforecast(_ call: Call, _ user: Principal) async throws -> ForecastDetail {
+        let ((forecast, unit), services) = (try await load(call, user), call.services)
+        let today = Timeline(from: LocalDate(of: services.now, in: unit.zone), days: 1, in: unit.zone)
+        guard forecast.covers(today.dates) else { throw Problem.conflict("The forecast does not cover today.") }
+        let (elapsed, note) = (today.slot(at: services.now), "Reforecast")
+        // An earlier reforecast of today is replaced, so that they do not multiply.
+        var base = forecast
+        base.changes.removeAll { $0.note == note && $0.to == today.end }
+        let (expected, actual) = try await (
+            unit.workloads(of: base, on: today, in: services.database), unit.recorded(on: today, services)
+        )
+        let changes = unit.groups.indices.compactMap { group -> ForecastChange? in
+            let ratio =
+                (actual[group].prefix(elapsed).map(\.offered).sum + reforecastCaution)
+                / (expected[group].offered.prefix(elapsed).sum + reforecastCaution)
+            let percent = (100 * (ratio - 1)).rounded(places: 1)
+            return percent == 0
+                ? nil
+                : ForecastChange(
+                    group: unit.groups[group].id, from: today.time(of: elapsed), to: today.end, metric: .offered,
+                    operation: .percent, value: min(percent, 100_000), note: note)
+        }
+        guard base.changes.count + changes.count <= changeLimit else {
+            throw Problem.conflict("A forecast can have at most \(changeLimit) changes.")
+        }
+        return try await save(ForecastChanges(revision: forecast.revision, changes: base.changes + changes), call, user)
+    }
+
+    @Sendable private static func export(_ call: Call, _ user: Principal) async throws -> Response {
+        let (forecast, unit) = try await load(call, user)
+        let clock = unit.timeline(from: forecast.start, weeks: forecast.weeks).clock
+        var text = "start,group,offered,low,high,handleSeconds\r\n"
+        for series in try await forecast.series(of: unit, in: call.services.database) {
+            for (slot, (date, quarter)) in clock.enumerated() {
+                text +=
+                    "\(DemandFile.text(of: date, quarter: quarter)),\(CSVCell.quoted(series.group)),\(series.offered[slot]),\(series.low[slot]),\(series.high[slot]),\(series.handleSeconds[slot])\r\n"
+            }
+        }
+        return Response(
+            file: "forecast-\(forecast.start).csv", type: "text/csv; charset=utf-8",
+            body: .init(byteBuffer: .init(string: text)))
+    }
+}

@@ -1,0 +1,142 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import Planning
+
+/// A stretch of one activity in an agent's day.
+struct AgendaEntry: APIModel {
+    static let rules = [
+        "date": FieldRule(note: "Of its shift."), "link": FieldRule(note: "The page of an appointment."),
+    ]
+
+    let date: LocalDate
+    var start: Date
+    var end: Date
+    let code: String
+    let name: String
+    let category: ActivityCategory
+    var link: String?
+}
+
+/// What agents are to do. Approved time off and appointments lie over the shifts, and so apply without publishing.
+struct Agenda: Sendable {
+    /// By agent, in order.
+    private(set) var entries: [String: [AgendaEntry]] = [:]
+    private(set) var daysOff: [String: Set<LocalDate>] = [:]
+    /// Appointments, and time off for a part of a day.
+    private(set) var overlays: [String: [AgendaEntry]] = [:]
+    private let codes: [String: ActivityCode]
+
+    /// Reads the time off and the appointments.
+    init(
+        of agents: [String], dates: Range<LocalDate>, zone: TimeZone, codes: [String: ActivityCode],
+        in database: some SQLExecutor, except booking: String? = nil
+    ) async throws {
+        self.codes = codes
+        for request in try await TimeOffRequest.all(
+            where: "state = 'approved' AND agent = ANY(\(agents)) AND dates && \(sql: dates.array)", in: database)
+        {
+            for date in request.dates where dates.contains(date) {
+                guard let minute = request.from?.minutes else {
+                    daysOff[request.agent, default: []].insert(date)
+                    continue
+                }
+                let start = date.time(atMinute: minute, in: zone) ?? date.start(in: zone) + 60 * Double(minute)
+                overlays[request.agent, default: []].append(entry(request.code, date, start, minutes: request.minutes))
+            }
+        }
+        let rows = try await database.query(
+            "SELECT * FROM bookings WHERE source <> \(booking ?? "") AND agent = ANY(\(agents)) AND starts_at >= \(dates.lowerBound.start(in: zone)) AND starts_at < \(dates.upperBound.start(in: zone))"
+        )
+        for row in rows {
+            let start: Date = try row.get("starts_at")
+            overlays[try row.get("agent"), default: []].append(
+                try AgendaEntry(
+                    date: LocalDate(of: start, in: zone), start: start, end: row.get("ends_at"),
+                    code: ActivityCode.coaching, name: row.get("title"), category: .coaching, link: row.get("link")))
+        }
+        entries = overlays.mapValues { $0.sorted { $0.start < $1.start } }
+    }
+
+    /// Also reads the day before, whose shifts can reach into the dates.
+    static func published(
+        for agents: [String], dates: Range<LocalDate>, _ unit: PlanningUnit?, in database: some SQLExecutor,
+        except booking: String? = nil
+    ) async throws -> Agenda {
+        let wider = dates.lowerBound - 1..<dates.upperBound
+        return try await Agenda(
+            of: agents, dates: wider, zone: unit?.zone ?? .gmt, codes: unit?.codes ?? ActivityCode.builtIn,
+            in: database, except: booking
+        )
+        .adding(Shift.all(where: "is_published AND agent = ANY(\(agents)) AND \(sql: wider.sql)", in: database))
+    }
+
+    func adding(_ shifts: [Shift]) -> Agenda {
+        var agenda = self
+        for (agent, shifts) in Dictionary(grouping: shifts, by: \.agent) {
+            var entries: [AgendaEntry] = []
+            for shift in shifts {
+                let isOff = daysOff[agent]?.contains(shift.date) == true
+                let parts =
+                    isOff
+                    ? [Shift.Part(code: "time-off", minutes: Int(shift.end.timeIntervalSince(shift.start) / 60))]
+                    : shift.activities
+                var start = shift.start
+                for part in parts {
+                    entries.append(entry(part.code, shift.date, start, minutes: part.minutes))
+                    start += 60 * Double(part.minutes)
+                }
+            }
+            for overlay in overlays[agent] ?? [] {
+                entries =
+                    [overlay]
+                    + entries.flatMap { entry in
+                        var (before, after) = (entry, entry)
+                        (before.end, after.start) = (min(entry.end, overlay.start), max(entry.start, overlay.end))
+                        return [before, after].filter { $0.start < $0.end }
+                    }
+            }
+            agenda.entries[agent] = entries.sorted { $0.start < $1.start }
+        }
+        return agenda
+    }
+
+    func queueTimes(of agent: String) -> [Range<Date>] {
+        (entries[agent] ?? []).filter { $0.category == .onQueue }.map { $0.start..<$0.end }
+    }
+
+    private func entry(_ code: String, _ date: LocalDate, _ start: Date, minutes: Int) -> AgendaEntry {
+        AgendaEntry(
+            date: date, start: start, end: start + 60 * Double(minutes), code: code, name: codes[code]?.name ?? code,
+            category: codes[code]?.category ?? .offQueue)
+    }
+}
+
+/// A unit's agents, in teams that serve the same planning groups.
+struct Teams: Sendable {
+    let groups: [[Int]]
+    let team: [String: Int]
+
+    init(_ abilities: [String: [Int]]) {
+        groups = Set(abilities.values).sorted { $0.lexicographicallyPrecedes($1) }
+        let positions = Dictionary(uniqueKeysWithValues: groups.enumerated().map { ($1, $0) })
+        team = abilities.compactMapValues { positions[$0] }
+    }
+
+    /// An agent counts for a slot if the times include its middle.
+    func coverage(need: [[Int]], on timeline: Timeline, times: (String) -> [Range<Date>]) -> Coverage {
+        var coverage = Coverage(need: need, teams: groups)
+        for (agent, team) in team.sorted(by: { $0.key < $1.key }) {
+            for slot in times(agent).flatMap(timeline.slots) { coverage.change(team, at: slot, adds: true) }
+        }
+        return coverage
+    }
+}
+
+extension Timeline {
+    /// Returns the slots whose middle is in a period.
+    func slots(in period: Range<Date>) -> Range<Int> {
+        slot(at: period.lowerBound + 449)..<slot(at: period.upperBound + 449)
+    }
+}

@@ -1,0 +1,239 @@
+import AppCore
+import Database
+import Foundation
+import Hummingbird
+import JSONDocuments
+import NIOPosix
+import Planning
+import TextFiles
+
+/// The shifts of a schedule, and how they cover the need.
+enum ShiftRoutes {
+    private struct AgentShifts: APIModel {
+        static let rules = [
+            "daysOff": FieldRule(note: "Approved time off, which replaces a shift."),
+            "overlays": FieldRule(note: "Appointments, and time off for a part of a day."),
+            "warnings": FieldRule(note: "Of the whole schedule."),
+        ]
+        let agent: String
+        let name: String
+        let shifts: [Shift]
+        let daysOff: [LocalDate]
+        let overlays: [AgendaEntry]
+        let paidMinutes: Int
+        let warnings: [ScheduleWarning]
+    }
+
+    private struct AgentDay: APIModel {
+        static let rules = ["agent": FieldRule(.identifier)]
+        let agent: String
+        let date: LocalDate
+    }
+
+    private struct ShiftChanges: APIModel {
+        static let rules = [
+            "revision": FieldRule(note: "The one that was read."), "remove": FieldRule(standard: [], count: 0...500),
+            "set": FieldRule(note: "Each replaces its agent's shift of that day.", standard: [], count: 0...500),
+        ]
+        let revision: Int
+        let remove: [AgentDay]
+        let set: [Shift]
+    }
+
+    private struct GroupCoverage: APIModel {
+        static let rules = [
+            "estimated": FieldRule(note: "The agents that the formulas need."),
+            "required": FieldRule(note: "The same, corrected by replays."),
+            "scheduled": FieldRule(note: "Agents who serve several groups count where they are needed most."),
+            "expected": FieldRule(note: "The last replay."),
+            "meetsGoal": FieldRule(note: "In the last replay, over these days."),
+        ]
+        let group: String
+        let name: String
+        let goalPercent: Double
+        let offered: [Double]
+        let estimated: [Int]
+        let required: [Int]
+        let scheduled: [Int]
+        let expected: ReplayCounts?
+        let meetsGoal: Bool?
+    }
+
+    private struct ScheduleCoverage: APIModel {
+        static let rules = [
+            "startsAt": FieldRule(note: "The time of the first value. Each is for a real quarter-hour.")
+        ]
+        let startsAt: Date
+        let timeZone: String
+        let paidHours: Double
+        let groups: [GroupCoverage]
+    }
+
+    static var routes: [Route] {
+        let (path, read) = ("/work-schedules/{id}", Access.permission(.readWorkforce))
+        let period: [Schema.Field] = [
+            .optional("from", LocalDate.schema, "By default the first day."),
+            .optional("days", .integer(1...42), "By default 7."),
+        ]
+        return [
+            Route(
+                .get, "\(path)/shifts", "List the agents with their shifts as the planner sees them", access: read,
+                query: period + [
+                    .optional("managementUnit", .identifier), .optional("agent", .identifier), Route.search,
+                ] + Route.paging, handler: list),
+            Route(
+                .post, "\(path)/shifts", "Add, change, move, swap or remove shifts",
+                access: .permission(.planSchedules), handler: change),
+            Route(
+                .get, "\(path)/coverage", "Compare the shifts with the need", access: read, query: period,
+                handler: coverage),
+            Route(
+                .get, "\(path)/export", "Download a schedule's activities as CSV", access: read, output: .bytes,
+                handler: export),
+        ]
+    }
+
+    private static func dates(_ call: Call, _ schedule: Schedule, _ unit: PlanningUnit) throws -> Range<LocalDate> {
+        let asked = try call.timeline(in: unit.zone)
+        return (call.query["from"] == nil ? schedule.start..<schedule.start + asked.days : asked.dates).clamped(
+            to: schedule.dates)
+    }
+
+    @Sendable private static func list(_ call: Call, _ user: Principal) async throws -> ItemList<AgentShifts> {
+        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
+        let dates = try dates(call, schedule, unit)
+        // Those who have left the unit are listed while they have shifts.
+        let scheduled: [String] = try await database.query(
+            "SELECT DISTINCT agent FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published"
+        ).map { try $0.get("agent") }
+        let names = try await Staff.names(of: Array(Set(scheduled).union(unit.members.keys)), in: database)
+        let (wanted, skipped) = (
+            call.query["q"]?.lowercased() ?? "", max(0, call.query["cursor"].flatMap { Int($0) } ?? 0)
+        )
+        let found = names.filter { id, name in
+            call.query["agent"] ?? id == id
+                && (call.query["managementUnit"] ?? unit.members[id]?.unit) == unit.members[id]?.unit
+                && (wanted.isEmpty || "\(id) \(name)".lowercased().contains(wanted))
+        }
+        let page = found.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.dropFirst(skipped).prefix(call.limit + 1)
+        let history = try await WorkHistory(
+            around: schedule, isPublished: false, agents: page.map(\.key), unit, in: database)
+        let items = page.map { agent, name in
+            let (shifts, daysOff) = (
+                dates.compactMap { history.shifts[agent]?[$0] },
+                dates.filter { history.agenda.daysOff[agent]?.contains($0) == true }
+            )
+            return AgentShifts(
+                agent: agent, name: name, shifts: shifts, daysOff: daysOff,
+                overlays: (history.agenda.overlays[agent] ?? []).filter { dates.contains($0.date) },
+                paidMinutes: shifts.reduce(0) { $0 + $1.paidMinutes(unit.codes) }, warnings: history.breaches(of: agent)
+            )
+        }
+        return ItemList(items, limit: call.limit) { _ in "\(skipped + call.limit)" }
+    }
+
+    /// A change may break a work plan, which shows as a warning. Shifts may not overlap.
+    @Sendable private static func change(
+        _ call: Call, _ user: Principal, _ input: ShiftChanges
+    ) async throws -> Schedule {
+        try await Schedule.change(call, user) { schedule, unit, transaction in
+            try schedule.requireRevision(input.revision)
+            let days = input.remove.map { ($0.agent, $0.date) } + input.set.map { ($0.agent, $0.date) }
+            var shifts = try await WorkHistory(
+                around: schedule, isPublished: false, agents: Array(Set(input.set.map(\.agent))), unit, in: transaction
+            ).shifts
+            for (agent, date) in days { shifts[agent]?[date] = nil }
+            for (index, shift) in input.set.enumerated() {
+                func expect(_ isMet: Bool, _ field: String, _ detail: String) throws {
+                    if !isMet { throw Problem.invalid("/set/\(index)/\(field)", detail) }
+                }
+                try expect(unit.members[shift.agent] != nil, "agent", "is not in the business unit")
+                try expect(schedule.dates.contains(shift.date), "date", "is not a day of the schedule")
+                try expect(
+                    LocalDate(of: shift.start, in: unit.zone) == shift.date, "start",
+                    "must be on \(shift.date) in \(unit.business.timeZone)")
+                try expect(
+                    shift.start.timeIntervalSince1970.truncatingRemainder(dividingBy: 300) == 0, "start",
+                    "must be on a multiple of 5 minutes")
+                try expect(shift.end <= shift.start + 86_400, "activities", "must not last more than 24 hours")
+                for (number, part) in shift.activities.enumerated() {
+                    try expect(unit.codes[part.code] != nil, "activities/\(number)/code", "names no activity code")
+                    try expect(
+                        part.minutes.isMultiple(of: 5), "activities/\(number)/minutes", "must be a multiple of 5")
+                }
+                let clash = (shift.date - 1...shift.date + 1).compactMap { shifts[shift.agent]?[$0] }.first {
+                    $0.date == shift.date || ($0.start < shift.end && shift.start < $0.end)
+                }
+                if let clash { try expect(false, "start", "overlaps the agent's shift of \(clash.date)") }
+                shifts[shift.agent, default: [:]][shift.date] = shift
+            }
+            try await transaction.query(
+                """
+                DELETE FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published
+                    AND (agent, day) IN (SELECT * FROM unnest(\(days.map(\.0))::text[], \(days.map(\.1.description))::date[]))
+                """)
+            try await Shift.insert(input.set, into: schedule.id, isPublished: false, in: transaction)
+            try await transaction.query("UPDATE schedules SET revision = revision + 1 WHERE id = \(schedule.id)")
+        }
+    }
+
+    @Sendable private static func coverage(_ call: Call, _ user: Principal) async throws -> ScheduleCoverage {
+        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
+        let dates = try dates(call, schedule, unit)
+        let (shown, wider) = (
+            Timeline(from: dates.lowerBound, days: dates.count, in: unit.zone), dates.lowerBound - 1..<dates.upperBound
+        )
+        let first = unit.timeline(from: schedule.start, weeks: schedule.weeks).slot(at: shown.start)
+        let (slots, (workloads, corrections)) = (
+            first..<first + shown.count, try await schedule.demand(of: unit, in: database)
+        )
+        let teams = Teams(try await Staff(call.services, division: unit.business.division).abilities(in: unit))
+        let shifts = try await Shift.all(
+            where:
+                "agent = ANY(\(Array(unit.members.keys))) AND \(sql: wider.sql) AND CASE WHEN day < \(schedule.start) THEN is_published ELSE schedule = \(schedule.id) AND NOT is_published END",
+            in: database)
+        let agenda = try await Agenda(
+            of: Array(unit.members.keys), dates: wider, zone: unit.zone, codes: unit.codes, in: database)
+        let replays: [String: ReplayCounts] = try await database.query(
+            "SELECT planning_group, replay FROM schedule_groups WHERE schedule = \(schedule.id) AND replay IS NOT NULL"
+        )
+        .reduce(into: [:]) { $0[try $1.get("planning_group")] = try $1.json("replay", as: ReplayCounts.self) }
+        return try await NIOThreadPool.singleton.runIfActive {
+            let need = zip(workloads, corrections).map { Array($0.need(corrections: $1)[slots]) }
+            let staffed = teams.coverage(need: need, on: shown, times: agenda.adding(shifts).queueTimes).staffed
+            let groups = zip(unit.groups, workloads).enumerated().map { index, pair in
+                let ((id, group), workload) = pair
+                let expected = schedule.checkedRevision == nil ? nil : replays[id]?.slice(slots)
+                return GroupCoverage(
+                    group: id, name: group.name, goalPercent: (100 * workload.goal.level).rounded(),
+                    offered: Array(workload.offered[slots]),
+                    estimated: corrections[index].isEmpty ? need[index] : Array(workload.need[slots]),
+                    required: need[index], scheduled: staffed[index],
+                    expected: expected, meetsGoal: expected?.service.map { workload.miss($0) <= 0 })
+            }
+            let paid = shifts.filter { dates.contains($0.date) }.reduce(0) { $0 + $1.paidMinutes(unit.codes) }
+            return ScheduleCoverage(
+                startsAt: shown.start, timeZone: unit.business.timeZone, paidHours: Double(paid) / 60, groups: groups)
+        }
+    }
+
+    @Sendable private static func export(_ call: Call, _ user: Principal) async throws -> Response {
+        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
+        let shifts = try await Shift.all(where: "schedule = \(schedule.id) AND NOT is_published", in: database)
+        let names = try await Staff.names(of: Array(Set(shifts.map(\.agent))), in: database)
+        let agenda = try await Agenda(
+            of: Array(names.keys), dates: schedule.dates, zone: unit.zone, codes: unit.codes, in: database
+        ).adding(shifts)
+        let format = Date.ISO8601FormatStyle(timeZoneSeparator: .colon, timeZone: unit.zone)
+        var text = "\u{FEFF}agent,name,date,start,end,activity\r\n"
+        for (agent, entries) in agenda.entries.sorted(by: { $0.key < $1.key }) {
+            for entry in entries {
+                text +=
+                    "\(CSVCell.quoted(agent)),\(CSVCell.quoted(names[agent] ?? agent)),\(entry.date),\(format.format(entry.start)),\(format.format(entry.end)),\(CSVCell.quoted(entry.name))\r\n"
+            }
+        }
+        return Response(
+            file: "schedule-\(schedule.start).csv", type: "text/csv; charset=utf-8",
+            body: .init(byteBuffer: .init(string: text)))
+    }
+}

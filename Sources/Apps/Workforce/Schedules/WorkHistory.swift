@@ -1,0 +1,132 @@
+import AppCore
+import Database
+import Foundation
+import Planning
+
+/// Agents' shifts and time off, week by week, as their work plans judge them.
+struct WorkHistory: Sendable {
+    /// Covers the longest planning period and the longest run of weekends.
+    private static let weeksBack = 13
+
+    let unit: PlanningUnit
+    let timeline: Timeline
+    let agenda: Agenda
+    /// By agent and date.
+    var shifts: [String: [LocalDate: Shift]] = [:]
+    /// The first days of the weeks that have a schedule.
+    private var knownWeeks: Set<LocalDate> = []
+
+    /// Reads one version of a schedule, the published weeks before it, and the published week after it.
+    init(
+        around schedule: Schedule, isPublished: Bool, agents: [String], _ unit: PlanningUnit,
+        in database: some SQLExecutor
+    ) async throws {
+        (self.unit, timeline) = (unit, unit.timeline(from: schedule.start, weeks: schedule.weeks))
+        let dates = schedule.start - 7 * Self.weeksBack..<schedule.dates.upperBound + 7
+        agenda = try await Agenda(of: agents, dates: dates, zone: unit.zone, codes: unit.codes, in: database)
+        let isOwn: SQL =
+            "CASE WHEN \(sql: schedule.dates.sql) THEN schedule = \(schedule.id) AND is_published = \(isPublished) ELSE is_published END"
+        // A page at a time, because a large unit has half a million.
+        for first in stride(from: 0, to: agents.count, by: 500) {
+            for shift in try await Shift.all(
+                where: "agent = ANY(\(Array(agents[first...].prefix(500)))) AND \(sql: dates.sql) AND \(sql: isOwn)",
+                in: database)
+            {
+                shifts[shift.agent, default: [:]][shift.date] = shift
+            }
+        }
+        for one in try await [schedule] + Schedule.published(in: unit.id, during: dates, database) {
+            knownWeeks.formUnion(stride(from: one.start, to: one.dates.upperBound, by: 7))
+        }
+    }
+
+    /// Returns an agent's record at the start of a week, and how the weeks from `since` on break the work plan.
+    func review(
+        _ agent: String, until end: LocalDate, since: LocalDate? = nil
+    ) -> (record: WorkRecord, breaches: [ScheduleWarning]) {
+        guard let member = unit.members[agent], let plan = member.plan else { return (WorkRecord(), []) }
+        let (rules, own) = (unit.rules[plan], shifts[agent] ?? [:])
+        let origin = (unit.units[member.unit]?.periodStart ?? end).startOfWeek(on: end.weekday)
+        var (record, breaches) = (WorkRecord(), [ScheduleWarning]())
+        for start in stride(from: timeline.firstDay - 7 * Self.weeksBack, through: end, by: 7) {
+            if ((start - origin) / 7).isMultiple(of: rules.periodWeeks) { record = record.startingPeriod() }
+            guard start < end else { break }
+            var week = WorkedWeek(from: start, on: timeline)
+            week.timeOff = agenda.daysOff[agent] ?? []
+            for date in start..<start + 7 where !week.timeOff.contains(date) {
+                week.shifts[date] = own[date]?.slots(on: timeline, unit.codes)
+            }
+            // An agent who joined later has not missed the earlier weeks.
+            guard knownWeeks.contains(start),
+                timeline.dates.contains(start) || own.keys.contains(where: { $0 < start + 7 })
+            else {
+                record = record.skippingWeek()
+                continue
+            }
+            let result = week.check(rules, after: record)
+            record = result.record
+            guard let since, start >= since else { continue }
+            func add(_ date: LocalDate, _ rule: String, _ text: String) {
+                breaches.append(ScheduleWarning(agent: agent, date: date, rule: rule, text: text))
+            }
+            for limit in WorkRules.Limit.allCases where result.broken.contains(limit) {
+                add(start, limit.rawValue, limit.breach(of: rules))
+            }
+            for date in result.missing { add(date, "requiredDays", "A day that is always worked has no shift.") }
+            for date in week.shifts.keys.sorted() where own[date].map({ fits($0, rules) }) == false {
+                add(date, "shifts", "The shift's day, start or paid time is not in the work plan.")
+            }
+        }
+        return (record, breaches)
+    }
+
+    func breaches(of agent: String) -> [ScheduleWarning] {
+        let next = timeline.dates.upperBound
+        // Of the following week, only the rest after this schedule's last shift is a matter of this one.
+        return review(agent, until: next + 7, since: timeline.firstDay).breaches.filter {
+            $0.date < next
+                || [
+                    WorkRules.Limit.minimumHoursBetweenShifts.rawValue, WorkRules.Limit.maximumConsecutiveDays.rawValue,
+                ].contains($0.rule)
+        }
+    }
+
+    private func fits(_ shift: Shift, _ rules: WorkRules) -> Bool {
+        let quarter =
+            (Int(shift.start.timeIntervalSince1970) + unit.zone.secondsFromGMT(for: shift.start)) % 86_400 / 900
+        let paid = shift.slots(on: timeline, unit.codes).paid
+        return rules.patterns.contains {
+            $0.weekdays.contains(shift.date.weekday) && $0.starts[0] <= quarter
+                && quarter <= $0.starts[$0.starts.count - 1] && $0.paid[0] <= paid && paid <= $0.paid[$0.paid.count - 1]
+        }
+    }
+}
+
+/// A breach of a work plan.
+struct ScheduleWarning: APIModel, Hashable {
+    static let rules = [
+        "date": FieldRule(note: "Of the shift, or the first of the week."),
+        "rule": FieldRule(note: "The field of the work plan."),
+    ]
+    let agent: String
+    let date: LocalDate
+    let rule: String
+    let text: String
+}
+
+extension WorkRules.Limit {
+    fileprivate func breach(of rules: WorkRules) -> String {
+        let amount = "\(isMinimum ? "Fewer" : "More") than \((Double(rules[self]) / (isInHours ? 4 : 1)).formatted())"
+        return switch self {
+        case .minimumWeeklyPaidHours, .maximumWeeklyPaidHours: "\(amount) paid hours in the week."
+        case .minimumWorkdays, .maximumWorkdays: "\(amount) workdays in the week."
+        case .minimumWeeklyRestHours: "\(amount) hours of unbroken rest in the week."
+        case .maximumConsecutiveWeekends: "\(amount) weekends in a row."
+        case .maximumWeekendsPerPeriod: "\(amount) weekends in the planning period."
+        case .minimumPeriodDaysOff, .maximumPeriodDaysOff: "\(amount) days off in the planning period."
+        case .minimumPeriodPaidHours, .maximumPeriodPaidHours: "\(amount) paid hours in the planning period."
+        case .maximumConsecutiveDays: "\(amount) workdays in a row."
+        case .minimumHoursBetweenShifts: "\(amount) hours between two shifts."
+        }
+    }
+}

@@ -1,0 +1,59 @@
+import ArgumentParser
+import Foundation
+import Planning
+
+struct ForecastCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "forecast", abstract: "Forecast each quarter-hour from a history, and print it as CSV.",
+        discussion:
+            "Prints start, offered, low and high for the times of day that have contacts. The chosen method goes to standard error."
+    )
+
+    @Option(help: ArgumentHelp("Has the columns start and offered. Days from --from on are ignored.", valueName: "csv"))
+    var history: String
+    @Option(help: ArgumentHelp("The first day, as 2027-01-04.", valueName: "date")) var from: String
+    @Option var weeks = 1
+    @Option(help: ArgumentHelp("A closed day, past or future. Can be repeated.", valueName: "date")) var holiday:
+        [String] = []
+    @Option(help: "Into which times with an offset are converted.") var timeZone = "UTC"
+
+    func run() throws {
+        let (dates, zone) = (([from] + holiday).compactMap { LocalDate($0) }, TimeZone(identifier: timeZone))
+        guard dates.count == 1 + holiday.count else {
+            throw ValidationError("--from and --holiday must be dates such as 2027-01-04.")
+        }
+        guard (1...104).contains(weeks) else { throw ValidationError("--weeks must be from 1 to 104.") }
+        guard let zone else { throw ValidationError("--time-zone must be a name such as Europe/Berlin.") }
+        guard let file = FileHandle(forReadingAtPath: history) else {
+            throw CommandFailure("\(history) cannot be read.")
+        }
+        let groups: [[DemandDay]]
+        do {
+            groups = try DemandFile(
+                bytes: Array(file.read(upToCount: DemandFile.limits.bytes + 1) ?? Data()), zone: zone
+            ).groups.values.map(\.days)
+        } catch {
+            throw CommandFailure("\(history): \(error)")
+        }
+        guard groups.count == 1 else {
+            throw CommandFailure("\(history) has \(groups.count) groups. Give the history of one.")
+        }
+        let forecaster = Forecaster(
+            history: groups[0], holidays: Dictionary(dates.dropFirst().map { ($0, 0) }) { first, _ in first })
+        let result = try forecaster.automatic(dates[0]..<dates[0] + 7 * weeks)
+        let quarters = (0..<LocalDate.quarters).filter { quarter in groups[0].contains { $0.offered[quarter] > 0 } }
+        print("start,offered,low,high")
+        for day in result.days where day.total > 0 {
+            for quarter in quarters {
+                let range = result.range(around: day.offered[quarter])
+                print(
+                    DemandFile.text(of: day.date, quarter: quarter)
+                        + String(format: ",%.2f,%.2f,%.2f", day.offered[quarter], range.lowerBound, range.upperBound))
+            }
+        }
+        guard let method = result.method else { return }
+        let error =
+            result.errors[method].map { String(format: ", with an error of %.1f %% in the back-test", 100 * $0) } ?? ""
+        try FileHandle.standardError.write(contentsOf: Data("Method: \(method)\(error)\n".utf8))
+    }
+}
