@@ -280,12 +280,15 @@ let package = Package(
         feature("Dialer", ["Campaigns", "Pacing", "Voice"]),
         feature("Notifications", ["Campaigns", "Mail", "SMS"]),
         feature("Quality", ["Notifications", "Sentiment", "Voice"]),
+        library("Apps", "Planning", ["Primitives", "TextFiles"]),
+        feature("Workforce", ["Alerts", "Planning", "WhatIf"]),
+        feature("Performance", ["Messaging", "Workforce"]),
         program(
             "Apps", "tandem-apps",
             [
                 "Accounts", "Assist", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "WebChat", "WhatIf",
-                "Dialer", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
+                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "WebChat",
+                "Dialer", "Performance", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
 
         // Lets Scripts/build compile the programs in one parallel build.
@@ -353,6 +356,7 @@ let package = Package(
                 "JSONDocuments", "Primitives", logging,
             ]),
         test("BotTests", ["Bots", "Primitives"]),
+        test("PlanningTests", ["Planning"]),
         test("CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "Telephony"]),
         test("ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
