@@ -46,6 +46,9 @@ ROLES_BY_PERMISSION = {
     "deployments.manage": {"admin"},
     "desktop.use": {"agent"},
     "doNotContact.change": {"admin", "integration", "compliance"},
+    "evaluations.assign": {"admin", "supervisor"},
+    "evaluations.own": {"agent"},
+    "evaluations.score": {"admin", "supervisor"},
     "flows.edit": {"admin", "rulesAuthor"},
     "flows.publish": {"admin", "rulesAuthor"},
     "flows.read": {"admin", "rulesAuthor", "supervisor", "reporting"},
@@ -69,6 +72,12 @@ ROLES_BY_PERMISSION = {
     "paymentApplications.read": {"admin", "supervisor", "rulesAuthor"},
     "payments.read": {"admin", "supervisor", "reporting"},
     "phone.use": {"admin", "supervisor", "agent"},
+    "quality.manage": {"admin"},
+    "quality.review": {"admin", "supervisor", "compliance"},
+    "recordings.audit": {"admin", "compliance"},
+    "recordings.pause": {"admin", "supervisor", "agent", "integration"},
+    "recordings.play": {"admin", "supervisor", "compliance"},
+    "recordings.protect": {"admin", "compliance"},
     "responses.manage": {"admin", "supervisor"},
     "responses.read": {"admin", "supervisor", "agent", "rulesAuthor"},
     "scripts.manage": {"admin", "rulesAuthor"},
@@ -86,6 +95,16 @@ ROLES_BY_PERMISSION = {
     "webhooks.manage": {"admin"},
     "whatIf.run": {"admin", "supervisor", "reporting"},
 }
+EVALUATOR = {"evaluations.score", "quality.review", "recordings.play"}
+# Built-in roles that the document does not list. They have these permissions, and those of `reporting`.
+PERMISSIONS_BY_QUALITY_ROLE = {
+    "qualityEvaluator": EVALUATOR,
+    "qualityAdmin": EVALUATOR
+    | {"channels.list", "modelProviders.read"}
+    | {"evaluations.assign", "quality.manage", "recordings.audit", "recordings.download", "recordings.protect"},
+}
+# These accept any id, and show or change only what the user may see.
+FILTERED_ROUTES = re.compile(r"/(social-subscriptions|saved-searches)/|/conversations/\{id\}/quality-interactions")
 # These belong to no division, and supervisors may read them.
 SHARED_KINDS = re.compile(r"/(trunks|number-plans|outbound-routes)\b")
 OPEN_ROUTES = {
@@ -205,7 +224,21 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
             refused(response, 403)
 
 
-@pytest.mark.parametrize("role", quick_only([role for role in ROLES if role != "admin"], "supervisor"))
+@pytest.mark.slow
+@pytest.mark.parametrize(("role", "permissions"), PERMISSIONS_BY_QUALITY_ROLE.items())
+def test_each_quality_role_has_exactly_its_permissions(document, user_operations, examples, role, permissions):
+    user = examples.centre.user(role, [role])
+    permissions = permissions | set(examples.centre.user("Rita", ["reporting"]).api.get("/session")["permissions"])
+    assert set(user.api.get("/session")["permissions"]) == permissions
+
+    for operation in filter(lambda operation: "x-permission" in operation.spec, user_operations):
+        if operation.spec["x-permission"] not in permissions:
+            refused(user.api.request(**examples.request(operation)), 403)
+        elif examples.can_succeed(operation):
+            assert_as_documented(document, operation, user.api.request(**examples.request(operation, user)))
+
+
+@pytest.mark.parametrize("role", quick_only([*ROLES[1:], *PERMISSIONS_BY_QUALITY_ROLE], "supervisor"))
 def test_no_role_reaches_into_another_division(user_operations, examples, other_centre, role):
     outsider = other_centre.agent("Outsider", roles=[role]).api
 
@@ -213,11 +246,13 @@ def test_no_role_reaches_into_another_division(user_operations, examples, other_
         response = outsider.request(**examples.request(operation))
         if operation.method == "GET" and SHARED_KINDS.match(operation.path):
             continue
-        # An agent can only delete an own subscription, and gets 204 for any id. Without voice, phones get 409.
-        if "{" in operation.path and not operation.path.startswith(("/social-subscriptions/", "/phone/")):
+        # Without voice, phones get 409.
+        if "{" in operation.path and not (FILTERED_ROUTES.match(operation.path) or "/phone/" in operation.path):
             assert response.status_code in (403, 404), f"{operation}: {response.status_code}"
         else:
-            assert response.status_code < 500 and examples.centre.division not in response.text, operation
+            # An administrator is an evaluator of every division.
+            text = response.text.replace(examples.centre.id("admin"), "")
+            assert response.status_code < 500 and examples.centre.division not in text, operation
 
 
 def test_no_protected_route_works_without_its_credentials(stack, operations, examples):

@@ -9,6 +9,7 @@ from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
 from support.knowledge import ARTICLES, Knowledge
 from support.outbound_examples import OutboundExamples
+from support.quality_examples import QualityExamples
 from support.scripts import field, page
 from support.telephony import tones
 from support.triggers import call_trigger, item_flow, runs
@@ -77,6 +78,7 @@ class Examples:
         named = {"name": "Example", "division": division}
         topic = centre.create("social-topics", "Brand", division=division)
         self.outbound = OutboundExamples(centre, unstaffed, receiver.url)
+        self.quality = QualityExamples(centre, self.chat, self.assisted.id)
         self.documents = {
             account.kind: account.settings() | named | {"routing": {"queue": unstaffed}},
             "social-escalation-rules": named | {"keywords": ["refund"], "queue": unstaffed},
@@ -118,6 +120,7 @@ class Examples:
             "payment-applications": named | {"url": receiver.url, "secretKey": "sk_test", "currency": "EUR"},
             **self._telephony_documents(named, unstaffed),
             **self.outbound.documents,
+            **self.quality.documents,
         }
 
     def _telephony_documents(self, named, queue):
@@ -161,6 +164,8 @@ class Examples:
         types = operation.spec.get("requestBody", {}).get("content", {})
         if self.outbound.covers(operation.path):
             return self.outbound.request(operation.method, operation.path, types)
+        if self.quality.covers(operation.path):
+            return self.quality.request(operation.method, operation.path, types, owner)
         id = self.chat.id
         if kind in ("dashboards", "listening-views", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
@@ -237,6 +242,7 @@ class Examples:
     def _bodies(self):
         return {
             **self.outbound.bodies,
+            **self.quality.bodies,
             "/agent-script-preview": {"id": "example", **self.documents["agent-scripts"]},
             "/alerts/acknowledge": {"alerts": ["0"]},
             "/analysis-events/batch": {"events": [{"id": "1", "type": "botSessionEnd", "conversation": self.chat.id}]},
