@@ -3,12 +3,12 @@
 import os
 import re
 import shutil
-import subprocess
 from types import SimpleNamespace
 
 import pytest
 
 from support.api import Api, pointers, refused
+from support.backups import restore, run_backup
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.crm import Crm
@@ -17,10 +17,10 @@ from support.feed import postgres_client, wait_for_consumers
 from support.fixtures import own_stack
 from support.flow_runs import Chatter, publish_flow, step
 from support.images import png
-from support.marker import STORED, marked_chat, traces
-from support.processes import program
+from support.marker import STORED, marked_chat, stored_files, traces
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
+from support.quality import path_of
 from support.stack import Stack
 from support.waiting import until, until_equal
 
@@ -33,18 +33,6 @@ MANY_NOTES = """
     SELECT conversation, author, '', n, kind, repeat('x', CASE WHEN n > 9000 THEN 9000 ELSE 1 END), time
     FROM notes, generate_series(1, 9300) AS n WHERE text LIKE 'Zo%'
 """
-
-
-def run_backup(stack, folder, *arguments, status=0, server=None):
-    options = ["--server", server or stack.url, "--token-file", stack.directory / "tokens.json"]
-    command = [program("tandemctl"), "backup", *arguments, *options]
-    result = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    assert result.returncode == status, result.stdout
-    return result.stdout
-
-
-def restore(stack, folder, *flags, **options):
-    return run_backup(stack, folder, "restore", "backup", "--keys", "keys", "--yes", *flags, **options)
 
 
 def contents(stack):
@@ -93,6 +81,9 @@ def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lo
     assert lost.chat.id.encode() in download(agent, agent.get("/report-exports")["items"][0])
     assert stack.admin.get(f"{path}/messages")["items"][-1]["text"] == lost.ben
     assert stack.admin.request("GET", f"{path}/files/{lost.file}").content == lost.photo
+    [found] = stack.admin.post("/quality-interactions/search", {"content": [{"text": lost.ben}]})["items"]
+    [screen] = stack.admin.get(path_of(found["interaction"]))["screens"]
+    assert len(stored_files(stack, screen["id"])) == 1
     wait_for_consumers(stack.admin)
 
     # A repeated restore keeps later changes, and supplies the files that an interrupted one left out.

@@ -7,14 +7,16 @@ import pytest
 from support.api import pointers, refused
 from support.feed import consumer_states, postgres_client, wait_for_consumers
 from support.fixtures import own_stack
-from support.marker import STORED, marked_chat, traces
+from support.marker import STORED, marked_chat, stored_files, traces
+from support.quality import Quality
 from support.receiver import Reply
 from support.waiting import until_equal
 
 stack = own_stack()
 
 # Tables that may still name an erased conversation. They hold no name, address or text.
-TABLES_OF_IDS = ["erased_conversations", "report_interactions", "report_legs", "report_messages", "webhook_deliveries"]
+TABLES_OF_IDS = ["erased_conversations", "recording_audit", "report_interactions", "report_legs", "report_messages"]
+TABLES_OF_IDS += ["webhook_deliveries"]
 
 
 def wait_for(centre, erasure, state, awaiting=None):
@@ -33,6 +35,12 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     session = centre.conversation(chat.id)["externalId"]
     officer = stack.api("compliance")
     assert traces(stack, marker) == STORED
+    quality, words = Quality(centre), [{"text": marker}]
+    interaction = quality.interaction(chat.id)
+    [screen] = quality.detail(interaction)["screens"]
+    video = f"{chat.path}/screens/{screen['id']}/video"
+    assert officer.request("GET", video).is_success and stored_files(stack, screen["id"])
+    assert quality.search(officer, content=words) == [interaction["id"]]
 
     export = officer.get(f"{customer}/export")
     lists = export["applications"]
@@ -57,7 +65,13 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "unsentUploads": 1,
     }
     assert [each["values"]["name"] for each in lists.pop("campaignContacts")] == [marker]
-    assert [each["address"] for each in lists.pop("campaignAttempts")] == [centre.email(marker)] * 2
+    assert [each["address"] for each in lists.pop("campaignAttempts")] == [centre.email(marker)] * 3
+    assert marker in [line["text"] for each in lists.pop("analysedTranscripts") for line in each["lines"]]
+    assert [marker.encode() in officer.http.get(each["url"]).content for each in lists.pop("screenRecordings")] == [
+        True
+    ]
+    assert [each["sheet"]["comment"] for each in lists.pop("evaluations")] == [marker]
+    assert [each["answers"]["remarks"] for each in lists.pop("surveys")] == [marker]
     assert marker in lists.pop("searchIndex")[0]["text"]
     assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "bot", "agent"]]
     [bot], [summary] = lists.pop("botSessions"), lists.pop("summaries")
@@ -75,7 +89,9 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     refused(centre.admin.request("POST", f"{chat.path}/notes", {"text": marker, "clientId": "late"}), 409)
     refused(stack.api("admin", "agent").upload(f"{chat.path}/files", "late.txt", marker.encode()), 409)
     refused(chat.visitor.api.request("GET", "/widget/messages"), 410)
+    refused(officer.request("GET", video), 404)
     assert traces(stack, marker) == traces(stack, session) == []
+    assert stored_files(stack, screen["id"]) == quality.search(officer, content=words) == []
     assert [place for place in traces(stack, chat.id) if place != ".log"] == TABLES_OF_IDS
     assert [each["state"] for each in chat.agent.api.get("/report-exports")["items"]] == ["erased"]
     assert traces(stack, other_marker) == STORED

@@ -4,14 +4,19 @@ import contextlib
 import random
 import re
 import string
+from pathlib import Path
 
+from support.api import Api
 from support.centre import Centre, Chat
 from support.exports import download, start
 from support.feed import postgres_client
 from support.flow_runs import Customer, publish_flow, step
 from support.knowledge import Knowledge, intent, slot
 from support.notifications import Notification, signing_mailbox
-from support.outbound import Outbound
+from support.outbound import Outbound, account_of
+from support.providers.mail import Mail, text_of
+from support.quality import YES, Quality, path_of, sheet
+from support.quality_examples import record_screen
 from support.scripts import create_script, page
 from support.stack import Stack
 from support.waiting import until
@@ -20,15 +25,20 @@ from support.waiting import until
 STORED = sorted(
     ["assist_examples", "assist_summaries", "bot_sessions", "bot_turns", "captured_tasks", "customer_index"]
     + ["campaign_attempts", "campaign_contacts", "channel_threads", "contacts", "do_not_contact"]
+    + ["evaluations", "quality_interactions", "quality_transcripts", "surveys"]
     + ["file content"] * 3
     + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
 )
 
 
+def new_marker() -> str:
+    # Letters only, because some runs of digits would be masked as card numbers.
+    return "".join(random.choices(string.ascii_lowercase, k=32))
+
+
 def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     """Sends a marker through every feature, ends the chat, and returns it with the marker and the customer's path."""
-    # Letters only, because some runs of digits would be masked as card numbers.
-    marker = "".join(random.choices(string.ascii_lowercase, k=32))
+    marker = new_marker()
     code = centre.wrap_up_code("Solved")
     queue = centre.queue(name, wrapUpCodes=[code], afterContactWork="mandatory")
     knowledge = Knowledge(centre)
@@ -65,33 +75,55 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
         centre.integration.post("/analysis-events/batch", {"events": [turn]})
     agent.api.put(f"{chat.path}/read-marks", {"number": 1})
     agent.api.post(f"{chat.path}/suggestions", {"query": marker})
-    agent.api.post(f"{chat.path}/end")
-    agent.api.post(f"{chat.path}/wrap-up-proposal")
-    agent.api.post(f"/segments/{centre.conversation(chat.id)['segments'][0]['id']}/wrap-up", {"code": code})
+    with signing_mailbox(centre, queue) as mail:
+        quality = Quality(centre)
+        survey = {"form": quality.survey_form(), "account": account_of(mail)}
+        quality.policy(name, criteria={"queues": [queue]}, screens={}, survey=survey)
+        record_screen(agent, chat.id, marker.encode())
+        agent.api.post(f"{chat.path}/end")
+        agent.api.post(f"{chat.path}/wrap-up-proposal")
+        agent.api.post(f"/segments/{centre.conversation(chat.id)['segments'][0]['id']}/wrap-up", {"code": code})
+        review(quality, chat, mail, marker)
+        notify(centre, name, mail, marker)
     until(lambda: "ending" in agent.api.get(f"{chat.path}/summaries")["botSessions"][0], "the bot's summary")
     learned = f"SELECT code FROM assist_examples WHERE conversation = '{chat.id}'"
     until(lambda: code in postgres_client(centre.stack, "psql", "-c", learned), "the code to be learned")
-    notify(centre, name, queue, marker)
     until(lambda: centre.admin.get("/customer-search", q=marker)["items"], "the customer to be indexed")
     until(lambda: agent.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the chat to be reported")
     assert chat.id.encode() in download(agent.api, start(agent.api, columns=["conversation"]))
     return chat, marker, f"/customers/{customer}"
 
 
-def notify(centre: Centre, name: str, queue: str, marker: str) -> None:
+def review(quality: Quality, chat: Chat, mail: Mail, marker: str) -> None:
+    """Answers the survey, protects the interaction, and evaluates and disputes it."""
+    [link] = re.findall(r"\S+/survey/\S+", text_of(mail.expect(1)[0]))
+    Api(quality.centre.url).http.post(link, data={"rating": "5", "remarks": marker}).raise_for_status()
+    interaction, evaluator = quality.analysed(chat.id), quality.evaluator()
+    quality.admin.api.put(f"{path_of(interaction)}/protection", {"reason": marker})
+    path = quality.assign(interaction, quality.form(), evaluator)
+    evaluator.api.post(f"{path}/release", {"sheet": sheet(greeted=YES, solved=YES)["sheet"] | {"comment": marker}})
+    chat.agent.api.post(f"{path}/dispute", {"comment": marker})
+
+
+def notify(centre: Centre, name: str, mail: Mail, marker: str) -> None:
     """Puts the customer on both kinds of list, and sends them a campaign's mail and one by the API."""
     address = centre.email(marker)
-    with signing_mailbox(centre, queue) as mail, Outbound(centre) as outbound:
+    with Outbound(centre) as outbound:
         contacts = outbound.contact_list([{"email": address, "name": marker}], name)
         outbound.messaging(contacts, mail, "Hello {{name}}", name=name, subject="For {{name}}").start().wait_complete()
         Notification(mail, address, text=marker, subject=marker, attributes={"order": marker}).expect_accepted()
         outbound.do_not_contact(name, address)
 
 
+def stored_files(stack: Stack, id: str = "") -> list[Path]:
+    """Returns the files whose name has the id, also those of the archive. Recordings are encrypted in them."""
+    return [file for file in (stack.directory / "apps/files").rglob("*") if id in file.name and file.is_file()]
+
+
 def traces(stack: Stack, marker: str) -> list[str]:
     """Returns the tables, stored files and logs that contain the marker."""
     tables = [part.split()[0] for part in postgres_client(stack, "pg_dump").split("COPY public.") if marker in part]
-    files = [*stack.directory.glob("apps/files/*/*"), *stack.directory.glob("*.log")]
+    files = [*stored_files(stack), *stack.directory.glob("*.log")]
     files.append(stack.directory / "apps/postgres/postgres.log")
     return sorted(tables + [file.suffix or "file content" for file in files if marker.encode() in file.read_bytes()])
 

@@ -1,13 +1,11 @@
 """Export and erasure of a customer who has called."""
 
 import json
-import random
-import string
 
 import pytest
 
 from support.flow_runs import step
-from support.marker import traces
+from support.marker import new_marker, stored_files, traces
 from support.payments import AMOUNT, ASK_NUMBER, PAID, AssistedPayment, card_keys
 from support.recordings import recordings, unstored_files, wait_until_stored
 from support.telephony.tones import Tone, samples_of, tones_in
@@ -16,11 +14,11 @@ from support.waiting import until, until_equal
 pytestmark = [pytest.mark.voice, pytest.mark.slow]
 
 # Tables that may still name an erased conversation. They hold no name, number or text.
-TABLES_OF_IDS = {"erased_conversations", "report_interactions", "report_legs", "report_messages"}
+TABLES_OF_IDS = {"erased_conversations", "recording_audit", "report_interactions", "report_legs", "report_messages"}
 
 
 def test_a_callers_recordings_transcript_record_and_payment_are_exported_and_then_erased(stack, centre, ivr, stripe):
-    marker = "".join(random.choices(string.ascii_lowercase, k=32))
+    marker = new_marker()
     ivr.speech.meanings[Tone.CALLER] = marker
     settings = {"transcriptionProvider": ivr.provider}
     assisted = AssistedPayment(ivr, stripe.application(), settings=settings, recording="announce")
@@ -51,16 +49,18 @@ def test_a_callers_recordings_transcript_record_and_payment_are_exported_and_the
     assert {each["text"] for each in lists["spokenMessages"]} == {marker}
     assert other.id not in json.dumps(lists) and other.call.caller not in json.dumps(lists)
     ids = [each["url"].split("/")[-2] for each in lists["recordings"]]
-    files = [file for id in ids for file in stack.directory.glob(f"apps/files/*/{id}")]
+    files = [file for id in ids for file in stored_files(stack, id)]
     assert len(files) == 3 and {"payments", "spoken_messages"} <= set(traces(stack, marker))
+    until(lambda: "quality_transcripts" in traces(stack, marker), "the live transcript to be analysed")
 
     erasure = officer.delete(customer)
     # An erasure waits for open conversations, and the voicemail is a callback that waits.
     centre.admin.delete(f"/callbacks/{lists['recordings'][-1]['conversation']}")
     until_equal(lambda: centre.admin.get(f"/cluster/operations/{erasure['id']}")["state"], "done")
 
-    for value in (marker, phone, transaction, *ids):
+    for value in (marker, phone, transaction):
         assert traces(stack, value) == [], value
+    assert [traces(stack, id) for id in ids] == [["recording_audit"]] * 3
     for conversation in {each["conversation"] for each in lists["recordings"]}:
         assert set(traces(stack, conversation)) - {".log"} <= TABLES_OF_IDS
     assert not any(file.exists() for file in files)
