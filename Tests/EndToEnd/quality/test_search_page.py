@@ -96,3 +96,17 @@ def test_the_reports_lead_to_the_search_and_the_interaction(centre, quality, peo
     page.goto(f"/reports/interactions/{negative['conversation']}")
     page.get_by_role("link", name="Open in Quality").click()
     expect(PlayerPage(page).lines).to_contain_text([CANCEL])
+
+
+@pytest.mark.slow
+def test_results_have_pages_and_a_new_search_starts_at_the_first(quality, people):
+    quality.chats(*(f"Order {number}" for number in range(26)))
+    search = SearchPage(people.signed_in(quality.admin, "/quality"))
+    expect(search.hits).to_have_count(25)
+
+    search.page.get_by_role("button", name="Next").click()
+    expect(search.hits).to_have_count(1)
+    expect(search.page.get_by_text("Page 2")).to_be_visible()
+    search.search("order")
+    expect(search.hits).to_have_count(25)
+    expect(search.page.get_by_role("button", name="Previous")).to_be_disabled()

@@ -14,6 +14,7 @@ import {
   percentColumn,
   percentOf,
   SearchInput,
+  StaleBanner,
   Table,
   Tabs,
   thresholdTone,
@@ -22,7 +23,6 @@ import {
 import { CampaignSwitch } from "./CampaignSwitch";
 import { campaignPath, campaigns } from "./documents";
 import { abandonCap, abandonRate, abandonThresholds, connectRate, countMessages, messageFigures } from "./figures";
-import { StaleBanner } from "./StaleBanner";
 import { kindOf, noticeOf, Progress, StateBadge } from "./status";
 import { t } from "./texts";
 

@@ -20,7 +20,6 @@ export const t = defineTexts({
   "mode.agentless": "Agentless",
   "mode.campaign": "Campaign message",
   "mode.api": "API message",
-  stale: "This page is out of date. {reason}",
 
   calls: "Calls",
   messages: "Messages",

@@ -1,11 +1,10 @@
 import emptyIcon from "icons/clock-history.svg";
-import { useState } from "react";
 import { api, usePolled, useSession } from "../api";
 import type { TriggerRun } from "../api/generated";
 import { useQueryParameter } from "../router";
 import { useDebounced } from "../state";
 import { formatDateTime } from "../text";
-import { Button, type Column, EmptyState, SearchInput, Select, Table, WhenLoaded } from "../ui";
+import { type Column, EmptyState, Pager, SearchInput, Select, Table, usePaging, WhenLoaded } from "../ui";
 import { type Listed, triggers } from "./documents";
 import { RunActions } from "./RunActions";
 import { RunDialog, RunState } from "./RunDialog";
@@ -80,8 +79,8 @@ function columnsOf(open: (id: string) => void): Column<TriggerRun>[] {
 function Runs({ state, ...selection }: Filter) {
   const canManage = triggers.canManage(useSession());
   const [opened, setOpened] = useQueryParameter("run");
-  const [cursors, setCursors] = useState<string[]>([]);
-  const query = { ...selection, state, limit: pageSize, cursor: cursors.at(-1) };
+  const paging = usePaging(JSON.stringify([selection, state]), pageSize);
+  const query = { ...selection, state, ...paging.query };
   const page = usePolled((signal) => api.get("/trigger-runs", { query, signal }), [query]);
   const next = page.data?.nextCursor;
   const close = () => {
@@ -104,16 +103,7 @@ function Runs({ state, ...selection }: Filter) {
           )
         }
       </WhenLoaded>
-      {(next || cursors.length > 0) && (
-        <div className="triggers-bar">
-          <Button size="small" disabled={cursors.length === 0} onClick={() => setCursors(cursors.slice(0, -1))}>
-            {t("newer")}
-          </Button>
-          <Button size="small" disabled={!next} onClick={() => next && setCursors([...cursors, next])}>
-            {t("older")}
-          </Button>
-        </div>
-      )}
+      <Pager paging={paging} next={next} />
       {opened && <RunDialog id={opened} onClose={close} />}
     </>
   );

@@ -85,8 +85,6 @@ export const t = defineTexts({
   event: "Event",
   result: "Result",
   queued: "Queued",
-  newer: "Newer",
-  older: "Older",
   key: "Idempotency key",
   attempts: "Attempts",
   nextAttempt: "Next attempt",

@@ -4,14 +4,14 @@ import { Button } from "./Button";
 import { t } from "./texts";
 
 /** The position in a list that is read by cursors. Another `scope`, such as a new search, leads back to the first page. */
-export function usePaging(scope: string) {
+export function usePaging(scope: string, limit = 50) {
   const [position, setPosition] = useState({ scope, cursors: [] as string[] });
   if (position.scope !== scope) setPosition({ scope, cursors: [] });
   const cursors = position.scope === scope ? position.cursors : [];
   return {
     /** The cursors that led to the shown page. */
     cursors,
-    query: { cursor: cursors.at(-1), limit: 50 },
+    query: { cursor: cursors.at(-1), limit },
     goTo: (next: string[]) => setPosition({ scope, cursors: next }),
   };
 }

@@ -30,7 +30,7 @@ export { MultiSelect, type SelectOption } from "./MultiSelect";
 export { mediumOf } from "./media";
 export { Page, Section } from "./Page";
 export { Pager, usePaging } from "./Pager";
-export { Pages } from "./Pages";
+export { Pages, PolledPages } from "./Pages";
 export { describePeriod, PeriodPicker, TimeZoneSelect } from "./PeriodPicker";
 export { type PickItem, PickList } from "./PickList";
 export { Popover } from "./Popover";
@@ -39,6 +39,7 @@ export { calendarDay, isTimeZone, localTimeZone, periodPresets, resolvePeriod } 
 export { Ranking, type RankingRow } from "./Ranking";
 export { numberColumn, percentColumn, percentOf, Report, ReportColumns, usePeriod } from "./Report";
 export { SideNavigation } from "./SideNavigation";
+export { StaleBanner } from "./StaleBanner";
 export { EmptyState, ErrorState, WhenLoaded } from "./States";
 export { matchesShortcut } from "./shortcuts";
 export { type Column, sortRows, Table } from "./Table";

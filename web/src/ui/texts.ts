@@ -39,6 +39,7 @@ export const t = defineTexts({
   about: "About {label}",
   "threshold.warning": "Warning",
   "threshold.danger": "Critical",
+  stale: "This page is out of date. {reason}",
   previous: "Previous",
   next: "Next",
   page: "Page {number}",

@@ -2,10 +2,9 @@ import { useContext, useState } from "react";
 import { api, usePolled } from "../../api";
 import type { CaseCallback, RoutingRequest } from "../../api/generated";
 import { formatDateTime } from "../../text";
-import { Badge, Button, ConfirmDialog, Dialog, WhenLoaded } from "../../ui";
+import { Badge, Button, ConfirmDialog, Dialog, Pager, usePaging, WhenLoaded } from "../../ui";
 import { FormContext } from "../kinds/formContext";
 import { describeAttempt, shortType } from "../webhooks/delivery";
-import { Pager } from "../webhooks/Pager";
 import { t } from "./texts";
 
 const pageSize = 10;
@@ -22,10 +21,10 @@ export function CallbackDialog({
   onClose: () => void;
 }) {
   const { readOnly } = useContext(FormContext);
-  const [cursors, setCursors] = useState<string[]>([]);
+  const paging = usePaging(id, pageSize);
   const [isCancelling, setCancelling] = useState(false);
   const externalId = request?.externalId;
-  const query = { limit: pageSize, cursor: cursors.at(-1), subject: externalId && `request/${externalId}` };
+  const query = { ...paging.query, subject: externalId && `request/${externalId}` };
   const page = usePolled(
     (signal) => api.get("/case-systems/{id}/callbacks", { path: { id }, query, signal }),
     [id, query],
@@ -63,7 +62,7 @@ export function CallbackDialog({
             )
           }
         </WhenLoaded>
-        <Pager cursors={cursors} next={page.data?.nextCursor} onChange={setCursors} />
+        <Pager paging={paging} next={page.data?.nextCursor} />
       </div>
     </Dialog>
   );

@@ -4,8 +4,19 @@ import { api, usePolled } from "../../api";
 import type { RoutingRequest } from "../../api/generated";
 import { useQueryParameter } from "../../router";
 import { formatDateTime } from "../../text";
-import { Badge, type Column, EmptyState, SearchInput, Section, Select, Table, type Tone, WhenLoaded } from "../../ui";
-import { Pager } from "../webhooks/Pager";
+import {
+  Badge,
+  type Column,
+  EmptyState,
+  Pager,
+  SearchInput,
+  Section,
+  Select,
+  Table,
+  type Tone,
+  usePaging,
+  WhenLoaded,
+} from "../../ui";
 import { CallbackDialog } from "./CallbackDialog";
 import { t } from "./texts";
 
@@ -50,9 +61,9 @@ export function RequestLog({ id }: { id: string }) {
 }
 
 function RequestPage({ id, state, externalId }: { id: string; state?: StateFilter; externalId?: string }) {
-  const [cursors, setCursors] = useState<string[]>([]);
+  const paging = usePaging(id, pageSize);
   const [opened, setOpened] = useState<RoutingRequest>();
-  const query = { limit: pageSize, cursor: cursors.at(-1), state, externalId };
+  const query = { ...paging.query, state, externalId };
   const page = usePolled(
     (signal) => api.get("/case-systems/{id}/requests", { path: { id }, query, signal }),
     [id, query],
@@ -90,7 +101,7 @@ function RequestPage({ id, state, externalId }: { id: string; state?: StateFilte
           )
         }
       </WhenLoaded>
-      <Pager cursors={cursors} next={next} onChange={setCursors} />
+      <Pager paging={paging} next={next} />
       {opened && <CallbackDialog id={id} request={opened} onClose={close} />}
     </div>
   );

@@ -3,10 +3,9 @@ import { useState } from "react";
 import { api, usePolled } from "../../api";
 import type { WebhookDelivery } from "../../api/generated";
 import { formatDateTime } from "../../text";
-import { type Column, EmptyState, Table, WhenLoaded } from "../../ui";
+import { type Column, EmptyState, Pager, Table, usePaging, WhenLoaded } from "../../ui";
 import { DeliveryDialog } from "./DeliveryDialog";
 import { describeAttempt, StateBadge, shortType } from "./delivery";
-import { Pager } from "./Pager";
 import { t } from "./texts";
 
 export type Filter = "all" | "pending" | "dead";
@@ -20,9 +19,9 @@ const emptyTexts = {
 
 /** A webhook's deliveries, newest first, one page at a time. */
 export function DeliveryList({ id, filter }: { id: string; filter: Filter }) {
-  const [cursors, setCursors] = useState<string[]>([]);
+  const paging = usePaging(id, pageSize);
   const [opened, setOpened] = useState<WebhookDelivery>();
-  const query = { limit: pageSize, cursor: cursors.at(-1), state: filter === "all" ? undefined : filter };
+  const query = { ...paging.query, state: filter === "all" ? undefined : filter };
   const page = usePolled(
     (signal) => api.get("/webhooks/{id}/deliveries", { path: { id }, query, signal }),
     [id, query],
@@ -54,7 +53,7 @@ export function DeliveryList({ id, filter }: { id: string; filter: Filter }) {
           )
         }
       </WhenLoaded>
-      <Pager cursors={cursors} next={next} onChange={setCursors} />
+      <Pager paging={paging} next={next} />
       {opened && <DeliveryDialog webhook={id} delivery={opened} onClose={() => setOpened(undefined)} />}
     </div>
   );

@@ -11,8 +11,6 @@ export const t = defineTexts({
   emptyPending: "Nothing is waiting",
   emptyDead: "No dead letters",
   emptyDeadHint: "Events that fail until their retries end appear here.",
-  newer: "Newer",
-  older: "Older",
 
   event: "Event",
   state: "State",

@@ -5,10 +5,9 @@ import { basePath, useLoad, useSession } from "../../api";
 import type { CampaignAttempt } from "../../api/generated";
 import { readLists } from "../../editing";
 import { fromSearch, useQueryParameter, useSearch, withSearch } from "../../router";
-import { Button, EmptyState, LinkButton, PeriodPicker, Table, usePeriod } from "../../ui";
+import { Button, EmptyState, LinkButton, PeriodPicker, PolledPages, Table, usePeriod } from "../../ui";
 import { channels } from "../documents";
 import { Filter, resultOptions } from "../Filter";
-import { Paged } from "../Paged";
 import { t } from "../texts";
 import { attemptColumns, type Names, sources } from "./columns";
 
@@ -69,7 +68,7 @@ export function Attempts({ only }: { only?: string }) {
           </LinkButton>
         </span>
       </div>
-      <Paged<CampaignAttempt> path={path} filters={filters} empty={empty}>
+      <PolledPages<CampaignAttempt> path={path} filters={filters} pauseMs={3000} empty={empty}>
         {(rows) => (
           <Table
             label={t("attempts")}
@@ -78,7 +77,7 @@ export function Attempts({ only }: { only?: string }) {
             scrolls
           />
         )}
-      </Paged>
+      </PolledPages>
     </>
   );
 }

@@ -1,11 +1,10 @@
 import { api, usePolled, useSession } from "../../api";
 import { type Editor, EditorPage, type EditorProps, useEditor } from "../../editing";
 import { navigate, useQueryParameter, withSearch } from "../../router";
-import { Tabs, WhenLoaded } from "../../ui";
+import { StaleBanner, Tabs, WhenLoaded } from "../../ui";
 import { Attempts } from "../attempts/Attempts";
 import { campaignPath, campaigns, type Draft, type References } from "../documents";
 import { CampaignForm } from "../editor/CampaignForm";
-import { StaleBanner } from "../StaleBanner";
 import { t } from "../texts";
 import { Contacts } from "./Contacts";
 import { Controls } from "./Controls";

@@ -6,10 +6,9 @@ import type { CampaignContact, CampaignStatus, ContactColumn } from "../../api/g
 import { fromSearch, Link, useSearch, withSearch } from "../../router";
 import { useDebounced } from "../../state";
 import { formatDateTime, labelOf } from "../../text";
-import { type Column, EmptyState, LinkButton, SearchInput, Table } from "../../ui";
+import { type Column, EmptyState, LinkButton, PolledPages, SearchInput, Table } from "../../ui";
 import { campaignPath } from "../documents";
 import { Filter, resultOptions } from "../Filter";
-import { Paged } from "../Paged";
 import { Result } from "../status";
 import { t } from "../texts";
 
@@ -41,7 +40,7 @@ export function Contacts({ status: { id, contacts }, columns }: { status: Campai
           </LinkButton>
         </span>
       </div>
-      <Paged<CampaignContact> path={`/campaigns/${id}/contacts`} filters={filters} empty={empty}>
+      <PolledPages<CampaignContact> path={`/campaigns/${id}/contacts`} filters={filters} pauseMs={3000} empty={empty}>
         {(items) => (
           <Table
             label={t("contacts")}
@@ -50,7 +49,7 @@ export function Contacts({ status: { id, contacts }, columns }: { status: Campai
             scrolls
           />
         )}
-      </Paged>
+      </PolledPages>
     </>
   );
 }

@@ -104,7 +104,7 @@ export function AuditPage() {
     <Page title={t("title")}>
       <Report filters={filters}>
         <Pages<RecordingAccess>
-          key={JSON.stringify(query)}
+          scope={JSON.stringify(query)}
           read={(cursor, signal) => api.get("/recording-audit", { query: { ...query, cursor }, signal })}
           empty={<EmptyState icon={auditIcon} title={t("empty")} description={t("emptyHint")} />}
         >

@@ -2,8 +2,7 @@ import icon from "icons/sliders.svg";
 import type { CalibrationSummary } from "../../api/generated";
 import { matchPath, usePath } from "../../router";
 import { formatDate } from "../../text";
-import { Badge, type Column, EmptyState, Page, Table } from "../../ui";
-import { Listing } from "../Listing";
+import { Badge, type Column, EmptyState, Page, PolledPages, Table } from "../../ui";
 import { Comparison } from "./Comparison";
 import { t } from "./texts";
 
@@ -26,7 +25,7 @@ export function CalibrationsPage() {
   if (id) return <Comparison id={id} />;
   return (
     <Page title={t("calibrations")}>
-      <Listing<CalibrationSummary>
+      <PolledPages<CalibrationSummary>
         path="/calibrations"
         empty={<EmptyState icon={icon} title={t("empty")} description={t("emptyHint")} />}
       >
@@ -38,7 +37,7 @@ export function CalibrationsPage() {
             link={(row) => `/quality/calibrations/${row.id}`}
           />
         )}
-      </Listing>
+      </PolledPages>
     </Page>
   );
 }

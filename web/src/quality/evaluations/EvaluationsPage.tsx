@@ -4,8 +4,8 @@ import type { EvaluationSummary } from "../../api/generated";
 import { type Listed, readLists } from "../../editing";
 import { matchPath, type SearchParameters, usePath, useQueryParameter } from "../../router";
 import { formatDate } from "../../text";
-import { type Column, EmptyState, Icon, mediumOf, Page, Table, Tabs } from "../../ui";
-import { ListFilters, Listing, useListFilters } from "../Listing";
+import { type Column, EmptyState, Icon, mediumOf, Page, PolledPages, Table, Tabs } from "../../ui";
+import { ListFilters, useListFilters } from "../ListFilters";
 import { formatScore } from "../sheet/Sheet";
 import { EvaluationPage } from "./EvaluationPage";
 import { StateBadge, stateTones } from "./StateBadge";
@@ -91,7 +91,7 @@ function columnsOf(view: View): Column<Row>[] {
 function List({ view, filters }: { view: View; filters: SearchParameters }) {
   const empty = <EmptyState icon={icon} title={t(`empty.${view}`)} description={t(`empty.${view}.hint`)} />;
   return (
-    <Listing<EvaluationSummary> path="/evaluations" filters={filters} empty={empty}>
+    <PolledPages<EvaluationSummary> path="/evaluations" filters={filters} empty={empty}>
       {(items) => (
         <Table
           label={t("evaluations")}
@@ -100,6 +100,6 @@ function List({ view, filters }: { view: View; filters: SearchParameters }) {
           link={({ id }) => `/quality/evaluations/${id}`}
         />
       )}
-    </Listing>
+    </PolledPages>
   );
 }

@@ -25,7 +25,7 @@ export function SearchPage() {
         <WordsForm words={words} onSearch={(rows) => open(withWords(search, rows))} />
         <Filters search={search} lists={lists} onChange={open} />
         <Pages
-          key={String(search)}
+          scope={String(search)}
           read={read}
           empty={<EmptyState icon={searchIcon} title={t("noResults")} description={t("noResultsHint")} />}
         >

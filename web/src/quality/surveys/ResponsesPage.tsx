@@ -3,8 +3,8 @@ import { serverNow, useLoad } from "../../api";
 import type { SurveyResponse } from "../../api/generated";
 import { type Listed, nameOf, readLists } from "../../editing";
 import { attemptResults, formatDateTime } from "../../text";
-import { Badge, type Column, EmptyState, Page, Table } from "../../ui";
-import { ListFilters, Listing, useListFilters } from "../Listing";
+import { Badge, type Column, EmptyState, Page, PolledPages, Table } from "../../ui";
+import { ListFilters, useListFilters } from "../ListFilters";
 import { t } from "./texts";
 import "./surveys.css";
 
@@ -68,7 +68,7 @@ export function ResponsesPage() {
   return (
     <Page title={t("surveys")}>
       <ListFilters filters={filters} />
-      <Listing<SurveyResponse>
+      <PolledPages<SurveyResponse>
         path="/survey-responses"
         filters={useListFilters(filters.map(({ name }) => name))}
         empty={empty}
@@ -82,7 +82,7 @@ export function ResponsesPage() {
             scrolls
           />
         )}
-      </Listing>
+      </PolledPages>
     </Page>
   );
 }

@@ -1,5 +1,5 @@
 import { errorMessage, type Loaded } from "../api";
-import { Banner } from "../ui";
+import { Banner } from "./Banner";
 import { t } from "./texts";
 
 /** Warns that live data could not be renewed. */

@@ -1,35 +1,7 @@
-import type { ReactNode } from "react";
-import { type ListPage, request, usePolled } from "../api";
 import type { Listed } from "../editing";
-import { fromSearch, type SearchParameters, toSearch, useQueryParameter, useSearch } from "../router";
-import { Pager, Select, usePaging, WhenLoaded } from "../ui";
-import "./Listing.css";
-
-const pauseMs = 15_000;
-
-interface ListingProps<Item> {
-  path: string;
-  filters?: SearchParameters;
-  empty: ReactNode;
-  children: (items: Item[]) => ReactNode;
-}
-
-/** One page of a list, which renews itself. */
-export function Listing<Item>({ path, filters = {}, empty, children }: ListingProps<Item>) {
-  const paging = usePaging(toSearch(filters));
-  const query = { ...filters, ...paging.query };
-  const page = usePolled(
-    async (signal) => (await request<ListPage<Item>>("GET", path, { query, signal })).data,
-    [path, query],
-    pauseMs,
-  );
-  return (
-    <>
-      <WhenLoaded result={page}>{({ items }) => (items.length > 0 ? children(items) : empty)}</WhenLoaded>
-      <Pager paging={paging} next={page.data?.nextCursor} />
-    </>
-  );
-}
+import { fromSearch, type SearchParameters, useQueryParameter, useSearch } from "../router";
+import { Select } from "../ui";
+import "./ListFilters.css";
 
 interface Filter {
   /** The query parameter that holds the choice. */
