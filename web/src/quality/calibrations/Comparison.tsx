@@ -74,6 +74,8 @@ function Variation({ calibration }: { calibration: Calibration }) {
     };
     return [{ id, header: evaluation.evaluatorName, cell, footer: sheet.comment ?? undefined }];
   });
+  const asked = new Set(entries.flatMap(({ sheet }) => (sheet ? visibleQuestions(form.groups, sheet) : [])));
+  const questions = questionsOf(form.groups).filter((question) => asked.has(question));
   const hasComments = entries.some(({ sheet }) => sheet?.comment);
   const columns: Column<EvaluationQuestion>[] = [
     { header: t("question"), cell: ({ text }) => text, footer: hasComments ? t("overallComment") : undefined },
@@ -102,7 +104,7 @@ function Variation({ calibration }: { calibration: Calibration }) {
       </Section>
       {answerColumns.length > 0 && (
         <Section title={t("answers")} description={t("answersAbout")}>
-          <Table label={t("answers")} columns={columns} rows={questionsOf(form.groups)} scrolls />
+          <Table label={t("answers")} columns={columns} rows={questions} scrolls />
         </Section>
       )}
     </div>

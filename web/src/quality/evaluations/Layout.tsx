@@ -5,6 +5,7 @@ import type { Evaluation } from "../../api/generated";
 import { Link, navigate } from "../../router";
 import { formatDateTime } from "../../text";
 import { Banner, ConfirmDialog, IconButton, Page } from "../../ui";
+import { CoachButton } from "../CoachButton";
 import { InteractionPlayer, type PlayerHandle } from "../player/InteractionPlayer";
 import { Transcript } from "../player/Transcript";
 import { formatScore } from "../sheet/Sheet";
@@ -27,7 +28,7 @@ interface LayoutProps {
 /** An evaluation's page: the interaction and the history beside the form. */
 export function Layout({ evaluation, actions, banner, player, children }: LayoutProps) {
   const { summary } = evaluation;
-  const { permissions } = useSession();
+  const { permissions, user } = useSession();
   const [isDeleting, setDeleting] = useState(false);
   const isReviewer = permissions.includes("quality.review");
   const remove = async () => {
@@ -39,12 +40,14 @@ export function Layout({ evaluation, actions, banner, player, children }: Layout
       {!summary.releasedAt && permissions.includes("evaluations.assign") && (
         <IconButton icon={deleteIcon} label={t("delete")} onClick={() => setDeleting(true)} />
       )}
+      {summary.releasedAt && <CoachButton agent={summary.agent} conversation={summary.conversation} />}
       {actions}
     </>
   );
   const form = summary.calibration ? t("calibrationOf", { form: summary.formName }) : summary.formName;
+  const title = user.id === summary.agent ? summary.formName : summary.agentName;
   return (
-    <Page title={summary.agentName} parent={{ label: t("evaluations"), to: listPath }} actions={controls}>
+    <Page title={title} parent={{ label: t("evaluations"), to: listPath }} actions={controls}>
       {banner}
       <Notice evaluation={evaluation} />
       <div className="quality-evaluation">
@@ -96,7 +99,9 @@ function Notice({ evaluation: { summary, history, canRespond } }: { evaluation: 
       </Banner>
     );
   }
-  return canRespond && summary.state !== "acknowledged" ? <Banner flush>{t("pleaseRespond")}</Banner> : null;
+  if (!canRespond || summary.state === "acknowledged") return null;
+  const request = summary.state === "rescored" ? "respondToRescore" : "respondToRelease";
+  return <Banner flush>{t(request, { score: formatScore(summary.score) })}</Banner>;
 }
 
 /** An agent may read the transcript, but not play the recording. */
@@ -121,7 +126,7 @@ function History({ evaluation: { history, summary } }: { evaluation: Evaluation 
       <ol className="quality-evaluation-history" aria-label={t("history")}>
         {[...history.entries()].map(([position, { action, author, time, comment, score }]) => (
           <li key={position}>
-            {t(`event.${action}`, { author, score: formatScore(score) })}{" "}
+            <span>{t(`event.${action}`, { author, score: formatScore(score) })}</span>
             <small className="muted">{formatDateTime(time)}</small>
             {comment && <p className="quality-comment">{comment}</p>}
           </li>
