@@ -16,6 +16,7 @@ from support.ivr import Ivr
 from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
 from support.outbound import Outbound
+from support.performance import Performance
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
@@ -153,6 +154,11 @@ def quality(centre):
 @pytest.fixture
 def workforce(centre):
     return Workforce(centre)
+
+
+@pytest.fixture
+def performance(centre):
+    return Performance(centre)
 
 
 @pytest.fixture
