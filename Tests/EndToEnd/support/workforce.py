@@ -1,5 +1,6 @@
 """Builders for workforce management in one test's division."""
 
+import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from functools import cached_property
@@ -42,6 +43,35 @@ def demand_file(volumes: Mapping[str, Volume], dates: Iterable[date], handle_sec
 def shift_end(shift: Json) -> datetime:
     minutes = sum(activity["minutes"] for activity in shift["activities"])
     return datetime.fromisoformat(shift["start"]) + timedelta(minutes=minutes)
+
+
+def clock_changes(zone: str, year: int) -> list[date]:
+    """Returns the days on which a zone's clocks change."""
+
+    def offset(day: date) -> timedelta | None:
+        return datetime.combine(day, time(), ZoneInfo(zone)).utcoffset()
+
+    return [day for day in days(date(year, 1, 1), 365) if offset(day) != offset(day + timedelta(1))]
+
+
+def notifications(user: User) -> list[str]:
+    """Returns the titles of the user's open notifications about schedules, time off and trades."""
+    alerts = user.api.get("/alerts", state="open", limit=500)["items"]
+    return [alert["title"] for alert in alerts if alert["key"].startswith(("schedules/", "time-off/", "shift-trades/"))]
+
+
+def request_time_off(agent: User, *dates: date, **fields: Json) -> Json:
+    return agent.api.post("/time-off-requests", {"dates": list(map(str, dates)), **fields})
+
+
+def time_off_states(agent: User) -> list[tuple[str, int | None]]:
+    """Returns the state and the position on the waiting list of each of the agent's requests, newest first."""
+    return [(item["state"], item.get("position")) for item in agent.api.get("/time-off-requests")["items"]]
+
+
+def offer_shift(agent: User, day: date) -> str:
+    """Returns the path of the new trade."""
+    return f"/shift-trades/{agent.api.post('/shift-trades', {'date': str(day)})['id']}"
 
 
 class Workforce:
@@ -206,6 +236,20 @@ class Workforce:
     def own_schedule(self, agent: User, start: date | None = None) -> Json:
         """Returns a week as the agent sees it."""
         return agent.api.get("/my-schedule", **{"from": str(start or self.start)})
+
+    def own_starts(self, agent: User, start: date | None = None) -> list[str]:
+        """Returns the starts of the agent's published shifts in a week, as `Mon 09:00`."""
+        starts = [datetime.fromisoformat(shift["start"]) for shift in self.own_schedule(agent, start)["shifts"]]
+        return [f"{start.astimezone(self.zone):%a %H:%M}" for start in starts]
+
+    def computed_forecast(self, **fields: Json) -> Json:
+        """Makes a forecast from the history, and returns it with its values."""
+        forecast = self.admin.post("/forecasts", {"businessUnit": self.unit, "start": str(self.start), **fields})
+        return self.admin.get(f"/forecasts/{forecast['id']}")
+
+    def advance_to(self, moment: datetime) -> None:
+        """Needs a stack with a test clock."""
+        self.centre.stack.advance(seconds=math.ceil((moment - self.now).total_seconds()))
 
 
 class WorkSchedule:
