@@ -42,7 +42,7 @@ struct DevelopmentFile: APIModel {
         },
         Route(
             .get, "/development-files/{id}", "Read a file of a module or an appointment that you may see",
-            access: .permission(.viewActivity), output: .bytes
+            access: .permission(.viewActivity), output: .bytes, statuses: [200, 206]
         ) { call, user in
             let (id, services) = (call["id"], call.services)
             let mayEdit: SQL = user.has(.manageLearning) ? "division IS NULL OR \(sql: user.ownDivisions)" : "false"
@@ -55,7 +55,17 @@ struct DevelopmentFile: APIModel {
             else { throw Problem.notFound("such file") }
             let reservation = try transfers.reserve(file.size, for: user.id)
             guard let content = try await services.files.get(id) else { throw Problem.notFound("such file") }
-            return Response(file: file.name, type: file.contentType, body: ResponseBody(content, holding: reservation))
+            let part = range(in: call.request.headers[.range] ?? "", of: content.count)
+            var response = Response(
+                file: file.name, type: file.contentType,
+                body: ResponseBody(part.map { Array(content[$0]) } ?? content, holding: reservation))
+            response.headers[.acceptRanges] = "bytes"
+            if let part {
+                (response.status, response.headers[.contentRange]) = (
+                    .partialContent, "bytes \(part.lowerBound)-\(part.upperBound)/\(content.count)"
+                )
+            }
+            return response
         },
     ]
 
@@ -75,6 +85,14 @@ struct DevelopmentFile: APIModel {
         try await database.query("SELECT * FROM development_files WHERE \(sql: condition) ORDER BY name").map {
             try Self(id: $0.get("id"), name: $0.get("name"), contentType: $0.get("content_type"), size: $0.get("size"))
         }
+    }
+
+    /// Reads the one range with a start that media players ask for. Any other is ignored, as RFC 9110 allows.
+    private static func range(in header: String, of size: Int) -> ClosedRange<Int>? {
+        guard let match = header.wholeMatch(of: #/bytes=([0-9]{1,12})-([0-9]{0,12})/#), let first = Int(match.1),
+            case let last = min(Int(match.2) ?? size, size - 1), first <= last
+        else { return nil }
+        return first...last
     }
 
     private static func isInModule(_ id: String) -> SQL {

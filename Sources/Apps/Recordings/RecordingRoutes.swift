@@ -10,8 +10,11 @@ enum RecordingRoutes {
 
     static var routes: [Route] {
         let path = "/conversations/{id}/recordings"
+        let reader = Access(.roles([.admin, .supervisor, .agent, .integration, .compliance])) {
+            try await $0.principal()
+        }
         return [
-            Route(.get, path, "List a conversation's recordings, oldest first", access: .signedIn) { call, user in
+            Route(.get, path, "List a conversation's recordings, oldest first", access: reader) { call, user in
                 try await RecordingAudit.requireReader(user, of: call["id"], call.services)
                 return ItemList(
                     try await RecordingStore(call.services).recordings(
@@ -19,8 +22,7 @@ enum RecordingRoutes {
             },
             Route(
                 .get, "\(path)/{recording}/audio", "Play or download a recording as WAV, with the customer on the left",
-                access: .signedIn,
-                query: [RecordingAudit.purpose], output: .bytes, handler: download),
+                access: reader, query: [RecordingAudit.purpose], output: .bytes, handler: download),
         ]
     }
 

@@ -1,3 +1,4 @@
+import Alerts
 import AppCore
 import Database
 import Planning
@@ -15,10 +16,19 @@ package enum Workforce: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        for table in ["shifts", "bookings", "agent_settings", "time_off", "shift_trades", "adherence_days"] {
+        for table in ["shifts", "bookings", "agent_settings", "adherence_days"] {
             try await transaction.query("DELETE FROM \(raw: table) WHERE agent = \(id)")
         }
-        try await transaction.query("DELETE FROM shift_trades WHERE partner = \(id)")
+        for row in try await transaction.query("DELETE FROM shift_trades WHERE \(id) IN (agent, partner) RETURNING id")
+        {
+            try await AlertInbox(services).resolve("shift-trades/\(row.get("id", as: Int.self))", in: transaction)
+        }
+        for row in try await transaction.query("DELETE FROM time_off WHERE agent = \(id) RETURNING id, time_off_limit")
+        {
+            try await AlertInbox(services).resolve("time-off/\(row.get("id", as: Int.self))", in: transaction)
+            try await TimeOffBook(services: services).serveWaitingList(
+                of: row.optional("time_off_limit"), in: transaction)
+        }
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {

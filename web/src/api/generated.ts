@@ -1293,6 +1293,7 @@ export type CoachingPlan = {
   links?: string[] | null;
   minutes?: number | null;
   start?: string | null;
+  timeZone?: string | null;
   title: string;
 };
 
@@ -1991,13 +1992,18 @@ export type DryRunInput = { dryRun?: boolean | null };
 
 export type EmbedGrant = { expiresAt: string; session: Session; token: string };
 
-export type EmbedSettings = { allowedParents: string[] };
+export type EmbedSettings = { allowedParents: string[]; showsActivity: boolean };
 
 export type EmbedTokenRequest = { desktop: string };
 
-export type EmbeddedDesktop = { allowedParents: string[]; id: string; name: string };
+export type EmbeddedDesktop = { allowedParents: string[]; id: string; name: string; showsActivity?: boolean | null };
 
-export type EmbeddedDesktopInput = { allowedParents: string[]; id?: string | null; name: string };
+export type EmbeddedDesktopInput = {
+  allowedParents: string[];
+  id?: string | null;
+  name: string;
+  showsActivity?: boolean | null;
+};
 
 export type EmbeddedDesktopList = { items: EmbeddedDesktop[]; nextCursor?: string | null };
 
@@ -8114,7 +8120,7 @@ export type Routes = {
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: TelegramBot };
     "/telephony/health": { request: unknown; response: TelephonyHealth };
     "/time-off-days": {
-      request: { query?: { agent?: string; code?: string; days?: number; from?: string } };
+      request: { query?: { agent?: string; code?: string; days?: number; from?: string; unit?: string } };
       response: TimeOffDayList;
     };
     "/time-off-limits": {
@@ -8132,6 +8138,7 @@ export type Routes = {
         query?: {
           agent?: string;
           cursor?: string;
+          date?: string;
           limit?: number;
           state?: "pending" | "waitlisted" | "approved" | "denied" | "cancelled";
           unit?: string;
@@ -8266,12 +8273,15 @@ export type Routes = {
         path: { id: string };
         query?: {
           agent?: string;
+          byStartOn?: string;
           cursor?: string;
           days?: number;
           from?: string;
+          group?: string;
           limit?: number;
           managementUnit?: string;
           q?: string;
+          warnings?: "true";
         };
       };
       response: AgentShiftsList;
@@ -8634,7 +8644,7 @@ export type Routes = {
     };
     "/flows/{id}/runs": { request: { path: { id: string }; body: NewFlowRun }; response: FlowRun };
     "/forecasts": { request: { body: NewForecast }; response: Forecast };
-    "/forecasts/{id}/reforecast": { request: { path: { id: string } }; response: ForecastDetail };
+    "/forecasts/{id}/reforecast": { request: { path: { id: string }; query?: { days?: number } }; response: ForecastDetail };
     "/gamification-profiles/{id}/reset": { request: { path: { id: string } }; response: undefined };
     "/identity-providers/{id}/test": { request: { path: { id: string } }; response: ProviderTest };
     "/inbound-messages": { request: { body: InboundMessage }; response: InboundResult };

@@ -6,6 +6,7 @@ import JSONDocuments
 struct EmbedRoutes: Sendable {
     private struct EmbedSettings: APIModel {
         let allowedParents: [String]
+        let showsActivity: Bool
     }
 
     private struct EmbedTokenRequest: APIModel {
@@ -25,7 +26,8 @@ struct EmbedRoutes: Sendable {
         [
             Route(.get, "/embed/{id}", "Read the origins that may frame an embedded desktop", access: .open) {
                 call, _ in
-                EmbedSettings(allowedParents: try await desktop(call["id"]).origins)
+                let desktop = try await desktop(call["id"])
+                return EmbedSettings(allowedParents: desktop.origins, showsActivity: desktop.showsActivity)
             },
             Route(
                 .post, "/session/embed-token", "Issue or renew the token of an embedded desktop",

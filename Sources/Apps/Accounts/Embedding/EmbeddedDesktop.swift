@@ -12,10 +12,12 @@ struct EmbeddedDesktop: ConfigurationKind {
             .text(1...200),
             note: "Sites such as https://crm.example. They see the agent's offers and can act for the agent.",
             count: 1...10, unique: ""),
+        "showsActivity": FieldRule(title: "Show the activity page", standard: true),
     ]
 
     let name: String
     let allowedParents: [String]
+    let showsActivity: Bool
 
     var origins: [String] { allowedParents.compactMap(Self.origin) }
 

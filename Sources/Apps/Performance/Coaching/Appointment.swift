@@ -15,6 +15,7 @@ struct CoachingPlan: APIModel {
         "date": FieldRule(note: "Required without a start."),
         "start": FieldRule(note: "Only for an agent whom workforce management schedules. It goes into both schedules."),
         "minutes": FieldRule(.integer(5...480), standard: 30),
+        "timeZone": FieldRule(note: "Of the agent's business unit. The server sets it."),
         "conversations": FieldRule(.identifier, standard: [], count: 0...20, unique: ""),
         "files": FieldRule(.identifier, standard: [], count: 0...20, unique: ""),
         "links": FieldRule(.text(1...2_000), standard: [], count: 0...20),
@@ -26,6 +27,7 @@ struct CoachingPlan: APIModel {
     var facilitator: String?
     var date: LocalDate?
     let start: Date?
+    var timeZone: String?
     let minutes: Int
     var conversations: [String]
     let files: [String]

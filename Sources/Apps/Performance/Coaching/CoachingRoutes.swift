@@ -181,6 +181,7 @@ enum CoachingRoutes {
         let bookings = try await Bookings(agent: given.agent, facilitator: facilitator.id, services)
         var plan = given
         (plan.facilitator, plan.conversations) = (nil, [])
+        plan.timeZone = bookings?.zone.identifier
         if let start = given.start, let bookings { plan.date = LocalDate(of: start, in: bookings.zone) }
         let isMoved =
             (old?.plan.date, old?.plan.start, old?.plan.minutes, old?.plan.facilitator) != (
@@ -249,7 +250,10 @@ enum CoachingRoutes {
             }
             try await transaction.query(
                 "UPDATE coaching_appointments SET state = \(change.state.rawValue) WHERE id = \(appointment.id)")
-            let isEarly = change.state == .completed && appointment.plan.start ?? .distantPast > call.services.now
+            // Only whoever could cancel it frees its time by completing it early.
+            let isEarly =
+                change.state == .completed && appointment.plan.start ?? .distantPast > call.services.now
+                && user.id != appointment.plan.agent
             if change.state == .cancelled || isEarly { try await Bookings.release(appointment.source, in: transaction) }
             if change.state == .cancelled {
                 try await notify(appointment, "Coaching is cancelled", call.services, in: transaction)

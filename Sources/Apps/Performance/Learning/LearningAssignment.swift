@@ -36,7 +36,7 @@ struct LearningAssignment: APIModel {
         }
     }
 
-    /// Returns the new assignments. An agent has each module once.
+    /// Returns the new assignments. An agent has each module once, and a user's assignment replaces an open one by rule.
     /// - Parameter agents: with their divisions.
     static func assign(
         _ module: LearningModule, id: String, to agents: [String: String], due given: LocalDate?, by user: Principal?,
@@ -48,7 +48,9 @@ struct LearningAssignment: APIModel {
         let ids: [String] = try await transaction.query(
             """
             INSERT INTO learning_assignments (module, agent, division, assigned_by, due, began, updated)
-            SELECT \(id), *, \(user?.name), \(due), \(now), \(now) FROM unnest(\(agents.map(\.key))::text[], \(agents.map(\.value))::text[]) ON CONFLICT DO NOTHING RETURNING id
+            SELECT \(id), *, \(user?.name), \(due), \(now), \(now) FROM unnest(\(agents.map(\.key))::text[], \(agents.map(\.value))::text[]) ON CONFLICT (module, agent) DO UPDATE SET assigned_by = excluded.assigned_by, due = excluded.due
+                WHERE \(user != nil) AND learning_assignments.assigned_by IS NULL AND learning_assignments.completed_at IS NULL
+            RETURNING id
             """
         ).map { try $0.get("id") }
         let added = try await all(where: "id = ANY(\(ids)::bigint[]) ORDER BY id", in: transaction)
@@ -59,6 +61,17 @@ struct LearningAssignment: APIModel {
                 in: transaction)
         }
         return added
+    }
+
+    /// Returns whether any was open.
+    @discardableResult
+    static func withdraw(where condition: SQL, _ services: Services, in database: some SQLExecutor) async throws -> Bool
+    {
+        let rows = try await database.query(
+            "DELETE FROM learning_assignments WHERE completed_at IS NULL AND \(sql: condition) RETURNING 'learning/' || module || '/' || agent AS notice"
+        )
+        for row in rows { try await AlertInbox(services).resolve(row.get("notice"), in: database) }
+        return !rows.isEmpty
     }
 
     static func registerReport() {

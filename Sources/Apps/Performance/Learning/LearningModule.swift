@@ -106,7 +106,7 @@ struct LearningModule: ConfigurationKind {
                 throw Problem.conflict(
                     "Employees have completed this module, and their record would be lost. Unpublish it instead.")
             }
-            try await transaction.query("DELETE FROM learning_assignments WHERE module = \(id)")
+            try await LearningAssignment.withdraw(where: "module = \(id)", services, in: transaction)
             return
         }
         try await LearningAssignment.dimension.setName(new.name, of: id, division: new.division, in: transaction)
@@ -123,9 +123,10 @@ struct LearningModule: ConfigurationKind {
             else { return .done }
             let agents = try await rule.agents(in: module.division, services)
             try await services.database.transaction { transaction in
-                try await transaction.query(
-                    "DELETE FROM learning_assignments WHERE module = \(job.key) AND assigned_by IS NULL AND completed_at IS NULL AND attempts = 0 AND agent <> ALL(\(Array(agents.keys)))"
-                )
+                try await LearningAssignment.withdraw(
+                    where:
+                        "module = \(job.key) AND assigned_by IS NULL AND attempts = 0 AND agent <> ALL(\(Array(agents.keys)))",
+                    services, in: transaction)
                 _ = try await LearningAssignment.assign(
                     module, id: job.key, to: agents, due: nil, by: nil, services, in: transaction)
             }

@@ -91,14 +91,9 @@ enum LearningRoutes {
             Route(.delete, path, "Withdraw an assignment that is not completed", access: assign) { call, user in
                 let assignment = try await read(call, user).assignment
                 guard
-                    try await !call.services.database.query(
-                        "DELETE FROM learning_assignments WHERE id = \(assignment.id) AND completed_at IS NULL RETURNING 1"
-                    ).isEmpty
-                else {
-                    throw Problem.conflict("The module is completed.")
-                }
-                try await AlertInbox(call.services).resolve(
-                    "learning/\(assignment.module)/\(assignment.agent)", in: call.services.database)
+                    try await LearningAssignment.withdraw(
+                        where: "id = \(assignment.id)", call.services, in: call.services.database)
+                else { throw Problem.conflict("The module is completed.") }
                 return NoContent()
             },
             Route(.get, "/learning-progress", "Read the completion of each module", access: assign) { call, user in

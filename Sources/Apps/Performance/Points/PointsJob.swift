@@ -9,7 +9,7 @@ import Workforce
 struct Gamification: APIModel {
     static let schemaName = "GamificationSettings"
     static let rules = [
-        "startDate": FieldRule(note: "Earlier days give no points. By default the day of the activation is the first.")
+        "startDate": FieldRule(note: "Earlier days give no points, and neither do those before the activation.")
     ]
 
     let active: Bool

@@ -9,7 +9,7 @@ package struct DemandFile {
     /// By the text of the column `group`, with the line on which it first occurs.
     package private(set) var groups: [String: (line: Int, days: [DemandDay])] = [:]
 
-    /// Rows of 5, 10, 30 or 60 minutes are summed or spread to quarter-hours. A day's missing rows count as 0.
+    /// Rows of 5 to 60 minutes are summed or spread to quarter-hours. A day's missing rows count as 0.
     /// - Parameter zone: of the times without an offset.
     package init(bytes: [UInt8], zone: TimeZone) throws(TextFileError) {
         let table = try CSVTable(bytes: bytes, required: ["start", "offered"], limits: Self.limits)
@@ -42,16 +42,14 @@ package struct DemandFile {
         }
         var dayCount = 0
         for (group, rows) in Dictionary(grouping: rows, by: \.group) {
-            let minutes = Set(rows.map(\.minute))
-            // A single time of day says nothing about the length of the rows.
-            let length =
-                minutes.count == 1
-                ? 15
-                : [60, 30, 15, 10].first { length in
-                    minutes.allSatisfy { $0.isMultiple(of: length) }
-                        && minutes.contains { minutes.contains($0 + length) }
-                }
-            let parts = (length ?? (minutes.allSatisfy { $0.isMultiple(of: 15) } ? 15 : 5)) / 5
+            let minutes = Set(rows.map(\.minute)).sorted()
+            guard minutes != [0] || rows.count < 7 else {
+                throw TextFileError(
+                    "the file has a row for each day, and a forecast needs the volume of each hour or less")
+            }
+            // The shortest step is the rows' length. Rows that are hours apart are single quarter-hours.
+            let step = zip(minutes, minutes.dropFirst()).map { $1 - $0 }.min() ?? 15
+            let parts = (step <= 60 ? step : 15) / 5
             for (date, rows) in Dictionary(grouping: rows, by: \.date).sorted(by: { $0.key < $1.key }) {
                 dayCount += 1
                 guard dayCount <= Self.dayLimit else {

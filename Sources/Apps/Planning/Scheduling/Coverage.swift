@@ -29,8 +29,12 @@ package struct Coverage: Sendable {
         var cost = 0.0
         for group in need.indices {
             for slot in slots {
-                var count = staffed[group][slot]
-                while count < need[group][slot] { (cost, count) = (cost + value(group, slot, after: count), count + 1) }
+                let (need, count) = (need[group][slot], staffed[group][slot])
+                guard count < need else { continue }
+                let (first, second) = (min(need - count, need / 10), min(need - count, need / 10 + need / 4))
+                cost +=
+                    Self.shortageCosts[0] * Double(first) + Self.shortageCosts[1] * Double(second - first)
+                    + Self.shortageCosts[2] * Double(need - count - second)
             }
         }
         return cost

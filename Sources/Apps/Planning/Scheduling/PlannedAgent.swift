@@ -16,6 +16,10 @@ package struct PlannedAgent: Sendable {
     package var timeOff: Set<LocalDate> = []
     /// Slots in which the agent cannot be on queue, even during a shift.
     package var blocked: Set<Int> = []
+    /// Those of them that are to be within a shift.
+    package var booked: Set<Int> = []
+    /// The start of the next week's first shift, and its first run of workdays, if that week is fixed.
+    package var next: (start: Int, consecutiveDays: Int)?
     package var preferences = Preferences()
     /// For each day.
     package internal(set) var shifts = [SlotShift?](repeating: nil, count: 7)

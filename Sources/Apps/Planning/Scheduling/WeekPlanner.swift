@@ -14,6 +14,8 @@ package final class WeekPlanner: @unchecked Sendable {
 
     /// Preferences decide only among weeks that cost about the same.
     private static let (dayOffCost, timeCost) = (0.5, 0.2)
+    /// For each slot of an appointment that is within a shift.
+    private static let bookingGain = 1_000.0
     /// Missing a minimum is the last resort, and leaving no valid next week the one before it.
     private static let (shortfallCost, deadEndCost) = (1e6, 1e5)
     /// In entries of the matrix. A larger week is scheduled without the solver.
@@ -55,7 +57,9 @@ package final class WeekPlanner: @unchecked Sendable {
             let (search, week) = (search(for: agent), options[agent.plan])
             let key = Situation(
                 plan: agent.plan, record: agent.record, timeOff: search.timeOff,
-                fixed: agent.fixed.map { $0.map { [$0.start, $0.end, $0.paid] } })
+                fixed: agent.fixed.map { $0.map { [$0.start, $0.end, $0.paid] } } + [
+                    agent.next.map { [$0.start, $0.consecutiveDays] }
+                ])
             let weeks =
                 known[key] ?? fittest(search.paths(costs: week.days.map { $0.map { _ in 0 } }), search, agent.plan)
             known[key] = weeks
@@ -174,7 +178,7 @@ package final class WeekPlanner: @unchecked Sendable {
                 guard
                     (one.plan, one.team, one.record, one.timeOff, one.blocked) == (
                         other.plan, other.team, other.record, other.timeOff, other.blocked
-                    ), one.fixed.isEmpty, other.fixed.isEmpty
+                    ), one.fixed.isEmpty, other.fixed.isEmpty, one.next == nil, other.next == nil
                 else { continue }
                 let (before, own) = (dislike(first) + dislike(second), agents[first].shifts)
                 (agents[first].shifts, agents[second].shifts) = (other.shifts, own)
@@ -193,7 +197,7 @@ package final class WeekPlanner: @unchecked Sendable {
             sums.append(
                 sums[sums.count - 1]
                     + (slots.contains(slot) && !agent.blocked.contains(slot)
-                        ? coverage.gain(of: agent.team, at: slot) : 0))
+                        ? coverage.gain(of: agent.team, at: slot) : agent.booked.contains(slot) ? Self.bookingGain : 0))
         }
         let origin = midnights[0]
         func gain(_ start: Int, _ length: Int) -> Double { sums[start + length - origin] - sums[start - origin] }
@@ -232,7 +236,8 @@ package final class WeekPlanner: @unchecked Sendable {
         let week = options[agent.plan]
         return WeekSearch(
             options: week, record: agent.record,
-            timeOff: Set(agent.timeOff.map { $0 - week.firstDay }.filter((0..<7).contains)), fixed: agent.fixed)
+            timeOff: Set(agent.timeOff.map { $0 - week.firstDay }.filter((0..<7).contains)), fixed: agent.fixed,
+            following: agent.next)
     }
 
     private func penalty(

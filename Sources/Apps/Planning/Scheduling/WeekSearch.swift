@@ -24,6 +24,7 @@ struct WeekSearch {
     var timeOff: Set<Int> = []
     /// The week's first days, which cannot change. Their shifts count, and no limit applies to them.
     var fixed: [(start: Int, end: Int, paid: Int)?] = []
+    var following: (start: Int, consecutiveDays: Int)?
 
     /// Returns the ways to end the week. Of two with the same state, one that ends later is kept only if it is cheaper.
     /// - Parameter costs: of each day's options.
@@ -139,7 +140,14 @@ struct WeekSearch {
             state.consecutiveDays, state.consecutiveWeekends, state.weekends
         )
         next.lastEnd = max(path.end - options.slots.upperBound, -rules[.minimumHoursBetweenShifts])
-        let shortfall = totals.values(with: next, rules).reduce(state.missedDays) {
+        let clashes =
+            following.map {
+                $0.start - path.end < rules[.minimumHoursBetweenShifts]
+                    || (state.consecutiveDays > 0
+                        && state.consecutiveDays + $0.consecutiveDays > rules[.maximumConsecutiveDays])
+            } == true
+        // Rest comes before any minimum.
+        let shortfall = totals.values(with: next, rules).reduce(state.missedDays + (clashes ? 10_000 : 0)) {
             $0 + max(0, $1.0.isMinimum ? rules[$1.0] - $1.1 : $1.1 - rules[$1.0])
         }
         return (

@@ -6,6 +6,8 @@ package struct Workload: Sendable {
 
     /// Work with at least this target time can wait in a backlog.
     package static let deferredSeconds = 1_800.0
+    /// In agents. Above it the formulas are slow, and add next to nothing to the load.
+    private static let largestLoad = 10_000.0
 
     package let offered: [Double]
     package let handleSeconds: [Double]
@@ -29,9 +31,11 @@ package struct Workload: Sendable {
     /// The agents to schedule by the formulas alone.
     package var need: [Int] { need(corrections: []) }
 
-    /// - Parameter corrections: agents to add in each slot, before shrinkage.
-    package func need(corrections: [Double]) -> [Int] {
-        zip(estimates, offered.indices).map { estimate, slot in
+    /// - Parameters:
+    ///   - corrections: agents to add in each slot, before shrinkage.
+    ///   - slots: by default all.
+    package func need(corrections: [Double], in slots: Range<Int>? = nil) -> [Int] {
+        zip(estimates(in: slots ?? offered.indices), slots ?? offered.indices).map { estimate, slot in
             guard estimate.least > 0 else { return 0 }
             let agents = max(estimate.least, estimate.agents + (slot < corrections.count ? corrections[slot] : 0))
             return Int((agents / (1 - shrinkage) - 1e-6).rounded(.up))
@@ -56,7 +60,7 @@ package struct Workload: Sendable {
     ) -> [Double] {
         var stricter = self
         stricter.goal.level = min(0.99, goal.level + margin)
-        let (estimates, aims) = (estimates, stricter.estimates)
+        let (estimates, aims) = (estimates(in: offered.indices), stricter.estimates(in: offered.indices))
         // Each hour is judged with its neighbours, and then averaged with the same hour of the other days.
         let near = stride(from: 0, to: offered.count, by: 4).map { start in
             let own = max(0, start - 4)..<min(offered.count, start + 8)
@@ -68,7 +72,7 @@ package struct Workload: Sendable {
             let (level, agents) = (
                 slots.map { inTime[$0] }.sum / contacts, slots.map { estimates[$0].agents }.sum / Double(slots.count)
             )
-            guard !isDeferred else {
+            guard !isDeferred, agents < Self.largestLoad else {
                 return (
                     contacts,
                     (level < stricter.goal.level ? 0.2 * agents : 0) + (earlier.isEmpty ? 0 : earlier[slots[0]])
@@ -106,14 +110,14 @@ package struct Workload: Sendable {
     }
 
     /// For each slot, the agents that meet the goal, and the least that the occupancy cap allows.
-    private var estimates: [(agents: Double, least: Double)] {
+    private func estimates(in slots: Range<Int>) -> [(agents: Double, least: Double)] {
         let busy = (isDeferred ? levelledSeconds : zip(offered, handleSeconds).map(*)).map {
             $0 / Timeline.slotSeconds / concurrency
         }
-        return offered.indices.map { slot in
+        return slots.map { slot in
             guard isOpen[slot], busy[slot] > 0 else { return (0, 0) }
             let least = busy[slot] / maximumOccupancy
-            guard !isDeferred else { return (least, least) }
+            guard !isDeferred, busy[slot] < Self.largestLoad else { return (least, least) }
             var (low, high) = (0.0, busy[slot] + 2 + 2 * busy[slot].squareRoot())
             while miss(service(in: slot, agents: high)) > 0, high < 100 * (1 + busy[slot]) { high *= 2 }
             while high - low > 0.05 {

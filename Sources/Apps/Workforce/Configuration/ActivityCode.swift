@@ -60,7 +60,7 @@ struct ActivityCode: ConfigurationKind {
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
-        guard new == nil,
+        guard let old, old.isPaid != new?.isPaid || old.category != new?.category,
             try await !transaction.query(
                 """
                 SELECT FROM shifts WHERE strpos(' ' || activities, \(" \(id):")) > 0 UNION ALL SELECT FROM time_off WHERE code = \(id)
@@ -69,6 +69,8 @@ struct ActivityCode: ConfigurationKind {
                 """
             ).isEmpty
         else { return }
-        throw Problem.conflict("A plan, a schedule or a time-off request uses this activity code. Nothing changed.")
+        throw Problem.conflict(
+            "A plan, a schedule or a time-off request uses this activity code, so it cannot be deleted, or change its category or pay."
+        )
     }
 }

@@ -48,6 +48,9 @@ struct BusinessUnit: ConfigurationKind {
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
+        if let old, let new, old.division != new.division {
+            try await requireNoParts(of: id, field: "businessUnit", in: transaction)
+        }
         guard let old,
             old.timeZone != new?.timeZone || old.weekStart != new?.weekStart || old.division != new?.division,
             try await !transaction.query(
@@ -142,9 +145,23 @@ struct ManagementUnit: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else { return }
+        if let old, old.division != new.division {
+            try await requireNoParts(of: id, field: "managementUnit", in: transaction)
+        }
+        let plans =
+            old?.periodWeeks == new.periodWeeks
+            ? []
+            : try await ConfigurationStore<WorkPlan>(services).documents(where: "managementUnit", in: [id], transaction)
+        for (_, plan) in plans
+        where try plan.workRules(periodWeeks: 1, codes: [:]).limits.keys.contains(where: {
+            $0.rawValue.contains("Period")
+        }) {
+            throw Problem.invalid(
+                "/periodWeeks", "cannot change while the work plan \(plan.name) has limits for the period")
+        }
         let store = ConfigurationStore<Self>(services)
         try await WorkforceReports.unit.setName(new.name, of: id, division: new.division, in: transaction)
-        try await store.requireExclusive(new.agents, of: id, \.agents, in: transaction)
+        try await store.requireExclusive(new.agents, of: id, in: transaction) { $0.agents }
         let count = try await store.documents(where: "businessUnit", in: [new.businessUnit], transaction).reduce(0) {
             $0 + $1.document.agents.count
         }
@@ -153,6 +170,14 @@ struct ManagementUnit: ConfigurationKind {
                 "/agents", "would give the business unit \(count) agents, and its limit is \(BusinessUnit.agentLimit)")
         }
     }
+}
+
+private func requireNoParts(of id: String, field: String, in transaction: Transaction) async throws {
+    guard
+        try await !transaction.query("SELECT FROM configuration WHERE document->>\(field)::text = \(id) LIMIT 1")
+            .isEmpty
+    else { return }
+    throw Problem.invalid("/division", "cannot change while the unit has parts in the old division")
 }
 
 extension KindChecks {
@@ -168,7 +193,7 @@ extension KindChecks {
 extension ConfigurationStore {
     /// Refuses agents whom another document of the kind has.
     func requireExclusive(
-        _ agents: [String], of id: String, _ members: (Kind) -> [String], in transaction: Transaction
+        _ agents: [String], of id: String, in transaction: Transaction, _ members: (Kind) -> [String]
     ) async throws {
         for (other, document) in try await documents(where: "agents", in: agents, transaction) where other != id {
             guard let index = agents.firstIndex(where: Set(members(document)).contains) else { continue }

@@ -75,6 +75,15 @@ struct TimeOffPlan: ConfigurationKind {
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
+        let book = TimeOffBook(services: services)
+        try await book.lock(transaction)
+        // The time that is granted already counts against the new limit.
+        for case let (plan?, limit) in [(old, nil), (new, new?.limit)] {
+            try await transaction.query(
+                "UPDATE time_off SET time_off_limit = \(limit) WHERE unit = \(plan.managementUnit) AND code = ANY(\(plan.codes))"
+            )
+        }
+        for limit in Set([old?.limit, new?.limit, nil]) { try await book.serveWaitingList(of: limit, in: transaction) }
         guard let new else { return }
         for (other, plan) in try await ConfigurationStore<Self>(services).documents(
             where: "managementUnit", in: [new.managementUnit], transaction) where other != id

@@ -217,7 +217,9 @@ struct WorkPlan: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         if let new {
-            try await ConfigurationStore<Self>(services).requireExclusive(new.agents, of: id, \.agents, in: transaction)
+            try await ConfigurationStore<Self>(services).requireExclusive(new.agents, of: id, in: transaction) {
+                $0.managementUnit == new.managementUnit ? $0.agents : []
+            }
         }
     }
 }

@@ -22,7 +22,7 @@ extension PlanningUnit {
 
     /// Returns each group's whole days. Imported days replace recorded ones.
     ///
-    /// Days before a group's first contact, and those of which reporting missed a part, have no data.
+    /// Days without a contact in the week up to them, and those of which reporting missed a part, have no data.
     func history(of dates: Range<LocalDate>, _ services: Services) async throws -> [[DemandDay]] {
         var days = groups.map { _ in [LocalDate: DemandDay]() }
         let past = dates.clamped(to: LocalDate(number: 0)..<LocalDate(of: services.now, in: zone))
@@ -41,7 +41,8 @@ extension PlanningUnit {
                         )
                     }
                     let isWhole = !gaps.contains { $0.overlaps(date.start(in: zone)..<(date + 1).start(in: zone)) }
-                    if isWhole, day.total > 0 || !days[group].isEmpty { days[group][date] = day }
+                    let isInUse = day.total > 0 || (1...7).contains { days[group][date - $0]?.total ?? 0 > 0 }
+                    if isWhole, isInUse { days[group][date] = day }
                 }
             }
         }

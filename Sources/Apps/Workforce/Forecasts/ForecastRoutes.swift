@@ -101,6 +101,7 @@ enum ForecastRoutes {
             },
             Route(
                 .post, "\(path)/reforecast", "Scale the rest of today by how the day has gone", access: plan,
+                query: [.optional("days", .integer(1...14), "The days to scale, with today. By default 1.")],
                 handler: reforecast),
             Route(.delete, path, "Delete a forecast that no schedule uses", access: plan) { call, user in
                 let id = try await load(call, user).forecast.id
@@ -158,7 +159,7 @@ enum ForecastRoutes {
             )[0].optional("max")
             let (today, days) = (LocalDate(of: call.services.now, in: unit.zone), 7 * unit.business.historyWeeks)
             for end in [min(input.start, max(today, (imported ?? today - 1) + 1)), imported.map { $0 + 1 }].compactMap(
-                \.self) where history.allSatisfy(\.isEmpty)
+                \.self) where history.allSatisfy({ $0.count < Forecaster.minimumDays / 2 })
             {
                 history = try await unit.history(of: end - days..<end, call.services)
             }
@@ -206,6 +207,8 @@ enum ForecastRoutes {
             "UPDATE forecasts SET changes = \(input.changes.encodedText()), revision = revision + 1 WHERE id = \(Int(call["id"])) AND revision = \(input.revision) RETURNING 1"
         )
         guard !rows.isEmpty else { throw Problem.conflict("The forecast has changed. Load it again.") }
+        try await call.services.database.query(
+            "UPDATE schedules SET checked_revision = NULL WHERE forecast = \(Int(call["id"]))")
         return try await detail(call, user)
     }
 
@@ -216,7 +219,8 @@ enum ForecastRoutes {
         let (elapsed, note) = (today.slot(at: services.now), "Reforecast")
         // An earlier reforecast of today is replaced, so that they do not multiply.
         var base = forecast
-        base.changes.removeAll { $0.note == note && $0.to == today.end }
+        base.changes.removeAll { $0.note == note && $0.from >= today.start }
+        let end = (today.firstDay + (call.query["days"].flatMap { Int($0) } ?? 1)).start(in: unit.zone)
         let (expected, actual) = try await (
             unit.workloads(of: base, on: today, in: services.database), unit.recorded(on: today, services)
         )
@@ -228,7 +232,7 @@ enum ForecastRoutes {
             return percent == 0
                 ? nil
                 : ForecastChange(
-                    group: unit.groups[group].id, from: today.time(of: elapsed), to: today.end, metric: .offered,
+                    group: unit.groups[group].id, from: today.time(of: elapsed), to: end, metric: .offered,
                     operation: .percent, value: min(percent, 100_000), note: note)
         }
         guard base.changes.count + changes.count <= changeLimit else {

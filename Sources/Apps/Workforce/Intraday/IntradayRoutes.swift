@@ -112,12 +112,12 @@ extension PlanningUnit {
             let end = min(weekStart + 7, timeline.dates.upperBound)
             let slots = source.slots(of: date).lowerBound..<source.slots(of: end - 1).upperBound
             let needs = try await NIOThreadPool.singleton.runIfActive { [corrections] in
-                zip(workloads, corrections).map { $0.need(corrections: $1) }
+                zip(workloads, corrections).map { $0.need(corrections: $1, in: slots) }
             }
             for (group, workload) in workloads.enumerated() {
                 demand.offered[group] += workload.offered[slots]
                 demand.handleSeconds[group] += workload.handleSeconds[slots]
-                demand.need[group] += needs[group][slots]
+                demand.need[group] += needs[group]
             }
             date = end
         }

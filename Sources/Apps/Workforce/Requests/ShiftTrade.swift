@@ -88,6 +88,15 @@ struct ShiftExchange {
             else {
                 throw Problem.conflict("The shift of \(shift.date) has an appointment or time off in it.")
             }
+            let isNear: SQL =
+                "schedule = \(schedule.id) AND agent = ANY(\([trade.agent, partner])) AND \(sql: (shift.date - 1..<shift.date + 2).sql)"
+            guard
+                try await Shift.all(where: "\(sql: isNear) AND is_published", in: transaction)
+                    == Shift.all(where: "\(sql: isNear) AND NOT is_published", in: transaction)
+            else {
+                throw Problem.conflict(
+                    "A planner has unpublished changes around \(shift.date). Try again once they are published.")
+            }
             var after = before
             for move in moves { after.shifts[move.shift.agent]?[move.shift.date] = nil }
             for (shift, receiver, _) in moves {

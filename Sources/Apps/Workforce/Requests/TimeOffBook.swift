@@ -33,13 +33,17 @@ struct TimeOffRequest: APIModel {
     let reason: String?
     let createdAt: Date
 
+    func start(in zone: TimeZone) -> Date {
+        dates[0].time(atMinute: from?.minutes ?? 0, in: zone) ?? dates[0].start(in: zone)
+    }
+
     var isOpen: Bool { state != .denied && state != .cancelled }
 
     static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Self] {
         try await database.query(
             """
             SELECT *, to_json(dates) AS days, \(raw: ReportDimension.agent.label(of: "agent")) AS name, CASE WHEN state = 'waitlisted' THEN (
-                SELECT count(*) FROM time_off other WHERE other.unit = time_off.unit AND other.state = 'waitlisted' AND other.id <= time_off.id
+                SELECT count(*) FROM time_off other WHERE other.state = 'waitlisted' AND other.id <= time_off.id
                     AND other.time_off_limit = time_off.time_off_limit AND other.dates && time_off.dates) END AS position
             FROM time_off WHERE \(sql: condition)
             """
@@ -55,18 +59,19 @@ struct TimeOffRequest: APIModel {
     }
 }
 
-/// Applies limits and plans to requests. Only approved time counts against a limit, and the waiting list is served in order.
+/// Applies limits and plans to requests. The waiting list is served in order, and a pending request holds its place within the limit.
 struct TimeOffBook {
     let services: Services
 
     /// One lock for all requests, because units can share a limit.
     func lock(_ transaction: Transaction) async throws { try await transaction.lock("time-off") }
 
+    /// - Parameter request: also counts the pending requests, apart from this one.
     func approvedMinutes(
-        under limit: String, on dates: [LocalDate], in database: some SQLExecutor
+        under limit: String, on dates: [LocalDate], pendingBeside request: Int? = nil, in database: some SQLExecutor
     ) async throws -> [LocalDate: Int] {
         try await database.query(
-            "SELECT day, sum(minutes) FROM time_off, unnest(dates) AS day WHERE state = 'approved' AND time_off_limit = \(limit) AND dates && \(dates.map(\.description))::date[] GROUP BY day"
+            "SELECT day, sum(minutes) FROM time_off, unnest(dates) AS day WHERE (state = 'approved' OR (state = 'pending' AND id <> \(request))) AND time_off_limit = \(limit) AND dates && \(dates.map(\.description))::date[] GROUP BY day"
         ).reduce(into: [:]) { $0[try $1.get("day")] = try $1.get("sum", as: Int.self) }
     }
 
@@ -76,11 +81,14 @@ struct TimeOffBook {
     }
 
     /// Returns the days on which a request exceeds its limit.
-    func fullDays(for request: TimeOffRequest, in transaction: Transaction) async throws -> [LocalDate] {
+    func fullDays(
+        for request: TimeOffRequest, countsPending: Bool = true, in transaction: Transaction
+    ) async throws -> [LocalDate] {
         guard let id = request.limit,
             let limit = try await ConfigurationStore<TimeOffLimit>(services).document(id, in: transaction)
         else { return [] }
-        let used = try await approvedMinutes(under: id, on: request.dates, in: transaction)
+        let used = try await approvedMinutes(
+            under: id, on: request.dates, pendingBeside: countsPending ? request.id : nil, in: transaction)
         return request.dates.filter { used[$0, default: 0] + request.minutes > limit.minutes(on: $0) }
     }
 
@@ -88,7 +96,7 @@ struct TimeOffBook {
     func serveWaitingList(of limit: String?, in transaction: Transaction) async throws {
         try await lock(transaction)
         let isWaiting: SQL =
-            "state = 'waitlisted' AND time_off_limit = \(limit) AND dates[1] >= \(LocalDate(of: services.now, in: .gmt) - 1) ORDER BY id LIMIT 2000"
+            "state = 'waitlisted' AND time_off_limit IS NOT DISTINCT FROM \(limit) AND dates[1] >= \(LocalDate(of: services.now, in: .gmt) - 1) ORDER BY id LIMIT 2000"
         var blocked: Set<LocalDate> = []
         for request in try await TimeOffRequest.all(where: isWaiting, in: transaction) {
             let full = try await fullDays(for: request, in: transaction)
@@ -106,7 +114,10 @@ struct TimeOffBook {
         let plan = try await plan(for: request.code, in: request.managementUnit, transaction)
         let zone = try await PlanningUnit.of(agent: request.agent, services, in: transaction)?.zone ?? .gmt
         let isAutomatic =
-            plan.map { $0.automatic && request.dates[0] - LocalDate(of: request.createdAt, in: zone) >= $0.daysAhead }
+            plan.map {
+                $0.automatic && request.start(in: zone) > services.now
+                    && request.dates[0] - LocalDate(of: request.createdAt, in: zone) >= $0.daysAhead
+            }
             ?? false
         try await set(isAutomatic ? .approved : .pending, of: request, by: nil, in: transaction)
     }

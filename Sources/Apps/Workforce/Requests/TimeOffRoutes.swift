@@ -56,6 +56,7 @@ enum TimeOffRoutes {
             Access.anyPermission([.requestTimeOff, .editTimeOff]), Access.permission(.administerTimeOff)
         )
         let filters: [Schema.Field] = [
+            .optional("date", LocalDate.schema, "One of its days."),
             .optional("agent", .identifier), .optional("unit", .identifier, "A management unit."),
             .optional("state", .choice(TimeOffRequest.State.allCases.map(\.rawValue))),
         ]
@@ -69,8 +70,10 @@ enum TimeOffRoutes {
                     + ["agent", "unit", "state"].compactMap { name in
                         call.query[name].map { "\(identifier: name) = \($0)" }
                     }
+                let onDay: SQL = call.query["date"].map { "\(LocalDate($0)) = ANY(dates)" } ?? "true"
                 let items = try await TimeOffRequest.all(
-                    where: "\(sql: conditions.joined(" AND ")) ORDER BY id DESC LIMIT \(call.limit + 1)",
+                    where:
+                        "\(sql: conditions.joined(" AND ")) AND \(sql: onDay) ORDER BY id DESC LIMIT \(call.limit + 1)",
                     in: call.services.database)
                 return ItemList(items, limit: call.limit) { "\($0.id)" }
             },
@@ -100,7 +103,9 @@ enum TimeOffRoutes {
             Route(
                 .get, "/time-off-days", "Read how much time off is left on each day", access: any,
                 query: Call.periodFields + [
-                    .optional("agent", .identifier, "By default yourself."), .optional("code", .identifier),
+                    .optional("agent", .identifier, "By default yourself."),
+                    .optional("unit", .identifier, "A management unit, in place of an agent."),
+                    .optional("code", .identifier),
                 ], handler: days),
         ]
     }
@@ -161,7 +166,7 @@ enum TimeOffRoutes {
                     "agent = \(agent) AND state NOT IN ('denied', 'cancelled') AND dates[cardinality(dates)] >= \(min(today, dates[0]))",
                 in: transaction)
             let old = id == nil ? nil : try await read(id, user, in: transaction)
-            if let old { try requireChangeable(old, by: user, today: today) }
+            if let old { try requireChangeable(old, by: user, hasBegun: old.start(in: unit.zone) <= services.now) }
             guard old != nil || open.count < openLimit else {
                 throw Problem.conflict("An agent can have at most \(openLimit) open requests.")
             }
@@ -199,10 +204,10 @@ enum TimeOffRoutes {
         }
     }
 
-    private static func requireChangeable(_ request: TimeOffRequest, by user: Principal, today: LocalDate) throws {
+    private static func requireChangeable(_ request: TimeOffRequest, by user: Principal, hasBegun: Bool) throws {
         guard request.isOpen else { throw Problem.conflict("The request was \(request.state.rawValue).") }
         guard
-            request.state != .approved || request.dates[0] >= today || user.has(.editTimeOff)
+            request.state != .approved || !hasBegun || user.has(.editTimeOff)
                 || user.has(.administerTimeOff)
         else {
             throw Problem.conflict("The time off has begun. Only a supervisor can change it.")
@@ -218,9 +223,12 @@ enum TimeOffRoutes {
             let request = try await read(Int(call["id"]), user, in: transaction)
             guard request.state != state else { return request }
             let zone = try await PlanningUnit.of(agent: request.agent, services, in: transaction)?.zone ?? .gmt
-            try requireChangeable(request, by: user, today: LocalDate(of: services.now, in: zone))
+            try requireChangeable(request, by: user, hasBegun: request.start(in: zone) <= services.now)
+            if state == .approved, request.agent == user.id {
+                throw Problem.forbidden("Somebody else must approve your own request.")
+            }
             if state == .approved, decision?.exceedsLimit != true,
-                let day = try await book.fullDays(for: request, in: transaction).first
+                let day = try await book.fullDays(for: request, countsPending: false, in: transaction).first
             {
                 throw Problem(
                     409, "time-off-limit", "The limit is reached", "The time off would exceed the limit on \(day).")
@@ -233,9 +241,15 @@ enum TimeOffRoutes {
 
     @Sendable private static func days(_ call: Call, _ user: Principal) async throws -> ItemList<TimeOffDay> {
         let (agent, services, database) = (call.query["agent"] ?? user.id, call.services, call.services.database)
-        let ((unit, management), book) = (
-            try await unit(of: agent, for: user, services), TimeOffBook(services: services)
-        )
+        let (unit, management): (PlanningUnit, String)
+        if let id = call.query["unit"] {
+            try user.require(.readWorkforce)
+            let settings = try await ConfigurationStore<ManagementUnit>(services).document(id, for: user)
+            (unit, management) = (try await PlanningUnit(settings.businessUnit, services, in: database), id)
+        } else {
+            (unit, management) = try await self.unit(of: agent, for: user, services)
+        }
+        let book = TimeOffBook(services: services)
         let dates = try call.timeline(in: unit.zone).dates
         let id = try await book.plan(for: call.query["code"] ?? "time-off", in: management, database)?.limit ?? ""
         let (limit, used) = try await (

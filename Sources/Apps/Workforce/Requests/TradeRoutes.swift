@@ -47,6 +47,9 @@ enum TradeRoutes {
             Route(.post, "\(path)/match", "Take an offered shift", access: own, handler: match),
             Route(.post, "\(path)/approve", "Approve a matched trade", access: review) { call, user in
                 try await change(call, user, from: [.matched]) { trade, unit, transaction in
+                    guard user.id != trade.agent, user.id != trade.partner else {
+                        throw Problem.forbidden("Somebody else must approve your own trade.")
+                    }
                     try await ShiftExchange(
                         trade, with: trade.partner ?? "", unit, now: call.services.now, in: transaction
                     ).perform(in: transaction)

@@ -27,6 +27,7 @@ struct Agenda: Sendable {
     /// Appointments, and time off for a part of a day.
     private(set) var overlays: [String: [AgendaEntry]] = [:]
     private let codes: [String: ActivityCode]
+    private var timeOffCodes: [String: [LocalDate: String]] = [:]
 
     /// Reads the time off and the appointments.
     init(
@@ -40,6 +41,7 @@ struct Agenda: Sendable {
             for date in request.dates where dates.contains(date) {
                 guard let minute = request.from?.minutes else {
                     daysOff[request.agent, default: []].insert(date)
+                    timeOffCodes[request.agent, default: [:]][date] = request.code
                     continue
                 }
                 let start = date.time(atMinute: minute, in: zone) ?? date.start(in: zone) + 60 * Double(minute)
@@ -77,11 +79,10 @@ struct Agenda: Sendable {
         for (agent, shifts) in Dictionary(grouping: shifts, by: \.agent) {
             var entries: [AgendaEntry] = []
             for shift in shifts {
-                let isOff = daysOff[agent]?.contains(shift.date) == true
                 let parts =
-                    isOff
-                    ? [Shift.Part(code: "time-off", minutes: Int(shift.end.timeIntervalSince(shift.start) / 60))]
-                    : shift.activities
+                    timeOffCodes[agent]?[shift.date].map {
+                        [Shift.Part(code: $0, minutes: Int(shift.end.timeIntervalSince(shift.start) / 60))]
+                    } ?? shift.activities
                 var start = shift.start
                 for part in parts {
                     entries.append(entry(part.code, shift.date, start, minutes: part.minutes))

@@ -1,6 +1,7 @@
 import Alerts
 import AppCore
 import Database
+import Foundation
 import JSONDocuments
 import Planning
 
@@ -72,8 +73,11 @@ enum ScheduleRoutes {
                     try await transaction.query(
                         """
                         UPDATE schedules SET description = \(input.description), backlog = \(input.backlog.encodedText()), forecast = \(input.forecast),
-                            checked_revision = CASE WHEN forecast = \(input.forecast) THEN checked_revision END WHERE id = \(schedule.id)
+                            checked_revision = \(input.forecast == schedule.forecast && input.backlog == schedule.backlog ? schedule.checkedRevision : nil) WHERE id = \(schedule.id)
                         """)
+                    if input.forecast != schedule.forecast {
+                        try await transaction.query("DELETE FROM schedule_groups WHERE schedule = \(schedule.id)")
+                    }
                 }
             },
             Route(
@@ -103,6 +107,19 @@ enum ScheduleRoutes {
                         throw Problem(
                             409, "schedule-overlap", "Another schedule is published",
                             "The schedule from \(other.start) is published for some of these weeks. \(advice)")
+                    }
+                    if !others.isEmpty {
+                        try await keepBegunShifts(of: others, in: schedule, now: call.services.now, transaction)
+                    }
+                    let taken = try await transaction.query(
+                        """
+                        SELECT agent, day FROM shifts own JOIN shifts other USING (agent, day) JOIN schedules ON id = other.schedule
+                        WHERE own.schedule = \(schedule.id) AND NOT own.is_published AND other.is_published AND unit <> \(unit.id) LIMIT 1
+                        """)
+                    if let row = taken.first {
+                        throw try Problem.conflict(
+                            "The agent \(row.get("agent", as: String.self)) has a published shift on \(row.get("day", as: String.self)) in another business unit."
+                        )
                     }
                     try await publish(
                         schedule, withdrawing: others + [schedule], by: user, call.services, in: transaction)
@@ -189,6 +206,18 @@ enum ScheduleRoutes {
         )
         try await services.jobs.schedule(SolveJob.name, key: run, at: services.now, in: transaction)
         try await services.hub.publish(JobKind.dueSignal(SolveJob.name), onCommitOf: transaction)
+    }
+
+    /// A replacement must not rewrite what agents have worked, or their adherence.
+    private static func keepBegunShifts(
+        of old: [Schedule], in schedule: Schedule, now: Date, _ transaction: Transaction
+    ) async throws {
+        let begun: SQL =
+            "SELECT agent, day, starts_at, activities FROM shifts WHERE schedule = ANY(\(old.map { "\($0.id)" })::bigint[]) AND is_published AND starts_at <= \(now)"
+        try await transaction.query(
+            "DELETE FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published AND (starts_at <= \(now) OR (agent, day) IN (SELECT agent, day FROM (\(sql: begun)) AS begun))"
+        )
+        try await transaction.query("INSERT INTO shifts SELECT \(schedule.id), false, * FROM (\(sql: begun)) AS begun")
     }
 
     /// Replaces the published shifts, and notifies the agents whose shifts change.

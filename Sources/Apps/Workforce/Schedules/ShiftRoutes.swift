@@ -79,7 +79,10 @@ enum ShiftRoutes {
             Route(
                 .get, "\(path)/shifts", "List the agents with their shifts as the planner sees them", access: read,
                 query: period + [
-                    .optional("managementUnit", .identifier), .optional("agent", .identifier), Route.search,
+                    .optional("managementUnit", .identifier), .optional("agent", .identifier),
+                    .optional("group", .identifier, "A planning group that they can serve."),
+                    .optional("warnings", .choice(["true"]), "Only those who break their work plan."),
+                    .optional("byStartOn", LocalDate.schema, "Sorts by the start of that day's shift."), Route.search,
                 ] + Route.paging, handler: list),
             Route(
                 .post, "\(path)/shifts", "Add, change, move, swap or remove shifts",
@@ -110,12 +113,31 @@ enum ShiftRoutes {
         let (wanted, skipped) = (
             call.query["q"]?.lowercased() ?? "", max(0, call.query["cursor"].flatMap { Int($0) } ?? 0)
         )
-        let found = names.filter { id, name in
+        var found = names.filter { id, name in
             call.query["agent"] ?? id == id
                 && (call.query["managementUnit"] ?? unit.members[id]?.unit) == unit.members[id]?.unit
                 && (wanted.isEmpty || "\(id) \(name)".lowercased().contains(wanted))
         }
-        let page = found.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.dropFirst(skipped).prefix(call.limit + 1)
+        if let id = call.query["group"] {
+            let (group, abilities) = (
+                unit.groups.firstIndex { $0.id == id } ?? -1,
+                try await Staff(call.services, division: unit.business.division).abilities(in: unit)
+            )
+            found = found.filter { abilities[$0.key]?.contains(group) == true }
+        }
+        if call.query["warnings"] != nil {
+            let all = try await WorkHistory(
+                around: schedule, isPublished: false, agents: Array(found.keys), unit, in: database)
+            found = found.filter { !all.breaches(of: $0.key).isEmpty }
+        }
+        let day = try await Shift.all(
+            where:
+                "schedule = \(schedule.id) AND NOT is_published AND day = \(call.query["byStartOn"].flatMap { LocalDate($0) })",
+            in: database)
+        let starts = Dictionary(uniqueKeysWithValues: day.map { ($0.agent, $0.start) })
+        let page = found.sorted {
+            (starts[$0.key] ?? .distantFuture, $0.value, $0.key) < (starts[$1.key] ?? .distantFuture, $1.value, $1.key)
+        }.dropFirst(skipped).prefix(call.limit + 1)
         let history = try await WorkHistory(
             around: schedule, isPublished: false, agents: page.map(\.key), unit, in: database)
         let items = page.map { agent, name in
@@ -199,7 +221,7 @@ enum ShiftRoutes {
         )
         .reduce(into: [:]) { $0[try $1.get("planning_group")] = try $1.json("replay", as: ReplayCounts.self) }
         return try await NIOThreadPool.singleton.runIfActive {
-            let need = zip(workloads, corrections).map { Array($0.need(corrections: $1)[slots]) }
+            let need = zip(workloads, corrections).map { $0.need(corrections: $1, in: slots) }
             let staffed = teams.coverage(need: need, on: shown, times: agenda.adding(shifts).queueTimes).staffed
             let groups = zip(unit.groups, workloads).enumerated().map { index, pair in
                 let ((id, group), workload) = pair
@@ -207,7 +229,7 @@ enum ShiftRoutes {
                 return GroupCoverage(
                     group: id, name: group.name, goalPercent: (100 * workload.goal.level).rounded(),
                     offered: Array(workload.offered[slots]),
-                    estimated: corrections[index].isEmpty ? need[index] : Array(workload.need[slots]),
+                    estimated: corrections[index].isEmpty ? need[index] : workload.need(corrections: [], in: slots),
                     required: need[index], scheduled: staffed[index],
                     expected: expected, meetsGoal: expected?.service.map { workload.miss($0) <= 0 })
             }
@@ -225,11 +247,11 @@ enum ShiftRoutes {
             of: Array(names.keys), dates: schedule.dates, zone: unit.zone, codes: unit.codes, in: database
         ).adding(shifts)
         let format = Date.ISO8601FormatStyle(timeZoneSeparator: .colon, timeZone: unit.zone)
-        var text = "\u{FEFF}agent,name,date,start,end,activity\r\n"
+        var text = "\u{FEFF}agent,name,date,start,end,activity,paid,work\r\n"
         for (agent, entries) in agenda.entries.sorted(by: { $0.key < $1.key }) {
             for entry in entries {
                 text +=
-                    "\(CSVCell.quoted(agent)),\(CSVCell.quoted(names[agent] ?? agent)),\(entry.date),\(format.format(entry.start)),\(format.format(entry.end)),\(CSVCell.quoted(entry.name))\r\n"
+                    "\(CSVCell.quoted(agent)),\(CSVCell.quoted(names[agent] ?? agent)),\(entry.date),\(format.format(entry.start)),\(format.format(entry.end)),\(CSVCell.quoted(entry.name)),\(unit.codes[entry.code]?.isPaid ?? false),\(unit.codes[entry.code]?.isWork ?? false)\r\n"
             }
         }
         return Response(

@@ -17,6 +17,7 @@ struct WorkHistory: Sendable {
     private var knownWeeks: Set<LocalDate> = []
 
     /// Reads one version of a schedule, the published weeks before it, and the published week after it.
+    /// For a draft, the newest other draft stands in for an earlier week that is not published.
     init(
         around schedule: Schedule, isPublished: Bool, agents: [String], _ unit: PlanningUnit,
         in database: some SQLExecutor
@@ -24,8 +25,24 @@ struct WorkHistory: Sendable {
         (self.unit, timeline) = (unit, unit.timeline(from: schedule.start, weeks: schedule.weeks))
         let dates = schedule.start - 7 * Self.weeksBack..<schedule.dates.upperBound + 7
         agenda = try await Agenda(of: agents, dates: dates, zone: unit.zone, codes: unit.codes, in: database)
-        let isOwn: SQL =
-            "CASE WHEN \(sql: schedule.dates.sql) THEN schedule = \(schedule.id) AND is_published = \(isPublished) ELSE is_published END"
+        var sources = try await Schedule.published(in: unit.id, during: dates, database).map { ($0, true) }
+        if !isPublished {
+            let condition: SQL =
+                "unit = \(unit.id) AND published_at IS NULL AND revision > 1 AND first_day < \(schedule.start) AND first_day >= \(dates.lowerBound) ORDER BY id DESC"
+            sources += try await Schedule.all(where: condition, in: database).map { ($0, false) }
+        }
+        var weeks: [SQL] = []
+        for start in stride(from: dates.lowerBound, to: dates.upperBound, by: 7) {
+            guard
+                let (source, isPublished) = ([(schedule, isPublished)] + sources).first(where: {
+                    $0.0.dates.contains(start)
+                })
+            else { continue }
+            knownWeeks.insert(start)
+            weeks.append(
+                "(schedule = \(source.id) AND is_published = \(isPublished) AND \(sql: (start..<start + 7).sql))")
+        }
+        let isOwn: SQL = "(\(sql: weeks.joined(" OR ")))"
         // A page at a time, because a large unit has half a million.
         for first in stride(from: 0, to: agents.count, by: 500) {
             for shift in try await Shift.all(
@@ -35,11 +52,7 @@ struct WorkHistory: Sendable {
                 shifts[shift.agent, default: [:]][shift.date] = shift
             }
         }
-        for one in try await [schedule] + Schedule.published(in: unit.id, during: dates, database) {
-            knownWeeks.formUnion(stride(from: one.start, to: one.dates.upperBound, by: 7))
-        }
     }
-
     /// Returns an agent's record at the start of a week, and how the weeks from `since` on break the work plan.
     func review(
         _ agent: String, until end: LocalDate, since: LocalDate? = nil

@@ -89,6 +89,9 @@ struct ScheduleDraft: Sendable {
                     "The week from \(firstDay) was too large for the solver, and was planned by search alone.")
             }
         }
+        for (group, need) in zip(history.unit.groups, need) where need.allSatisfy({ $0 == 0 }) {
+            result.notes.append("\(group.document.name) has no forecast contacts, so nobody is scheduled for it.")
+        }
         let breaking = agents.count { !history.breaches(of: $0).isEmpty }
         if breaking > 0 {
             result.notes.append(
@@ -106,6 +109,14 @@ struct ScheduleDraft: Sendable {
             agent.blocked = Set((history.agenda.overlays[id] ?? []).flatMap { timeline.slots(in: $0.start..<$0.end) })
             agent.fixed = (firstDay..<max(firstDay, from)).map {
                 agent.timeOff.contains($0) ? nil : history.shifts[id]?[$0]?.slots(on: timeline, history.unit.codes)
+            }
+            agent.booked = Set(
+                (history.agenda.overlays[id] ?? []).filter { $0.category == .coaching }.flatMap {
+                    timeline.slots(in: $0.start..<$0.end)
+                })
+            let following = (firstDay + 7..<firstDay + 14).map { history.shifts[id]?[$0] }
+            agent.next = following.compactMap(\.self).first.map {
+                (timeline.slot(at: $0.start), following.prefix { $0 != nil }.count)
             }
             if let wishes = preferences[id] {
                 agent.preferences.daysOff = Set((wishes.daysOff ?? []).map(\.number))

@@ -145,6 +145,7 @@ struct DevStack: Sendable {
             try await applications.apply(sample.phone)
             try await applications.createCampaigns(of: sample)
             try await applications.createQualityPolicy(of: sample)
+            try await applications.createSchedule(of: sample)
         }
         try PrivateFile.replace(layout.loginsFile, with: try logins.json(pretty: true))
         var loaded = state

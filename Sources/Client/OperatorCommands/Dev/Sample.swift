@@ -40,6 +40,8 @@ package struct Sample: Sendable {
     static let phoneFile = "sample-shop-phone.yaml"
     static let outboundFile = "sample-shop-outbound.yaml"
     static let qualityFile = "sample-shop-quality.yaml"
+    static let workforceFile = "sample-shop-workforce.yaml"
+    static let volumesFile = "sample-shop-volumes.csv"
     static let contactsFile = "sample-shop-contacts.csv"
     static let doNotContactFile = "sample-shop-do-not-contact.csv"
     static let backOfficeFile = "sample-back-office.yaml"
@@ -52,6 +54,9 @@ package struct Sample: Sendable {
     let phone: CentreFile
     let outbound: CentreFile
     let quality: CentreFile
+    let workforce: CentreFile
+    /// The CSV of a typical week, which starts on 2024-01-01.
+    let volumes: String
     /// The CSV of the shop's contact list, and that of its do-not-contact list.
     let contacts: String
     let doNotContact: String
@@ -67,6 +72,8 @@ package struct Sample: Sendable {
         phone = try CentreFile(paths: ["\(directory)/\(Self.phoneFile)"]).checked()
         outbound = try CentreFile(paths: ["\(directory)/\(Self.outboundFile)"]).checked()
         quality = try CentreFile(paths: ["\(directory)/\(Self.qualityFile)"]).checked()
+        workforce = try CentreFile(paths: ["\(directory)/\(Self.workforceFile)"]).checked()
+        volumes = try String(contentsOfFile: "\(directory)/\(Self.volumesFile)", encoding: .utf8)
         contacts = try String(contentsOfFile: "\(directory)/\(Self.contactsFile)", encoding: .utf8)
         doNotContact = try String(contentsOfFile: "\(directory)/\(Self.doNotContactFile)", encoding: .utf8)
         backOffice = try CentreFile(paths: ["\(directory)/\(Self.backOfficeFile)"]).checked()

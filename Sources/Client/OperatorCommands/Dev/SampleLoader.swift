@@ -64,7 +64,7 @@ struct SampleLoader: Sendable {
             key: "do-not-contact")
     }
 
-    private func upload(_ csv: String, from file: String, to path: String, key: String) async throws {
+    func upload(_ csv: String, from file: String, to path: String, key: String) async throws {
         let response = try await api.send(
             "POST", "/api/v1/" + path, body: Array(csv.utf8),
             headers: [("Content-Type", "text/csv"), ("Idempotency-Key", key)], repeatedBy: ContinuousClock())
@@ -94,14 +94,14 @@ struct SampleLoader: Sendable {
     }
 
     @discardableResult
-    private func send(_ method: String, _ path: String, _ fields: [String: JSONValue]? = nil) async throws -> JSONValue
-    {
+    func send(_ method: String, _ path: String, _ fields: [String: JSONValue]? = nil) async throws -> JSONValue {
         let response = try await api.send(
             method, "/api/v1/" + path, body: try fields.map { try JSONValue.object($0).json() },
             headers: method == "POST" ? [("Idempotency-Key", UUID().uuidString)] : [], repeatedBy: ContinuousClock())
         guard (200..<300).contains(response.status) else {
             let reasons = ApplyRun.reasons(response).joined(separator: "; ")
-            throw CommandFailure(.failed, "\(Sample.peopleFile): \(method) /api/v1/\(path) was refused: \(reasons)")
+            throw CommandFailure(
+                .failed, "The sample cannot be loaded: \(method) /api/v1/\(path) was refused: \(reasons)")
         }
         return (try? JSONValue(json: response.body)) ?? .null
     }
