@@ -23,6 +23,7 @@ PARTS = [
     "search",
     "speech",
     "voice",
+    "wfm",
     "whatif",
     "work",
 ]
