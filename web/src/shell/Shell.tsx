@@ -50,7 +50,7 @@ function focusContent(): void {
 
 function CurrentPage({ areas, allAreas }: ShellProps) {
   const path = usePath();
-  const { clusterRoles } = useSession();
+  const { clusterRoles, roles } = useSession();
   useEffect(() => {
     // The link that led here may be gone, and the keyboard focus with it.
     if (path && document.activeElement === document.body) focusContent();
@@ -67,7 +67,7 @@ function CurrentPage({ areas, allAreas }: ShellProps) {
   );
 
   const start =
-    areas.find(({ startsFor }) => startsFor && clusterRoles.includes(startsFor)) ??
+    areas.find(({ startsFor }) => startsFor && [...clusterRoles, ...roles].includes(startsFor)) ??
     areas.find(({ isAtFoot }) => !isAtFoot);
   if (path === "/") return start ? <Redirect to={start.path} /> : <NoAreasPage />;
   if (path === "/gallery") return <GalleryPage />;

@@ -12,7 +12,7 @@ export interface Area {
   /** Users for whom this is false see nothing of the area. */
   allows: (session: Session) => boolean;
   /** Users with this role start here, unless an earlier area names another of their roles. */
-  startsFor?: Session["clusterRoles"][number];
+  startsFor?: Session["clusterRoles"][number] | "planner";
   /** Puts the area at the foot of the rail. No user starts there. */
   isAtFoot?: boolean;
   /** Fills the content pane, a flex column of fixed height. It picks its view with `usePath` and `matchPath`. */

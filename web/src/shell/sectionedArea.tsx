@@ -6,7 +6,7 @@ import type { Area, AreaSection } from "./area";
 import { NoAccessPage, NotFoundPage } from "./MessagePages";
 import { t } from "./texts";
 
-type Heading = Pick<Area, "path" | "label" | "shortLabel" | "icon">;
+type Heading = Pick<Area, "path" | "label" | "shortLabel" | "icon" | "startsFor">;
 
 /** Returns an area that lists the sections of several features beside their pages. */
 export function sectionedArea(heading: Heading, sections: readonly AreaSection[]): Area {

@@ -1,6 +1,7 @@
 export { type AttemptResult, attemptResults } from "./attemptResults";
 export { defineTexts } from "./catalogue";
 export { type CsvValue, toCsv } from "./csv";
+export * from "./days";
 export { labelOf, textFields } from "./fields";
 export * from "./format";
 export { describeSkill } from "./skills";

@@ -3,4 +3,7 @@ import { sectionedArea } from "../shell";
 import { sections } from "./sections";
 import { t } from "./texts";
 
-export const workforceArea = sectionedArea({ path: "/workforce", label: t("area"), icon }, sections);
+export const workforceArea = sectionedArea(
+  { path: "/workforce", label: t("area"), icon, startsFor: "planner" },
+  sections,
+);

@@ -23,7 +23,7 @@ export const KindsContext = createContext<Kind[]>([]);
 /** The role that may write a kind of the cluster, beside administrators. */
 const otherWriters: Record<string, string> = { members: "supervisor", treatments: "rulesAuthor" };
 
-/** The kinds that have their editors under Automation, Outbound or Quality. */
+/** The kinds that have their editors under Automation, Outbound, Quality or Workforce. */
 export const kindsOfOtherAreas = [
   "rules-schemas",
   "decision-tables",
@@ -49,6 +49,14 @@ export const kindsOfOtherAreas = [
   "survey-forms",
   "topics",
   "topic-programs",
+  "business-units",
+  "management-units",
+  "service-goals",
+  "planning-groups",
+  "work-plans",
+  "activity-codes",
+  "time-off-limits",
+  "time-off-plans",
 ];
 
 /** A node of an earlier release has no catalogue, and the applications can run without channels. */

@@ -2,6 +2,7 @@ import { type KeyboardEvent, type MouseEvent, type ReactNode, useLayoutEffect, u
 import { axisTicks, type Scale } from "./geometry";
 import { describeValue, Readout } from "./Readout";
 import { type ChartProps, unitFormats, type Values } from "./series";
+import { useRange } from "./useRange";
 
 export interface PlotProps {
   chart: ChartProps & { height: number };
@@ -30,28 +31,35 @@ export function Plot({ chart, extent = [], draw }: PlotProps) {
   const scale = makeScale(levels, categories.length, { left, width, height });
   const indexAt = ({ clientX, currentTarget }: MouseEvent) =>
     clamp(Math.floor((clientX - currentTarget.getBoundingClientRect().left - left) / scale.slot));
+  const range = useRange(chart.range, indexAt);
+  const page = Math.ceil(categories.length / 12);
   const handleKey = (event: KeyboardEvent) => {
     const steps: Record<string, number> = {
       ArrowLeft: -1,
       ArrowDown: -1,
       ArrowRight: 1,
       ArrowUp: 1,
+      PageDown: -page,
+      PageUp: page,
       Home: -last,
       End: last,
     };
     const step = steps[event.key];
+    range.handleKey(event, current, step === undefined ? undefined : clamp(current + step));
     if (event.key === "Enter") onSelect?.(current);
     if (event.key === "Escape") setChosen(undefined);
     if (step === undefined) return;
     event.preventDefault();
     setChosen(current + step);
   };
+  const selected = chart.range?.value;
   const spoken = series.map((one) => `${one.label} ${describeValue(chart, one, current)}`).join(", ");
   return (
     <div
       ref={ref}
       className="ui-chart-plot"
       style={{ height, cursor: onSelect && "pointer" }}
+      data-selects-range={!!chart.range}
       role="slider"
       tabIndex={0}
       aria-label={chart.label}
@@ -59,6 +67,7 @@ export function Plot({ chart, extent = [], draw }: PlotProps) {
       aria-valuemax={last}
       aria-valuenow={current}
       aria-valuetext={`${categories[current]}: ${spoken}`}
+      {...range.pointerHandlers}
       onKeyDown={handleKey}
       onFocus={() => setChosen(current)}
       onBlur={() => setChosen(undefined)}
@@ -73,6 +82,14 @@ export function Plot({ chart, extent = [], draw }: PlotProps) {
     >
       <svg width={width} height={height} aria-hidden="true">
         <Axes chart={chart} scale={scale} levels={levels} active={active} />
+        {selected && (
+          <rect
+            className="ui-chart-range"
+            x={scale.x(selected[0] - 0.5)}
+            width={(selected[1] - selected[0] + 1) * scale.slot}
+            height={height - margins.bottom}
+          />
+        )}
         {draw(scale, active)}
       </svg>
       {active !== undefined && <Readout chart={chart} index={active} x={scale.x(active)} width={width} />}
@@ -104,11 +121,16 @@ function Axes({ chart, scale: { x, y, slot }, levels, active }: AxesProps) {
   const { categories, ticks = categories, markers = [], unit = "count", format = unitFormats[unit], height } = chart;
   const [left, right] = [x(-0.5), x(categories.length - 0.5)];
   // Long labels are shortened; labels are left out only if fewer than nine characters would remain.
-  const every = Math.ceil((Math.min(longest(ticks), 9) * characterWidth + 16) / slot);
-  const fitting = Math.floor((every * slot - 8) / characterWidth);
-  const labels = ticks
-    .map((text, index) => ({ index, text: text.length > fitting ? `${text.slice(0, fitting - 1)}…` : text }))
-    .filter(({ index, text }) => index % every === 0 && x(index) + (text.length * characterWidth) / 2 < right + 16);
+  const named = [...ticks.entries()].filter(([, text]) => text);
+  const pitch = (slot * ticks.length) / named.length;
+  const every = Math.ceil((Math.min(longest(ticks), 9) * characterWidth + 16) / pitch);
+  const fitting = Math.floor((every * pitch - 8) / characterWidth);
+  const labels = named
+    .map(([index, text]) => ({ index, text: text.length > fitting ? `${text.slice(0, fitting - 1)}…` : text }))
+    .filter(
+      ({ index, text }, position) =>
+        position % every === 0 && x(index) + (text.length * characterWidth) / 2 < right + 16,
+    );
   return (
     <>
       {active !== undefined && (

@@ -18,10 +18,13 @@ export interface Series {
 
 export type Unit = "count" | "seconds" | "percent";
 
+/** The indexes of two categories, both included. */
+type IndexRange = readonly [first: number, last: number];
+
 export interface ChartProps {
   label: string;
   categories: readonly string[];
-  /** Shorter names of the categories, for the axis. */
+  /** Shorter names of the categories, for the axis. Empty ones are left out. */
   ticks?: readonly string[];
   series: readonly Series[];
   /** Chooses the steps of the axis and the default format. */
@@ -34,6 +37,8 @@ export interface ChartProps {
   onSelect?: (index: number, series?: string) => void;
   /** Makes a right click select too, in place of the browser's menu. */
   selectsOnRightClick?: boolean;
+  /** Lets the user select a range of categories, by dragging or with Shift and the arrow keys. */
+  range?: { value: IndexRange | undefined; onChange: (range: IndexRange | undefined) => void; onEnter: () => void };
 }
 
 export const unitFormats: Record<Unit, (value: number) => string> = {
