@@ -10,14 +10,14 @@ import Testing
     }
 
     @Test(arguments: [("exact", [0]), ("high", [0, 1]), ("medium", [0, 1, 2]), ("low", [0, 1, 2, 3])])
-    func eachStrictnessFindsMore(strictness: String, found: Set<Int>) throws {
+    func eachStrictnessFindsMore(strictness: String, found: [Int]) throws {
         let topic = try Topic(json: [
             "name": "Cancel", "phrases": ["cancel my contract"], "strictness": .text(strictness),
         ])
         let said = lines(
             "Please cancel my contract.", "I am cancelling the contracts.", "Cancel the old mobile contract.",
             "The contract? I mean the contract that I cancelled.", "My contract is fine.")
-        #expect(topic.lines(in: Sentence.all(in: said)) == found)
+        #expect(topic.lines(in: Sentence.all(in: said)).sorted() == found)
     }
 
     @Test func aConversationThatEndsWellHasAPositiveTrend() {

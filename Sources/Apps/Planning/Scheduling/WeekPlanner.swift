@@ -2,8 +2,8 @@ import Primitives
 
 /// Schedules one week. CBC chooses the number of agents for each shift; each agent then gets a whole week that obeys the work plan.
 ///
-/// The cost is the paid time plus the cost of shortages, in slots. It may move between threads, but only one may use it at a time.
-package final class WeekPlanner: @unchecked Sendable {
+/// The cost is the paid time plus the cost of shortages, in slots.
+package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user awaits each step before the next.
     /// All that decides which weeks an agent can work.
     private struct Situation: Hashable {
         let plan: Int

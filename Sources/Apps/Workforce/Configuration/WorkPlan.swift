@@ -164,7 +164,7 @@ struct WorkPlan: ConfigurationKind {
             }
             expect(
                 count <= Self.optionLimit, "/shifts",
-                "allow \(count) combinations of start and length on \(day.rawValue.capitalized), and the limit is \(Self.optionLimit)"
+                "must be fewer: there are \(count) combinations of start and length on \(day.rawValue.capitalized), and the limit is \(Self.optionLimit)"
             )
             expect(
                 count > 0 || !requiredDays.contains(day), "/requiredDays",

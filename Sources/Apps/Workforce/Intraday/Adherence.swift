@@ -110,7 +110,7 @@ struct Adherence: APIModel {
         }
     }
 
-    /// Returns the days up to now on which the agents had a shift or were on queue.
+    /// Returns the days of published schedules, up to now, on which the agents had a shift or were on queue.
     static func days(
         of agents: [String], on timeline: Timeline, _ unit: PlanningUnit, _ services: Services
     ) async throws -> [Adherence] {
@@ -118,7 +118,9 @@ struct Adherence: APIModel {
         let agenda = try await Agenda.published(
             for: agents, dates: timeline.firstDay..<timeline.dates.upperBound + 1, unit, in: services.database)
         var days: [Adherence] = []
-        for date in timeline.dates where date.start(in: unit.zone) < now {
+        let schedules = try await Schedule.published(in: unit.id, during: timeline.dates, services.database)
+        for date in timeline.dates
+        where date.start(in: unit.zone) < now && schedules.contains(where: { $0.dates.contains(date) }) {
             let day = date.start(in: unit.zone)..<min(now, (date + 1).start(in: unit.zone))
             let known = day.lowerBound - 3_600..<min(now, day.upperBound + 3_600)
             let statuses = try await RecordedDemand(services).statuses(of: agents, in: known)

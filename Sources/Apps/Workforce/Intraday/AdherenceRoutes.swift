@@ -75,11 +75,14 @@ enum AdherenceRoutes {
         let agenda = try await Agenda.published(
             for: settings.agents, dates: today..<today + 2, unit, in: services.database)
         let statuses = try await RecordedDemand(services).statuses(of: settings.agents, in: known)
+        let isPlanned = try await !Schedule.published(in: unit.id, during: today - 1..<today + 1, services.database)
+            .isEmpty
         let agents = try await Staff.names(of: settings.agents, in: services.database).map { agent, name in
             let entries = agenda.entries[agent] ?? []
             let pieces = Adherence.pieces(
                 in: known, entries, statuses[agent] ?? [], ignoring: settings.adherence.ignoredCategories)
-            let since = pieces.last?.isAdherent == false ? Adherence.deviations(in: pieces).last?.start : nil
+            let since =
+                isPlanned && pieces.last?.isAdherent == false ? Adherence.deviations(in: pieces).last?.start : nil
             let state: LiveAdherence.State =
                 since.map {
                     now.timeIntervalSince($0) > 60 * Double(settings.adherence.thresholdMinutes)
