@@ -43,7 +43,7 @@ package struct DemandFile {
         var dayCount = 0
         for (group, rows) in Dictionary(grouping: rows, by: \.group) {
             let minutes = Set(rows.map(\.minute)).sorted()
-            guard minutes != [0] || rows.count < 7 else {
+            guard minutes != [0] || rows.count(where: { $0.offered > 0 }) < 7 else {
                 throw TextFileError(
                     "the file has a row for each day, and a forecast needs the volume of each hour or less")
             }
