@@ -18,6 +18,7 @@ from support.fixtures import own_stack
 from support.flow_runs import Chatter, publish_flow, step
 from support.images import png
 from support.marker import STORED, marked_chat, stored_files, traces
+from support.performance import Performance, store
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.quality import path_of
@@ -53,6 +54,9 @@ def lost(site, tmp_path_factory):
         _, ann, customer = marked_chat(centre, "Ann")
         chat.add_note(AWKWARD_TEXT)
         file = chat.agent.api.upload(f"{chat.path}/files", "photo.jpg", photo).json()["id"]
+        performance = Performance(centre)
+        lesson = [{"file": store(performance.supervisor.api, "lesson.jpg", photo)}]
+        performance.assign(performance.module(content=lesson), chat.agent)
         postgres_client(old, "psql", "-c", MANY_NOTES)
         run_backup(old, folder, "create", "backup", "--keys", "keys")
         centre.admin.delete(customer)
@@ -81,6 +85,9 @@ def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lo
     assert lost.chat.id.encode() in download(agent, agent.get("/report-exports")["items"][0])
     assert stack.admin.get(f"{path}/messages")["items"][-1]["text"] == lost.ben
     assert stack.admin.request("GET", f"{path}/files/{lost.file}").content == lost.photo
+    [assignment] = agent.get("/learning-assignments")["items"]
+    [lesson] = agent.get(f"/learning-assignments/{assignment['id']}")["files"]
+    assert agent.request("GET", f"/development-files/{lesson['id']}").content == lost.photo
     [found] = stack.admin.post("/quality-interactions/search", {"content": [{"text": lost.ben}]})["items"]
     [screen] = stack.admin.get(path_of(found["interaction"]))["screens"]
     assert len(stored_files(stack, screen["id"])) == 1

@@ -29,7 +29,7 @@ def wait_for(centre, erasure, state, awaiting=None):
 
 def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, receiver):
     receiver.subscribe(eventTypes=["*"], division=None)
-    _, other_marker, _ = marked_chat(centre, "Ben")
+    other_chat, other_marker, _ = marked_chat(centre, "Ben")
     chat, marker, customer = marked_chat(centre, "Ann")
     receiver.respond = lambda _: Reply(200, marker.encode())
     session = centre.conversation(chat.id)["externalId"]
@@ -94,6 +94,8 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     assert stored_files(stack, screen["id"]) == quality.search(officer, content=words) == []
     assert [place for place in traces(stack, chat.id) if place != ".log"] == TABLES_OF_IDS
     assert [each["state"] for each in chat.agent.api.get("/report-exports")["items"]] == ["erased"]
+    coached = [each["plan"]["conversations"] for each in centre.admin.get("/coaching-appointments")["items"]]
+    assert coached == [[], [other_chat.id]]
     assert traces(stack, other_marker) == STORED
     named = {"conversation.erased", "customer.erased", "erasure.conversationErased", "erasure.purged"}
     until_equal(lambda: named - {request.name for request in receiver.requests}, set())

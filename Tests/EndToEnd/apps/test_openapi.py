@@ -17,6 +17,7 @@ ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance
 
 # Stated here, and not read from the document, so that a right cannot grow unnoticed.
 ROLES_BY_PERMISSION = {
+    "activity.view": {"admin", "supervisor", "agent"},
     "audit.read": {"admin"},
     "backups.manage": {"admin"},
     "bots.edit": {"admin", "rulesAuthor"},
@@ -33,6 +34,7 @@ ROLES_BY_PERMISSION = {
     "channels.deliver": {"admin", "integration"},
     "channels.manage": {"admin"},
     "channels.use": {"admin", "supervisor", "agent", "integration"},
+    "coaching.schedule": {"admin", "supervisor"},
     "consents.manage": {"admin"},
     "contacts.change": {"admin", "integration"},
     "contacts.read": {"admin", "supervisor", "integration", "compliance"},
@@ -60,6 +62,8 @@ ROLES_BY_PERMISSION = {
     "knowledge.edit": {"admin", "rulesAuthor", "supervisor"},
     "knowledge.read": {"admin", "rulesAuthor", "supervisor", "reporting", "integration"},
     "knowledge.reports": {"admin", "rulesAuthor", "supervisor", "reporting"},
+    "learning.assign": {"admin", "supervisor"},
+    "learning.manage": {"admin", "supervisor"},
     "reports.read": {"admin", "supervisor", "reporting", "agent"},
     "reports.rebuild": {"admin"},
     "live.read": {"admin", "supervisor", "reporting"},
@@ -71,6 +75,9 @@ ROLES_BY_PERMISSION = {
     "paymentApplications.manage": {"admin"},
     "paymentApplications.read": {"admin", "supervisor", "rulesAuthor"},
     "payments.read": {"admin", "supervisor", "reporting"},
+    "performance.manage": {"admin"},
+    "performance.read": {"admin", "supervisor"},
+    "performance.reset": {"admin", "supervisor"},
     "phone.use": {"admin", "supervisor", "agent"},
     "quality.manage": {"admin"},
     "quality.review": {"admin", "supervisor", "compliance"},
@@ -80,6 +87,8 @@ ROLES_BY_PERMISSION = {
     "recordings.protect": {"admin", "compliance"},
     "responses.manage": {"admin", "supervisor"},
     "responses.read": {"admin", "supervisor", "agent", "rulesAuthor"},
+    "schedules.edit": {"admin", "supervisor"},
+    "schedules.own": {"admin", "supervisor", "agent"},
     "scripts.manage": {"admin", "rulesAuthor"},
     "social.erase": {"admin", "compliance"},
     "social.manage": {"admin", "rulesAuthor"},
@@ -89,26 +98,39 @@ ROLES_BY_PERMISSION = {
     "telephony.manage": {"admin"},
     "telephony.read": {"admin", "supervisor"},
     "thresholds.manage": {"admin", "supervisor"},
+    "timeOff.administer": {"admin", "supervisor"},
+    "trades.own": {"agent"},
+    "trades.review": {"admin", "supervisor"},
     "triggers.manage": {"admin"},
     "triggers.read": {"admin", "supervisor"},
     "users.manage": {"admin"},
     "webhooks.manage": {"admin"},
     "whatIf.run": {"admin", "supervisor", "reporting"},
+    "workforce.manage": {"admin"},
+    "workforce.read": {"admin", "supervisor"},
 }
 EVALUATOR = {"evaluations.score", "quality.review", "recordings.play"}
 # Built-in roles that the document does not list. They have these permissions, and those of `reporting`.
-PERMISSIONS_BY_QUALITY_ROLE = {
+PERMISSIONS_BY_EXTRA_ROLE = {
     "qualityEvaluator": EVALUATOR,
     "qualityAdmin": EVALUATOR
     | {"channels.list", "modelProviders.read"}
-    | {"evaluations.assign", "quality.manage", "recordings.audit", "recordings.download", "recordings.protect"},
+    | {"evaluations.assign", "quality.manage", "recordings.audit", "recordings.download", "recordings.protect"}
+    | {"activity.view", "coaching.schedule", "learning.assign", "learning.manage", "performance.read", "schedules.own"},
+    "planner": {"schedules.edit", "timeOff.administer", "timeOff.edit", "trades.review"}
+    | {"workforce.manage", "workforce.read"},
 }
 # These accept any id, and show or change only what the user may see.
 FILTERED_ROUTES = re.compile(r"/(social-subscriptions|saved-searches)/|/conversations/\{id\}/quality-interactions")
+# These name the document that they are about in their body.
+ROUTES_WITH_A_TARGET = {"POST /forecasts", "POST /learning-assignments", "POST /work-schedules"}
 # These belong to no division, and supervisors may read them.
 SHARED_KINDS = re.compile(r"/(trunks|number-plans|outbound-routes)\b")
+# The cluster's paths that the applications serve themselves on purpose.
+REPLACED_PATHS: set[str] = set()
 OPEN_ROUTES = {
     "DELETE /session",
+    "GET /calendars/{token}",
     "GET /embed/{id}",
     "GET /mail-frame",
     "GET /openapi.json",
@@ -181,10 +203,16 @@ def assert_as_documented(document, operation, response):
 
 
 @pytest.mark.slow
-def test_the_document_is_valid_and_has_all_of_the_clusters_routes(stack, document):
+def test_the_document_is_valid(document):
     openapi_spec_validator.validate(document)
 
+
+def test_the_applications_replace_no_route_or_schema_of_the_cluster_by_accident(stack, document, operations):
     node = Api(stack.node_urls["n1"]).get("/openapi.json")
+    # A path of the applications hides every method of a cluster's path that it matches.
+    own = "|".join({re.sub("{.*?}", "[^/]+", operation.path) for operation in operations if operation.is_own})
+
+    assert {path for path in node["paths"] if re.fullmatch(f"/api/v1({own})", path)} == REPLACED_PATHS
     for name, schema in node["components"]["schemas"].items():
         assert document["components"]["schemas"][name] == schema, f"The applications replace the schema {name}"
     for path, item in node["paths"].items():
@@ -225,8 +253,8 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("role", "permissions"), PERMISSIONS_BY_QUALITY_ROLE.items())
-def test_each_quality_role_has_exactly_its_permissions(document, user_operations, examples, role, permissions):
+@pytest.mark.parametrize(("role", "permissions"), PERMISSIONS_BY_EXTRA_ROLE.items())
+def test_each_extra_role_has_exactly_its_permissions(document, user_operations, examples, role, permissions):
     user = examples.centre.user(role, [role])
     permissions = permissions | set(examples.centre.user("Rita", ["reporting"]).api.get("/session")["permissions"])
     assert set(user.api.get("/session")["permissions"]) == permissions
@@ -238,7 +266,7 @@ def test_each_quality_role_has_exactly_its_permissions(document, user_operations
             assert_as_documented(document, operation, user.api.request(**examples.request(operation, user)))
 
 
-@pytest.mark.parametrize("role", quick_only([*ROLES[1:], *PERMISSIONS_BY_QUALITY_ROLE], "supervisor"))
+@pytest.mark.parametrize("role", quick_only([*ROLES[1:], *PERMISSIONS_BY_EXTRA_ROLE], "supervisor"))
 def test_no_role_reaches_into_another_division(user_operations, examples, other_centre, role):
     outsider = other_centre.agent("Outsider", roles=[role]).api
 
@@ -247,7 +275,8 @@ def test_no_role_reaches_into_another_division(user_operations, examples, other_
         if operation.method == "GET" and SHARED_KINDS.match(operation.path):
             continue
         # Without voice, phones get 409.
-        if "{" in operation.path and not (FILTERED_ROUTES.match(operation.path) or "/phone/" in operation.path):
+        is_filtered = FILTERED_ROUTES.match(operation.path) or "/phone/" in operation.path
+        if ("{" in operation.path and not is_filtered) or str(operation) in ROUTES_WITH_A_TARGET:
             assert response.status_code in (403, 404), f"{operation}: {response.status_code}"
         else:
             # An administrator is an evaluator of every division.

@@ -135,8 +135,9 @@ def test_a_wide_pdf_continues_sideways_and_an_empty_one_says_so(api):
 def test_every_view_and_a_drill_down_export_in_every_format(api):
     figure = {"metric": "offered", "key": all_rows(api, **QUERY)[0]["key"]}
     views = [view for view in api.get("/reports/views")["items"] if view["list"] == "interactions"]
-    # The generated history has no attempts and no data on quality. The folders `outbound` and `quality` export some.
+    # The generated history has no data for these. The folders `outbound`, `quality` and `workforce` export some.
     empty = ("campaignCalls", "notifications", "evaluations", "surveys", "analytics")
+    empty += ("adherence", "timeOff", "shiftTrades", "learning")
     queries = [{"view": view["id"], **PERIOD} for view in views if view["id"] not in empty]
     for query in [*queries, QUERY | {"columns": None, "drillDown": figure}]:
         text, book, pdf = (download(api, start(api, format, **query)) for format in ("csv", "xlsx", "pdf"))

@@ -14,6 +14,7 @@ from support.flow_runs import Customer, publish_flow, step
 from support.knowledge import Knowledge, intent, slot
 from support.notifications import Notification, signing_mailbox
 from support.outbound import Outbound, account_of
+from support.performance import today
 from support.providers.mail import Mail, text_of
 from support.quality import YES, Quality, path_of, sheet
 from support.quality_examples import record_screen
@@ -68,6 +69,8 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     visitor.store(f"unsent-{marker}.txt", marker.encode())
     assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success
     chat.add_note(marker)
+    coaching = {"title": "Openings", "agent": agent.id, "date": str(today()), "conversations": [chat.id]}
+    centre.admin.post("/coaching-appointments", coaching)
     create_script(centre, page("start", {"type": "field", "name": "said", "label": "Said"}), name=name, queues=[queue])
     agent.api.post(f"{chat.path}/script", {"page": "start", "values": {"said": marker}})
     for field, key in {"conversation": chat.id, "customer": customer}.items():

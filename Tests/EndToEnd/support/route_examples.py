@@ -9,6 +9,7 @@ from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
 from support.knowledge import ARTICLES, Knowledge
 from support.outbound_examples import OutboundExamples
+from support.performance_examples import PerformanceExamples
 from support.quality_examples import QualityExamples
 from support.scripts import field, page
 from support.telephony import tones
@@ -17,6 +18,7 @@ from support.users import PASSWORD
 from support.visitor import message
 from support.waiting import until
 from support.work import Work
+from support.workforce_examples import WorkforceExamples
 
 # These need a mail. The tests in the folder `mail` call them with the right roles, and from other divisions.
 MAIL_ROUTES = re.compile(r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|\{fileId\}/mail)")
@@ -79,6 +81,8 @@ class Examples:
         topic = centre.create("social-topics", "Brand", division=division)
         self.outbound = OutboundExamples(centre, unstaffed, receiver.url)
         self.quality = QualityExamples(centre, self.chat, self.assisted.id)
+        self.workforce = WorkforceExamples(centre, self.chat.agent)
+        self.performance = PerformanceExamples(centre, self.chat.agent)
         self.documents = {
             account.kind: account.settings() | named | {"routing": {"queue": unstaffed}},
             "social-escalation-rules": named | {"keywords": ["refund"], "queue": unstaffed},
@@ -121,6 +125,8 @@ class Examples:
             **self._telephony_documents(named, unstaffed),
             **self.outbound.documents,
             **self.quality.documents,
+            **self.workforce.documents,
+            **self.performance.documents,
         }
 
     def _telephony_documents(self, named, queue):
@@ -166,6 +172,10 @@ class Examples:
             return self.outbound.request(operation.method, operation.path, types)
         if self.quality.covers(operation.path):
             return self.quality.request(operation.method, operation.path, types, owner)
+        if self.workforce.covers(operation.path):
+            return self.workforce.request(operation.method, operation.path, types)
+        if self.performance.covers(operation.path):
+            return self.performance.request(operation.method, operation.path, types, owner)
         id = self.chat.id
         if kind in ("dashboards", "listening-views", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
@@ -243,6 +253,8 @@ class Examples:
         return {
             **self.outbound.bodies,
             **self.quality.bodies,
+            **self.workforce.bodies,
+            **self.performance.bodies,
             "/agent-script-preview": {"id": "example", **self.documents["agent-scripts"]},
             "/alerts/acknowledge": {"alerts": ["0"]},
             "/analysis-events/batch": {"events": [{"id": "1", "type": "botSessionEnd", "conversation": self.chat.id}]},

@@ -68,11 +68,18 @@ def test_every_document_that_the_api_can_put_is_a_kind(ctl, stack):
     assert {name for name in names if "/" not in name} - set(ctl("kinds", "-o", "name").split()) == {
         "application-restores",
         "erasure-participants",
+        # These are daily work.
+        "coaching-appointments",
+        "time-off-requests",
+        "work-schedules",
+        # This switch has no id, and records when it was turned on.
+        "gamification",
         # These belong to one user, and are not the centre's configuration.
         "dashboards",
         "listening-views",
         "mail-signature",
         "report-schedules",
+        "saved-searches",
         "saved-views",
         "task-views",
     }

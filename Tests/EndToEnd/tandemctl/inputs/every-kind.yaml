@@ -256,3 +256,47 @@ qualityPolicies:
     confirmsDeletion: true
     evaluation: {form: service, evaluators: [quinn], count: 2}
     survey: {form: feedback, account: smpp-numbers/texts}
+businessUnits:
+  - {id: service, name: Service, timeZone: Europe/Oslo, holidays: [{date: 2027-05-17, name: Constitution Day}]}
+managementUnits:
+  - {id: days, name: Days, businessUnit: service, agents: [007], periodWeeks: 2, periodStart: 2027-01-04}
+activityCodes:
+  - {id: course, name: Course, category: timeOff, isPaid: false}
+serviceGoals:
+  - {id: standard, name: 80/20}
+planningGroups:
+  - id: east
+    name: East
+    businessUnit: service
+    serviceGoal: standard
+    queue: east
+    skills: [1.10]
+    concurrency: 1.5
+    hours: [{days: [monday], from: 08:00, to: 24:00}]
+workPlans:
+  - id: early
+    name: Early
+    managementUnit: days
+    agents: [007]
+    shifts:
+      - days: [monday, tuesday]
+        earliestStart: 08:00
+        minimumPaidMinutes: 480
+        activities: [{code: meal, minutes: 30, earliestMinute: 240}]
+timeOffLimits:
+  - {id: days, name: Days, hoursPerDay: 16, exceptions: [{date: 2027-12-23, hours: 0}]}
+timeOffPlans:
+  - {id: days, name: Days, managementUnit: days, limit: days, codes: [time-off, course], automatic: true}
+gamificationProfiles:
+  - id: east
+    name: East
+    members: {include: {queues: [east]}, exclude: {skills: [1.10]}}
+    startDate: 2027-01-04
+    objectives: [{metric: averageHandleSeconds, bands: [{atMost: 300.5, points: 100}, {points: -10}]}]
+learningModules:
+  - id: refunds
+    name: Refunds
+    published: true
+    content: [{title: 1, text: "# Refunds\n\nBe kind.\n"}]
+    questions: [{text: "Refund?", options: [Yes, No], correct: 0}]
+    rule: {include: {groups: [reserve]}}
