@@ -80,7 +80,7 @@ export function useSearch(): string {
 export function useQueryParameter(name: string): [string, (value: string) => void] {
   const value = new URL(useStore(url), location.origin).searchParams.get(name) ?? "";
   const setValue = (next: string) => {
-    const target = new URL(location.href);
+    const target = new URL(url.get(), location.origin);
     if (next) target.searchParams.set(name, next);
     else target.searchParams.delete(name);
     navigate(target.pathname + target.search, { replace: true });
