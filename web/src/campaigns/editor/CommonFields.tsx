@@ -1,8 +1,17 @@
 import type { ContactList } from "../../api/generated";
-import { FlagField, ReferenceField, ReferencesField, Rows, SelectField, TextField, useValue } from "../../editing";
+import {
+  FlagField,
+  ReferenceField,
+  ReferencesField,
+  Rows,
+  SelectField,
+  TextField,
+  TimeZoneField,
+  useValue,
+} from "../../editing";
 import { Section } from "../../ui";
 import type { References } from "../documents";
-import { ColumnField, columnsHint, MomentField, NumberField, TimeZoneField } from "./controls";
+import { ColumnField, columnsHint, MomentField, NumberField } from "./controls";
 import { t } from "./texts";
 
 export function ComplianceFields({ isVoice, references }: { isVoice: boolean; references: References }) {

@@ -1,6 +1,6 @@
 import type { ContactColumn, ContactList } from "../../api/generated";
 import { type BoundProps, SelectField, TextField, useValue } from "../../editing";
-import { Field, Input, Select, TimeZoneSelect } from "../../ui";
+import { Field, Input, Select } from "../../ui";
 import { t } from "./texts";
 
 export function NumberField(props: BoundProps & { step?: number }) {
@@ -70,16 +70,6 @@ export function MomentField({ at, ...field }: Omit<BoundProps, "onChange">) {
         readOnly={readOnly}
         onChange={({ target }) => set(target.value ? new Date(target.value).toISOString() : undefined)}
       />
-    </Field>
-  );
-}
-
-export function TimeZoneField({ at, ...field }: Omit<BoundProps, "onChange">) {
-  const { value = "UTC", error, readOnly, set } = useValue<string>(at);
-  if (readOnly) return <TextField at={at} {...field} />;
-  return (
-    <Field error={error} {...field}>
-      <TimeZoneSelect value={value} onChange={set} />
     </Field>
   );
 }

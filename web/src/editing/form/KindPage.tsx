@@ -29,6 +29,8 @@ interface Props<Row, Draft, References> {
   blank: Draft;
   /** Replaces the button above the list. */
   actions?: ReactNode;
+  /** A banner above the list. */
+  notice?: ReactNode;
   Editor: ComponentType<EditorProps<Draft, References>>;
 }
 
@@ -64,7 +66,8 @@ export function EditorLoader<Draft, References>({
   );
 }
 
-function List<Row extends Listed, Draft, References>({ kind, needs, columns, actions }: Props<Row, Draft, References>) {
+function List<Row extends Listed, Draft, References>(props: Props<Row, Draft, References>) {
+  const { kind, needs, columns, actions, notice } = props;
   const [search, setSearch] = useQueryParameter("q");
   const loaded = useLoad(
     (signal) => Promise.all([readAll<Row>(kind.id, signal), readLists<References>(needs, signal)]),
@@ -100,6 +103,7 @@ function List<Row extends Listed, Draft, References>({ kind, needs, columns, act
   };
   return (
     <Page title={kind.title} actions={actions ?? create}>
+      {notice}
       <div className="editing-toolbar">
         <SearchInput label={t("search")} value={search} onChange={(event) => setSearch(event.target.value)} />
       </div>

@@ -2,7 +2,7 @@ import upIcon from "icons/arrow-up.svg";
 import addIcon from "icons/plus-lg.svg";
 import removeIcon from "icons/x-lg.svg";
 import type { ChangeEvent, ReactNode } from "react";
-import { Button, Checkbox, Field, IconButton, Input, Select, TextArea } from "../../ui";
+import { Button, Checkbox, Field, IconButton, Input, Select, TextArea, TimeZoneSelect } from "../../ui";
 import { t } from "../texts";
 import { useValue } from "./context";
 
@@ -79,6 +79,16 @@ export function SelectField({ at, options, missing, onChange, ...field }: Select
 export function FlagField({ at, ...choice }: Pick<BoundProps, "at" | "label" | "hint">) {
   const { value = false, readOnly, set } = useValue<boolean>(at);
   return <Checkbox checked={value} disabled={readOnly} onChange={set} {...choice} />;
+}
+
+export function TimeZoneField({ at, ...field }: Omit<BoundProps, "onChange">) {
+  const { value = "UTC", error, readOnly, set } = useValue<string>(at);
+  if (readOnly) return <TextField at={at} {...field} />;
+  return (
+    <Field error={error} {...field}>
+      <TimeZoneSelect value={value} onChange={set} />
+    </Field>
+  );
 }
 
 interface RowsProps<Row> {
