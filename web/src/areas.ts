@@ -1,3 +1,4 @@
+import { activityArea } from "./activity";
 import { adminArea } from "./admin";
 import { alertsArea } from "./alerts";
 import { automationArea } from "./automation";
@@ -25,9 +26,10 @@ export const areas: readonly Area[] = [
   filteredMailArea,
   customersArea,
   outboundArea,
+  workforceArea,
   reportsArea,
   qualityArea,
-  workforceArea,
+  activityArea,
   journeysArea,
   listeningArea,
   whatIfArea,

@@ -1,6 +1,7 @@
 // The design system comes first, so that the features' styles follow its styles in the bundle.
 import "./ui";
 import { createRoot } from "react-dom/client";
+import { activityArea } from "./activity";
 import { areas } from "./areas";
 import { channelExtensions } from "./channelExtensions";
 import { installedExtensions } from "./channels";
@@ -14,4 +15,6 @@ const embedded = prepareEmbedding();
 if (!embedded) restoreTheme();
 const root = document.getElementById("root");
 if (root)
-  createRoot(root).render(embedded ? <EmbeddedApp id={embedded} /> : <App areas={areas} barePages={signInPages} />);
+  createRoot(root).render(
+    embedded ? <EmbeddedApp id={embedded} activity={activityArea} /> : <App areas={areas} barePages={signInPages} />,
+  );

@@ -7,4 +7,5 @@ export const t = defineTexts({
   calibrations: "Calibrations",
   surveys: "Surveys",
   audit: "Recording audit",
+  coach: "Coach",
 } as const);

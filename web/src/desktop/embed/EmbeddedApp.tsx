@@ -1,9 +1,10 @@
 import signOutIcon from "icons/box-arrow-right.svg";
+import desktopIcon from "icons/chat-square-dots.svg";
 import { useEffect, useState } from "react";
 import { api, sessionState, signOut, useLoad, useSession } from "../../api";
 import { CallStrip, PhoneButton, PhoneProvider } from "../../phone";
-import { navigate } from "../../router";
-import { ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../shell";
+import { isWithin, navigate, usePath } from "../../router";
+import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../shell";
 import { useStore } from "../../state";
 import { Banner, Button, CommandPalette, IconButton, Modal, Skeleton, Toasts, toastError, WhenLoaded } from "../../ui";
 import { DesktopPage } from "../DesktopPage";
@@ -17,25 +18,28 @@ import { t } from "./texts";
 import { openSignIn, useEmbeddedSession } from "./useEmbeddedSession";
 import "./EmbeddedApp.css";
 
-/** The desktop without the shell, for a frame in a CRM. No other area can be reached from it. */
-export function EmbeddedApp({ id }: { id: string }) {
+/** The desktop without the shell, for a frame in a CRM. Of the other areas, only `activity` can be reached from it. */
+export function EmbeddedApp({ id, activity }: { id: string; activity: Area }) {
   useEmbeddedSession(id);
-  const parent = useLoad(
-    async (signal) => new ParentWindow((await api.get("/embed/{id}", { path: { id }, signal })).allowedParents),
+  const embedding = useLoad(
+    async (signal) => {
+      const { allowedParents, showsActivity } = await api.get("/embed/{id}", { path: { id }, signal });
+      return { parent: new ParentWindow(allowedParents), activity: showsActivity ? activity : undefined };
+    },
     [id],
   );
-  useEffect(() => parent.data?.start(), [parent.data]);
+  useEffect(() => embedding.data?.parent.start(), [embedding.data]);
   return (
     <div className="shell-window">
       <CrashBoundary>
-        <WhenLoaded result={parent}>{(loaded) => <Screen id={id} parent={loaded} />}</WhenLoaded>
+        <WhenLoaded result={embedding}>{(loaded) => <Screen id={id} {...loaded} />}</WhenLoaded>
       </CrashBoundary>
       <Toasts />
     </div>
   );
 }
 
-function Screen({ id, parent }: { id: string; parent: ParentWindow }) {
+function Screen({ id, parent, activity }: { id: string; parent: ParentWindow; activity?: Area }) {
   const { status, session } = useStore(sessionState);
   if (status === "unknown") return <Skeleton />;
   if (!session)
@@ -47,7 +51,7 @@ function Screen({ id, parent }: { id: string; parent: ParentWindow }) {
   return (
     <PhoneProvider key={session.user.id}>
       <DesktopProvider>
-        <Frame parent={parent} isSignedIn={status === "signedIn"} />
+        <Frame parent={parent} activity={activity} isSignedIn={status === "signedIn"} />
         {status === "expired" && (
           <Modal label={t("signIn")} className="shell-entry-screen">
             <SignIn id={id} description={t("sessionEnded")} />
@@ -70,9 +74,11 @@ function SignIn({ id, description }: { id: string; description: string }) {
   );
 }
 
-function Frame({ parent, isSignedIn }: { parent: ParentWindow; isSignedIn: boolean }) {
+function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activity?: Area; isSignedIn: boolean }) {
   const desktop = useDesktop();
-  const { user } = useSession();
+  const session = useSession();
+  const path = usePath();
+  const showsActivity = activity && isWithin(activity.path, path);
   useEventStream();
   useEffect(() => (isSignedIn ? parent.attach(desktop) : undefined), [parent, desktop, isSignedIn]);
   useEffect(() => () => navigate(desktopPath), []);
@@ -82,13 +88,20 @@ function Frame({ parent, isSignedIn }: { parent: ParentWindow; isSignedIn: boole
         <PresenceMenu />
         <PhoneButton />
         <UnreadBadge />
-        <span className="embed-user muted truncate">{user.name}</span>
+        <span className="embed-user muted truncate">{session.user.name}</span>
+        {activity?.allows(session) && (
+          <IconButton
+            icon={showsActivity ? desktopIcon : activity.icon}
+            label={showsActivity ? t("backToDesktop") : activity.label}
+            onClick={() => navigate(showsActivity ? desktopPath : activity.path)}
+          />
+        )}
         <IconButton icon={signOutIcon} label={t("signOut")} onClick={() => signOut().catch(toastError)} />
       </header>
       <main className="embed-content" tabIndex={-1}>
         <ConnectionBanner />
         <CallStrip />
-        <DesktopPage />
+        {showsActivity ? <activity.Page /> : <DesktopPage />}
       </main>
       <CommandPalette />
     </>

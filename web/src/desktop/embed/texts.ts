@@ -6,6 +6,7 @@ export const t = defineTexts({
   signInHint: "Signing in opens a small window.",
   sessionEnded: "Your session has ended. Sign in again to continue.",
   popupBlocked: "The browser blocked the window. Allow pop-ups for this site, then try again.",
+  backToDesktop: "Back to the desktop",
   signOut: "Sign out",
   otherUser: "Sign in as another user",
   agentsOnly: "Only an agent can use the embedded desktop.",

@@ -5,6 +5,7 @@ import { Link, useQueryParameter } from "../../router";
 import { NotFoundPage } from "../../shell";
 import { formatDateTime, formatDuration, formatList } from "../../text";
 import { mediumOf, Page, Section, WhenLoaded } from "../../ui";
+import { CoachButton } from "../CoachButton";
 import { AssignEvaluation } from "../evaluations/AssignEvaluation";
 import { LoadedPlayer, useInteraction } from "../player/InteractionPlayer";
 import { searchPath } from "../search/address";
@@ -26,7 +27,14 @@ export function InteractionPage({ id }: { id: string }) {
     <Page
       title={title}
       parent={{ label: t("search"), to: searchPath }}
-      actions={interaction && <AssignEvaluation interaction={interaction} onAssigned={result.reload} />}
+      actions={
+        interaction && (
+          <>
+            <CoachButton agent={interaction.agent} conversation={interaction.conversation} />
+            <AssignEvaluation interaction={interaction} onAssigned={result.reload} />
+          </>
+        )
+      }
     >
       <WhenLoaded result={result}>
         {(detail) => (

@@ -1,0 +1,10 @@
+export const activityPath = "/activity";
+export const schedulePath = "/activity/schedule";
+export const timeOffPath = "/activity/time-off";
+export const tradesPath = "/activity/trades";
+export const coachingPath = "/activity/coaching";
+export const learningPath = "/activity/learning";
+export const scorecardPath = "/activity/scorecard";
+export const teamPath = "/activity/team";
+export const modulesPath = "/activity/modules";
+export const profilesPath = "/activity/profiles";
