@@ -90,7 +90,7 @@ function Figures({ history, isOneAgent }: { history: AdherenceHistory; isOneAgen
         ),
     },
     percentColumn(t("conformance"), ({ conformance }) => conformance),
-    numberColumn(t("scheduledTime"), ({ scheduled }) => scheduled, length),
+    { ...numberColumn<Total>(t("scheduledTime"), ({ scheduled }) => scheduled, length), secondary: true },
     numberColumn(t("exceptions"), ({ exceptions }) => exceptions.length),
   ];
   const title = t(isOneAgent ? "days" : "agents");

@@ -51,6 +51,7 @@ function columns(now: number, timeZone: string): Column<LiveAdherence>[] {
       header: t("deviation"),
       cell: ({ since }) => (since ? formatDuration((now - Date.parse(since)) / 1000) : "–"),
       sortBy: ({ since }) => since,
+      secondary: true,
     },
     { header: t("actual"), cell: ({ actual }) => statusName(actual), sortBy: ({ actual }) => statusName(actual) },
     {

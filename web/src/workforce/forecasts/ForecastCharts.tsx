@@ -66,12 +66,18 @@ function ContactsChart({
   const [range, setRange] = useState<Required<ChartProps>["range"]["value"]>();
   const selected = range ? rows.slice(range[0], range[1] + 1) : [];
   const slots = { from: selected[0]?.from ?? 0, to: selected.at(-1)?.to ?? 0 };
-  const column = (name: "offered" | "low" | "high" | "unchanged") => rows.map((row) => row[name]);
+  const column = (name: "offered" | "low" | "high") => rows.map((row) => row[name]);
   const series: Series[] = [
     { id: "forecast", label: t("forecast"), values: column("offered"), low: column("low"), high: column("high") },
   ];
   if (rows.some(({ offered, unchanged }) => offered !== unchanged)) {
-    series.push({ id: "unchanged", label: t("unchanged"), values: column("unchanged"), dashed: true, color: 5 });
+    series.push({
+      id: "unchanged",
+      label: t("unchanged"),
+      values: rows.map(({ offered, unchanged }) => (offered === unchanged ? null : unchanged)),
+      dashed: true,
+      color: 5,
+    });
   }
   const title = t(view === "all" ? "perDay" : "perQuarter");
   const count = Math.round(sum(selected.map(({ offered }) => offered)));
