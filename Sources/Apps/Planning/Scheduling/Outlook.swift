@@ -3,7 +3,7 @@ import Foundation
 /// Decides whether ordinary weeks can follow a record without breaking a work plan.
 package final class Outlook {
     /// The most weeks that are searched. Beyond that a record gets the benefit of the doubt.
-    private static let searchLimit = 3_000
+    private static let searchLimit = 1_500
     /// Weeks in a row that a valid plan must allow. A limit on consecutive weekends can take this long to show.
     private static let provenWeeks = 14
 
@@ -53,12 +53,27 @@ package final class Outlook {
         guard searches < Self.searchLimit else { return true }
         searches += 1
         let search = WeekSearch(options: options, record: record)
-        let answer = search.paths(costs: costs).contains { state, path in
-            let (next, shortfall) = search.outcome(state, path)
-            return shortfall == 0 && allows(weeks: weeks - 1, after: next)
+        let outcomes = search.paths(costs: costs).map { search.outcome($0.state, $0.path) }.filter { $0.shortfall == 0 }
+        let answer = promising(outcomes.map { essentials(of: $0.record) }).contains {
+            allows(weeks: weeks - 1, after: $0)
         }
         known[record, default: [:]][weeks] = answer
         return answer
+    }
+
+    /// With only a minimum of paid time for the period, more pay is never worse. With only a maximum, less is.
+    private func promising(_ records: [WorkRecord]) -> [WorkRecord] {
+        let (hasMinimum, hasMaximum) = (
+            options.rules.limits[.minimumPeriodPaidHours] != nil, options.rules.limits[.maximumPeriodPaidHours] != nil
+        )
+        var seen: Set<WorkRecord> = []
+        return records.sorted {
+            hasMinimum ? $0.paid.upperBound > $1.paid.upperBound : $0.paid.lowerBound < $1.paid.lowerBound
+        }.filter { record in
+            var key = record
+            if hasMinimum != hasMaximum { key.paid = 0...0 }
+            return seen.insert(key).inserted
+        }
     }
 
     /// Drops what no limit depends on, so that more records are equal.

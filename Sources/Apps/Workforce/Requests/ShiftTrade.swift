@@ -56,7 +56,7 @@ struct ShiftExchange {
     private let unit: PlanningUnit
     /// Each shift with the agent who gets it, and its schedule.
     private var moves: [(shift: Shift, to: String, schedule: Schedule)] = []
-    /// The breaches of work plans that the trade would add.
+    /// The breaches of work plans in the weeks of the trade, and those that it would add.
     private var breaches: [String] = []
 
     /// - Throws: a 409 ``Problem`` if the trade is impossible.
@@ -102,7 +102,10 @@ struct ShiftExchange {
             for (shift, receiver, _) in moves {
                 let own = (shift.date - 1...shift.date + 1).compactMap { after.shifts[receiver]?[$0] }
                 guard !own.contains(where: { $0.date == shift.date || ($0.start < shift.end && shift.start < $0.end) }),
-                    after.agenda.daysOff[receiver]?.contains(shift.date) != true
+                    after.agenda.daysOff[receiver]?.contains(shift.date) != true,
+                    after.agenda.overlays[receiver]?.contains(where: {
+                        $0.category == .timeOff && $0.start < shift.end && shift.start < $0.end
+                    }) != true
                 else {
                     throw Problem.conflict(
                         "\(names[receiver] ?? receiver) has another shift or time off on \(shift.date).")
@@ -110,7 +113,13 @@ struct ShiftExchange {
                 after.shifts[receiver, default: [:]][shift.date] = shift
             }
             for agent in [trade.agent, partner] {
-                let added = after.breaches(of: agent).filter { !before.breaches(of: agent).contains($0) }.map {
+                // A week that breaks a rule already must not be changed unseen either.
+                let (old, weeks) = (
+                    before.breaches(of: agent), moves.map { $0.shift.date.startOfWeek(on: schedule.start.weekday) }
+                )
+                let added = after.breaches(of: agent).filter {
+                    !old.contains($0) || (weeks.contains($0.date) && WorkRules.Limit(rawValue: $0.rule) != nil)
+                }.map {
                     "\(names[agent] ?? agent): \($0.text)"
                 }
                 breaches += added.filter { !breaches.contains($0) }

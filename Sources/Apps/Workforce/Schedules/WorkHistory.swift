@@ -71,7 +71,7 @@ struct WorkHistory: Sendable {
             }
             // An agent who joined later has not missed the earlier weeks.
             guard knownWeeks.contains(start),
-                timeline.dates.contains(start) || own.keys.contains(where: { $0 < start + 7 })
+                timeline.dates.contains(start) || week.timeOff.union(own.keys).contains(where: { $0 < start + 7 })
             else {
                 record = record.skippingWeek()
                 continue
