@@ -5,7 +5,7 @@ import { t } from "./texts";
 import type { History } from "./useHistory";
 
 /** Undo and redo, with their shortcuts. */
-export function UndoButtons<T>({ history }: { history: History<T> }) {
+export function UndoButtons({ history }: { history: Pick<History<unknown>, "undo" | "redo" | "canUndo" | "canRedo"> }) {
   const undo = { label: t("undo"), icon: undoIcon, shortcut: "mod+z" };
   const redo = { label: t("redo"), icon: redoIcon, shortcut: "mod+shift+z" };
   useCommands([
