@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from playwright.sync_api import Page, expect
 
 import screenshots_actions
+import screenshots_activity
 import screenshots_admin
 import screenshots_assist
 import screenshots_bots
@@ -16,6 +17,7 @@ import screenshots_contacts
 import screenshots_customers
 import screenshots_filtered_mail
 import screenshots_flows
+import screenshots_forecasts
 import screenshots_journeys
 import screenshots_listening
 import screenshots_live
@@ -24,6 +26,7 @@ import screenshots_phone
 import screenshots_quality
 import screenshots_quality_search
 import screenshots_reports
+import screenshots_schedules
 import screenshots_scripts
 import screenshots_tables
 import screenshots_tasks
@@ -130,6 +133,9 @@ def main() -> None:
         screenshots_campaigns.capture(browser, site, save, SCREEN)
         screenshots_quality.capture(browser, site, save, SCREEN)
         screenshots_quality_search.capture(browser, site, save, SCREEN)
+        screenshots_activity.capture(browser, site, save, SCREEN)
+        screenshots_forecasts.capture(browser, site, save, SCREEN)
+        screenshots_schedules.capture(browser, site, save, SCREEN)
         screenshots_mail.capture(browser, site, save, SCREEN)
         screenshots_capture.capture(browser, site, save, SCREEN)
         screenshots_actions.capture(browser, site, save, SCREEN)

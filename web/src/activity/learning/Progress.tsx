@@ -53,6 +53,7 @@ export function Progress({ module, agents, isPublished }: Props & { isPublished:
     {
       header: t("score"),
       cell: ({ score }) => (typeof score === "number" ? formatPercent(score) : "–"),
+      secondary: true,
       numeric: true,
     },
     {

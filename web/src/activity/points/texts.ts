@@ -73,7 +73,7 @@ export const t = defineTexts({
   "to.count": "At most",
   "to.seconds": "At most (seconds)",
   "to.percent": "At most (%)",
-  noLimit: "No limit",
+  noLimit: "Any",
 
   settings: "Settings",
   settingsTitle: "Gamification settings",
