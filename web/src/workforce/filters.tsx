@@ -3,6 +3,7 @@ import nextIcon from "icons/chevron-right.svg";
 import type { ReactNode } from "react";
 import type { Listed } from "../editing";
 import { IconButton, Select } from "../ui";
+import { Options } from "./Options";
 import { t } from "./texts";
 
 interface ChooserProps {
@@ -18,11 +19,7 @@ export function Chooser({ label, all, items, value, onChange }: ChooserProps) {
   return (
     <Select aria-label={label} value={value} onChange={({ target }) => onChange(target.value)}>
       {all && items.length > 1 && <option value="">{all}</option>}
-      {items.map(({ id, name }) => (
-        <option key={id} value={id}>
-          {name}
-        </option>
-      ))}
+      <Options options={items} />
     </Select>
   );
 }

@@ -6,6 +6,7 @@ import { readAll } from "../editing";
 import { navigate, usePath, useQueryParameter, withSearch } from "../router";
 import { SavedValues } from "../state";
 import { EmptyState, LinkButton, Page, Select, WhenLoaded } from "../ui";
+import { Options } from "./Options";
 import { t } from "./texts";
 
 interface UnitPageProps {
@@ -38,11 +39,7 @@ export function UnitPage({ title, actions, withoutUnit, children }: UnitPageProp
   const controls = unit && (
     <>
       <Select aria-label={t("businessUnit")} value={unit.id} onChange={({ target }) => choose(target.value)}>
-        {units.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
+        <Options options={units} />
       </Select>
       {actions?.(unit)}
     </>

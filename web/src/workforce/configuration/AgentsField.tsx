@@ -3,6 +3,7 @@ import type { AgentSummary } from "../../api/generated";
 import { FormContext, type Listed, nameOf, useValue } from "../../editing";
 import { useFields } from "../../state";
 import { Button, Checkbox, FieldGroup, SearchInput, Select } from "../../ui";
+import { Options } from "../Options";
 import { t } from "./texts";
 import "./configuration.css";
 
@@ -51,11 +52,7 @@ export function AgentsField({ hint, among, queues = [], others }: AgentsFieldPro
         <SearchInput label={t("searchAgents")} {...filter.bind("search")} />
         <Select aria-label={t("queue")} value={queue} onChange={({ target }) => filter.set("queue", target.value)}>
           <option value="">{t("allQueues")}</option>
-          {queues.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
+          <Options options={queues} />
         </Select>
         <Checkbox label={t("chosenOnly")} checked={isChosenOnly} onChange={(is) => filter.set("isChosenOnly", is)} />
       </div>

@@ -2,6 +2,7 @@ import { useState } from "react";
 import { api, useLoad } from "../../api";
 import { formatDayAs } from "../../text";
 import { Field, FormDialog, Input, rejectFields, Select, toast } from "../../ui";
+import { Options } from "../Options";
 import { t } from "./texts";
 
 /** A CSV file of volumes, and the planning group of its rows that name none. */
@@ -53,11 +54,7 @@ export function FileFields({ unit, value, onChange, ...field }: FileFieldsProps)
             onChange={({ target }) => onChange({ ...value, group: target.value || undefined })}
           >
             <option value="">{t("inFile")}</option>
-            {groups.map(({ id, name }) => (
-              <option key={id} value={id}>
-                {name}
-              </option>
-            ))}
+            <Options options={groups} />
           </Select>
         </Field>
       )}
