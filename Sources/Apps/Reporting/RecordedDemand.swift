@@ -42,7 +42,7 @@ package struct RecordedDemand: Sendable {
     ) async throws -> [(start: Date, queue: String, mediaType: String, skills: [String], counts: Counts)] {
         try await services.database.query(
             """
-            SELECT date_bin('15 minutes', offered, 'epoch') AS start, queue, media, array_to_string(skills, ' ') AS skills, count(*) AS offered,
+            SELECT date_bin('15 minutes', offered, 'epoch') AS start, queue, CASE WHEN converted THEN 'callback' ELSE media END AS media, array_to_string(skills, ' ') AS skills, count(*) AS offered,
                 count(handled) AS handled, coalesce(sum(coalesce(talk, 0) + coalesce(hold, 0) + coalesce(wrapup, 0)) FILTER (WHERE handled IS NOT NULL), 0) / 1000 AS seconds,
                 count(exited) FILTER (WHERE target IS NOT NULL AND NOT (\(raw: Metric.isShortAbandon))) AS rated,
                 count(*) FILTER (WHERE outcome = 'answered' AND wait <= target) AS in_target

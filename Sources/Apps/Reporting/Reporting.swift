@@ -4,7 +4,9 @@ import AppCore
 package enum Reporting: Feature {
     package static let name = "reporting"
     package static let permissions = [Permission.readReports, .readAllReports, .manageRollUps]
-    package static let migrations = [factSchema, rollUpSchema, taskSchema, messageSchema]
+    package static let migrations = [
+        factSchema, rollUpSchema, taskSchema, messageSchema, "ALTER TABLE report_legs ADD converted boolean",
+    ]
 
     package static var automaticTables: [String] {
         let facts = [FactSource.legs, .interactions, .statuses, .tasks, .backlog, .messages].flatMap {

@@ -38,6 +38,11 @@ package struct ConversationFacts: Encodable {
         for (index, leg) in legs.enumerated() {
             guard let found = interaction(of: leg.ticket, at: leg.began + Self.clockTolerance) else { continue }
             (legs[index].interaction, legs[index].channel) = (found, interactions[found].channel)
+            if interactions[found].events?.contains(where: {
+                $0.type == "callbackAgreed" && $0.time <= leg.ended ?? .distantFuture
+            }) == true {
+                legs[index].converted = true
+            }
             if let code = interactions[found].codes?["\(leg.ticket).\(leg.attempt)"], !leg.agent.isEmpty {
                 legs[index].code = code
             }

@@ -35,6 +35,8 @@ struct Leg: Fact {
     var target: Double?
     /// The start of the wait, if a callback has returned to the queue since `began`.
     var requeued: Date?
+    /// True for a call that became a callback or a voicemail. Its medium stays the first.
+    var converted: Bool?
     /// When a counted entry was offered, and when its wait ended.
     var offered: Date?
     var exited: Date?
