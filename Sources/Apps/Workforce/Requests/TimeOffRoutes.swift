@@ -198,7 +198,9 @@ enum TimeOffRoutes {
             } else {
                 try await book.set(.waitlisted, of: request, by: user.id == agent ? user : nil, in: transaction)
             }
-            if let old { try await AlertInbox(services).resolve("time-off/\(old.id)", in: transaction) }
+            for key in old.map({ ["time-off/\($0.id)", "time-off/\($0.id)/\(agent)"] }) ?? [] {
+                try await AlertInbox(services).resolve(key, in: transaction)
+            }
             for limit in Set([limit, old?.limit]) { try await book.serveWaitingList(of: limit, in: transaction) }
             return try await read(new, user, in: transaction)
         }
