@@ -12,6 +12,7 @@ from support.capture import Capture
 from support.centre import Centre
 from support.crm import Crm
 from support.dialer import Dialer
+from support.engagement import Engagement
 from support.ivr import Ivr
 from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
@@ -144,6 +145,11 @@ def capture(work, crm):
 @pytest.fixture
 def assisted(centre):
     return Assisted(centre)
+
+
+@pytest.fixture
+def engagement(centre):
+    return Engagement(centre)
 
 
 @pytest.fixture
