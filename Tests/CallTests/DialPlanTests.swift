@@ -1,10 +1,11 @@
+import Accounts
 import AppCore
 import JSONDocuments
 import Primitives
 import Telephony
 import Testing
 
-private func document<Kind: ConfigurationKind>(_ fields: String) throws -> Kind {
+func document<Kind: ConfigurationKind>(_ fields: String) throws -> Kind {
     try Kind(json: JSONParser.parse(Array(#"{"name": "Test", \#(fields)}"#.utf8)))
 }
 
@@ -13,6 +14,7 @@ struct DialPlanTests {
 
     init() throws {
         plan.country = "DE"
+        plan.staff = ["ann": StaffMember(id: "ann", name: "Ann", divisions: [])]
         plan.trunks = try [
             "a": document(#""host": "a.example""#), "off": document(#""host": "b.example", "enabled": false"#),
         ]
@@ -35,6 +37,7 @@ struct DialPlanTests {
         switch plan.destination(of: number, from: divisions) {
         case .routed(let own): "queue \(own.number)"
         case .user(let user, _): user
+        case .group(let group, _): group
         case .outside(let number, _, let trunks): "\(number) by \(trunks.joined(separator: ","))"
         case .refused: "refused"
         }

@@ -129,6 +129,9 @@ enum ImportTable {
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
         "FlowRuns": Row(12, feature + " Alerts Bots FlowEngine Flows TextAnalysis"),
         "WebChat": Row(13, feature + " FlowEngine FlowRuns Messaging"),
+        "CoBrowse": Row(14, feature + " Hummingbird Reporting WebChat"),
+        "Engagement": Row(
+            14, feature + " Alerts Cryptography DataActions Desktop FlowRuns NIOPosix Reporting TextAnalysis WebChat"),
         "ExternalRouting": Row(10, feature + " Alerts Webhooks"),
         "Supervision": Row(9, feature + " Alerts"),
         "Webhooks": Row(9, feature + " Alerts Cryptography"),
@@ -151,13 +154,15 @@ enum ImportTable {
             8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio"),
         "Telephony": Row(
             12,
-            feature + " Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
+            feature
+                + " Accounts CallControl ConfigurationBatches Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
                 + "PhoneNumbers TextAnalysis"),
         "Payments": Row(9, feature + " Alerts FlowEngine"),
         "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird Messaging PhoneAudio"),
         "Voice": Row(
             13,
-            feature + " Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels Messaging Payments "
+            feature
+                + " Accounts NIOPosix PhoneSystems Reporting Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels Messaging Payments "
                 + "PhoneAudio Recordings Telephony TextAnalysis"),
         "Pacing": Row(0, "Foundation"),
         "Campaigns": Row(
@@ -165,6 +170,13 @@ enum ImportTable {
             feature
                 + " Alerts Channels Desktop Expressions Hummingbird MailFormat NIOCore PhoneNumbers Reporting TextFiles"
         ),
+        "PhoneSystems": Row(10, feature + " Alerts PhoneNumbers"),
+        "Colleagues": Row(
+            15,
+            feature
+                + " Accounts Alerts FileStorage Hummingbird LanguageModels Mail Messaging PhoneAudio PhoneSystems Recordings Telephony TextAnalysis Voice"
+        ),
+        "TeamChat": Row(13, feature + " Accounts Cryptography FileStorage Hummingbird Messaging Telephony"),
         "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing Telephony Voice"),
         "Notifications": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
         "Quality": Row(
@@ -178,7 +190,7 @@ enum ImportTable {
         "Performance": Row(11, feature + " Alerts Hummingbird Messaging Planning Reporting Workforce"),
         "tandem-apps": Row(
             18,
-            "Performance Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
+            "CoBrowse Colleagues Engagement PhoneSystems TeamChat Performance Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
                 + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
                 + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives Quality "
                 + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"

@@ -8,7 +8,7 @@ struct Role: ConfigurationKind {
         path: "roles", title: "Roles", singular: "role",
         description:
             "Custom roles, in addition to the built-in ones: admin, supervisor, agent, integration, reporting, "
-            + "analyst, qualityAdmin, qualityEvaluator, planner, compliance and rulesAuthor.",
+            + "analyst, qualityAdmin, qualityEvaluator, planner, businessUser, compliance and rulesAuthor.",
         read: .manageUsers, write: .manageUsers)
     static let rules = [
         "name": FieldRule(.text(1...100)),
@@ -47,7 +47,7 @@ extension ConfigurationStore<Role> {
     private func role(_ id: String, _ permissions: [Permission]) async throws -> Role? {
         if let extra = ExtraRole(rawValue: id) {
             return Role(
-                name: id, clusterRoles: [.reporting],
+                name: id, clusterRoles: extra.clusterRoles,
                 permissions: permissions.filter { $0.extraRoles.contains(extra) }.map(\.id))
         }
         guard let builtIn = ClusterRole(rawValue: id) else { return try await document(id) }
@@ -71,7 +71,9 @@ extension ConfigurationStore<Role> {
 
     /// Returns whether one of the roles is this cluster role or includes it.
     func include(_ wanted: ClusterRole, among ids: [String], in database: some SQLExecutor) async throws -> Bool {
-        if ids.contains(wanted.rawValue) || (wanted == .reporting && ids.contains { ExtraRole(rawValue: $0) != nil }) {
+        if ids.contains(wanted.rawValue)
+            || ids.contains(where: { ExtraRole(rawValue: $0)?.clusterRoles.contains(wanted) == true })
+        {
             return true
         }
         for id in ids where ClusterRole(rawValue: id) == nil {

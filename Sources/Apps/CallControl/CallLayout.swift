@@ -43,15 +43,7 @@ package struct CallLayout: Equatable, Sendable {
             follow(routing, call)
         } else if let guest = call.guest {
             phase = guest.isUp ? .forwarded : .ringing
-            if !guest.isUp {
-                activity = .ringing
-            } else if call.holder == .guest {
-                activity = .hold
-            } else if call.holder == .customer {
-                sounds[.guest] = .music
-            } else {
-                main = [.customer, .guest]
-            }
+            arrange(call)
         }
         guard let task = call.task else { return }
         (activity, main) = (.task(task), [])
@@ -59,9 +51,29 @@ package struct CallLayout: Equatable, Sendable {
         case .reception, .screening, .announcement: phase = .ivr
         case .notice: if let owner { sounds[.agent(owner)] = .ringing }
         case .secureFlow, .secureStop: phase = .secure
-        case .voicemail: phase = .voicemail
+        case .voicemail, .mailbox: phase = .voicemail
         case .farewell: phase = nil
         }
+    }
+
+    /// Arranges a call without a conversation. A party who is left alone hears music, or the ringing of the guest.
+    private mutating func arrange(_ call: CallState) {
+        var together = Set(
+            ([.customer, .guest] + call.members).filter { $0 == .customer || call.parties[$0]?.isUp == true })
+        let isRinging = call.guest?.isUp == false
+        if call.isGuestAside, let inviter = call.inviter.flatMap(call.seat(ofUser:)) {
+            side = together.intersection([inviter, .guest])
+            together.subtract(side)
+            if isRinging { play(.ringing, to: inviter) }
+        } else if let holder = call.holder, !isRinging {
+            together.remove(holder)
+        }
+        guard together.count == 1, let alone = together.first else { return main = together }
+        play(isRinging && side.isEmpty ? .ringing : .music, to: alone)
+    }
+
+    private mutating func play(_ sound: Sound, to seat: Seat) {
+        if seat == .customer { activity = sound == .music ? .hold : .ringing } else { sounds[seat] = sound }
     }
 
     private mutating func follow(_ routing: RoutingState, _ call: CallState) {

@@ -7,6 +7,10 @@ package enum Seat: Hashable, Codable, Sendable {
     /// A party whom the cluster does not know: an outside number, or a user who is called directly.
     case guest
     case agent(String)
+    /// A phone that rings in the guest's hunt.
+    case candidate(Int)
+    /// A further party of a call without a conversation.
+    case member(Int)
 }
 
 /// One phone in a call.
@@ -62,6 +66,8 @@ package struct Party: Codable, Equatable, Sendable {
     package var isMuted = false
     package var wasUp = false
     package var failure: Failure?
+    /// Set while a guest stands for the phones that ring in its place.
+    package var hunt: Hunt?
 
     package init(number: String? = nil, user: String? = nil, now: Date) {
         (self.number, self.user, since) = (number, user, now)
@@ -110,6 +116,8 @@ package struct CallState: Codable, Equatable, Sendable {
         /// Stays out of the bridge after an interrupted secure flow, until no more keys are pressed.
         case secureStop
         case voicemail(queue: String)
+        /// Leaves a message for a user.
+        case mailbox(user: String)
         /// Hears a last text, and is disconnected.
         case farewell(String?)
     }
@@ -127,6 +135,8 @@ package struct CallState: Codable, Equatable, Sendable {
     /// The party who has put a call without a conversation on hold.
     package var holder: Seat?
     package var recording = Recording.off
+    /// The user who records a call without a conversation.
+    package var recorder: String?
 
     package init(id: String, _ direction: Direction, customer: Party) {
         (self.id, self.direction, parties) = (id, direction, [.customer: customer])
@@ -138,7 +148,9 @@ package struct CallState: Codable, Equatable, Sendable {
     package func seat(ofChannel channel: String) -> Seat? { parties.first { $0.value.channel == channel }?.key }
 
     package func seat(ofUser user: String) -> Seat? {
-        [.agent(user), .guest, .customer].first { parties[$0]?.user == user && parties[$0]?.isLive == true }
+        ([.agent(user), .guest, .customer] + members + candidates).first {
+            parties[$0]?.user == user && parties[$0]?.isLive == true
+        }
     }
 }
 

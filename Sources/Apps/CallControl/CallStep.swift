@@ -8,6 +8,8 @@ package enum CallStep: Equatable, Sendable {
     case flowOut(queue: String)
     /// The conversation was transferred to a number that has not been dialled yet.
     case forward(String)
+    /// Nobody has answered, and the call goes to a number of a queue or an attendant.
+    case overflow(String)
     case abandon, end
     case reportAttempt(String)
     case accept(agent: String), decline(agent: String)
@@ -41,6 +43,8 @@ package enum CallStep: Equatable, Sendable {
         guard call.task == nil else { return nil }
         guard let guest = call.guest else { return .close(cause: normalClearing) }
         if guest.isLive { return nil }
+        if let number = guest.hunt?.overflow { return .overflow(number) }
+        if let user = guest.hunt?.mailbox { return .detach(.mailbox(user: user)) }
         if guest.wasUp || call.direction == .direct { return .close(cause: guest.failure?.cause ?? normalClearing) }
         return .detach(.farewell(apology))
     }

@@ -23,12 +23,41 @@ package struct RecordingPart: Codable, Equatable, Sendable {
     }
 }
 
+/// Whose a finished recording is.
+package enum RecordingOwner: Codable, Equatable, Sendable {
+    package struct Personal: Codable, Equatable, Sendable {
+        package let user: String
+        package let otherNumber: String?
+        package let otherName: String?
+        package let division: String?
+        package let language: String
+
+        package init(user: String, otherNumber: String?, otherName: String?, division: String?, language: String) {
+            (self.user, self.otherNumber, self.otherName, self.division, self.language) = (
+                user, otherNumber, otherName, division, language
+            )
+        }
+    }
+
+    case conversation(String)
+    case user(Personal)
+}
+
+/// The feature that keeps users' voicemail and their recordings on demand.
+package protocol PersonalRecordingFeature: Feature {
+    /// It must be safe to repeat.
+    /// - Parameter tracks: in µ-law.
+    static func store(
+        _ tracks: [[UInt8]], as part: RecordingPart, of owner: RecordingOwner.Personal, _ services: Services)
+        async throws
+}
+
 /// Moves finished recordings from Asterisk's folder to the file store. They wait there through any outage.
 package struct RecordingIntake: Sendable {
     private struct Finished: Codable {
         let part: RecordingPart
         /// Nil discards the recording.
-        let conversation: String?
+        let owner: RecordingOwner?
     }
 
     /// Asterisk ends a part after this long, which bounds the memory for storing it.
@@ -55,9 +84,9 @@ package struct RecordingIntake: Sendable {
     }
 
     /// Marks a stopped part as ready to be stored.
-    package func submit(_ part: RecordingPart, of conversation: String?) throws {
+    package func submit(_ part: RecordingPart, for owner: RecordingOwner?) throws {
         try folder.write(
-            TandemJSON.encode(Finished(part: part, conversation: conversation)), to: .recordings, part.id + ".json")
+            TandemJSON.encode(Finished(part: part, owner: owner)), to: .recordings, part.id + ".json")
     }
 
     package func storeFinished() async throws {
@@ -66,8 +95,14 @@ package struct RecordingIntake: Sendable {
                 try await !isLive(finished.part)
             else { continue }
             let files = finished.part.tracks.map { "\($0.name).\(Self.format)" }
-            if let conversation = finished.conversation {
-                try await store(files.map { folder.read(.recordings, $0) ?? [] }, as: finished.part, of: conversation)
+            let tracks = files.map { folder.read(.recordings, $0) ?? [] }
+            switch finished.owner {
+            case .conversation(let id): try await store(tracks, as: finished.part, of: id)
+            case .user(let owner):
+                for case let feature as any PersonalRecordingFeature.Type in services.features {
+                    try await feature.store(tracks, as: finished.part, of: owner, services)
+                }
+            case nil: break
             }
             for file in files + [name] { folder.remove(.recordings, file) }
         }

@@ -51,8 +51,9 @@ struct ReportRoutes {
 
     private func detail(_ call: Call, _ user: Principal) async throws -> Response {
         let id = call["id"]
+        let sources = call.services.features.compactMap { $0 as? any TimelineSource.Type }
         let detail = try await reports.read(ReportQuery(view: ReportView.interactions.id), as: user, budget: .request) {
-            try await Timeline.detail(of: id, $0)
+            try await Timeline.detail(of: id, $0, sources: sources)
         }
         guard let detail else { throw Problem.notFound("interaction with this id") }
         let response = try? await call.services.cluster.client(for: user)

@@ -1,12 +1,14 @@
+import Accounts
 import AppCore
 import PhoneNumbers
 
 /// A snapshot of the configuration of calls.
 package struct DialPlan: Sendable {
     package enum Destination: Sendable {
-        /// A number with a queue or a service line.
+        /// A number that the centre answers itself: that of a queue, a service line or an attendant, or one with a message.
         case routed(AssignedNumber)
         case user(String, number: String)
+        case group(String, number: String)
         /// The trunks are in the order in which to try them.
         case outside(String, plan: String, trunks: [String])
         /// With a sentence for the user.
@@ -24,6 +26,11 @@ package struct DialPlan: Sendable {
     /// By queue.
     package var queues: [String: VoiceQueue] = [:]
     package var prompts: [RecordedPrompt] = []
+    package var groups: [String: RingGroup] = [:]
+    package var attendants: [String: Attendant] = [:]
+    /// The enabled users, and their profiles.
+    package var staff: [String: StaffMember] = [:]
+    package var profiles: [String: StaffProfile] = [:]
 
     package init() {}
 
@@ -41,8 +48,11 @@ package struct DialPlan: Sendable {
     ) -> Destination {
         guard let number = normalized(text) else { return .refused("\"\(text.prefix(40))\" is not a phone number.") }
         if let own = numbers[number] {
-            if let user = own.user { return .user(user, number: number) }
-            return own.isRouted ? .routed(own) : .refused("The number \(number) is not assigned.")
+            if let assigned = assignment(of: own) ?? own.unassignedForward.flatMap({ numbers[$0] }).flatMap(assignment)
+            {
+                return assigned
+            }
+            return own.unassignedMessage != nil ? .routed(own) : .refused("The number \(number) is not assigned.")
         }
         let ordered = plans.sorted { ($0.value.order, $0.key) < ($1.value.order, $1.key) }
         guard let divisions, let plan = ordered.first(where: { (try? $0.value.matches(number)) == true }) else {
@@ -66,6 +76,19 @@ package struct DialPlan: Sendable {
     package func destination(of text: String, from divisions: [String]?) -> Destination {
         var generator = SystemRandomNumberGenerator()
         return destination(of: text, from: divisions, using: &generator)
+    }
+
+    private func assignment(of own: AssignedNumber) -> Destination? {
+        if let user = own.user, staff[user] != nil { return .user(user, number: own.number) }
+        if let group = own.ringGroup { return .group(group, number: own.number) }
+        return own.isRouted || own.attendant != nil ? .routed(own) : nil
+    }
+
+    /// By user.
+    package var shortestNumbers: [String: String] {
+        Dictionary(numbers.values.compactMap { own in own.user.map { ($0, own.number) } }) {
+            ($0.count, $0) < ($1.count, $1) ? $0 : $1
+        }
     }
 
     package func trunk(ofEndpoint name: String) -> (id: String, trunk: Trunk)? {

@@ -1,3 +1,4 @@
+import Accounts
 import AppCore
 import Foundation
 import JSONDocuments
@@ -14,7 +15,7 @@ package final class DialPlans: Sendable {
 
     private struct DialTestResult: APIModel {
         enum Kind: String, Choice {
-            case routed, user, outside, refused
+            case routed, user, group, outside, refused
         }
 
         let kind: Kind
@@ -36,6 +37,8 @@ package final class DialPlans: Sendable {
         ConfigurationStore<Trunk>.topic, ConfigurationStore<DeskPhone>.topic, ConfigurationStore<AssignedNumber>.topic,
         ConfigurationStore<NumberPlan>.topic, ConfigurationStore<OutboundRoute>.topic,
         ConfigurationStore<VoiceQueue>.topic, ConfigurationStore<VoicePrompt>.topic,
+        ConfigurationStore<RingGroup>.topic, ConfigurationStore<Attendant>.topic,
+        ConfigurationStore<StaffProfile>.topic, StaffMember.topic,
     ]
 
     private let services: Services
@@ -80,6 +83,7 @@ package final class DialPlans: Sendable {
             switch try await load(services, country: nil).destination(of: test.number, from: [test.division ?? "*"]) {
             case .routed(let own): DialTestResult(kind: .routed, number: own.number)
             case .user(let user, let number): DialTestResult(kind: .user, number: number, user: user)
+            case .group(_, let number): DialTestResult(kind: .group, number: number)
             case .outside(let number, let plan, let trunks):
                 DialTestResult(kind: .outside, number: number, plan: plan, trunks: trunks)
             case .refused(let reason): DialTestResult(kind: .refused, reason: reason)
@@ -99,6 +103,9 @@ package final class DialPlans: Sendable {
         (plan.trunks, plan.phones, plan.plans, plan.routes) = try await (all(), all(), all(), all())
         plan.numbers = try await all { $1.number }
         plan.queues = try await all { $1.queue }
+        (plan.groups, plan.attendants) = try await (all(), all())
+        plan.profiles = try await all { $1.user }
+        plan.staff = try await StaffMember.read(in: services.database)
         plan.prompts = try await PromptAudio(services).recorded(among: all())
         let organization = try? await services.cluster.client(forChannel: Telephony.name).json("organization")
         plan.country = organization == nil ? country : organization?["country"]?.text

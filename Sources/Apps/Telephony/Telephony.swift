@@ -1,4 +1,5 @@
 import AppCore
+import Database
 
 /// The configuration of calls.
 package enum Telephony: Feature {
@@ -11,17 +12,24 @@ package enum Telephony: Feature {
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
+    package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
+        try await services.jobs.schedule(UserRelease.jobName, key: id, at: services.now, in: transaction)
+    }
+
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.add(ConfigurationStore<Trunk>(services))
         registry.add(ConfigurationStore<DeskPhone>(services))
         registry.add(ConfigurationStore<VoicePrompt>(services))
+        registry.add(ConfigurationStore<StaffProfile>(services))
+        registry.add(ConfigurationStore<RingGroup>(services))
+        registry.add(ConfigurationStore<Attendant>(services))
         registry.add(ConfigurationStore<AssignedNumber>(services))
         registry.add(ConfigurationStore<NumberPlan>(services))
         registry.add(ConfigurationStore<OutboundRoute>(services))
         registry.add(ConfigurationStore<VoiceQueue>(services))
         let audio = PromptAudio(services)
         registry.routes += audio.routes + [DialPlans.testRoute(services)]
-        registry.jobs.append(audio.discardJob)
+        registry.jobs += [audio.discardJob, UserRelease(services: services).job]
     }
 }
 

@@ -68,8 +68,9 @@ struct VisitorSessions: Sendable {
     }
 
     /// Adds a conversation to the session, and starts a chat's timeouts.
-    func add(_ conversation: String, to session: VisitorSession) async throws {
+    func add(_ conversation: String, to session: VisitorSession, _ referral: Referral?) async throws {
         try await services.database.transaction { transaction in
+            try await referral?.didOpen(conversation, transaction)
             try await transaction.query(
                 "INSERT INTO web_conversations (session, conversation) VALUES (\(session.id), \(conversation)) ON CONFLICT DO NOTHING"
             )

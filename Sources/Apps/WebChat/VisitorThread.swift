@@ -11,34 +11,22 @@ struct VisitorThread: Sendable {
     private static let (messageLimit, conversationLimit) = (1_000, 20)
 
     let cluster: TandemClient
+    let hours: OpeningHours
     private let services: Services
     private let sessions: VisitorSessions
     private let flows: FlowChannel
     private let agentNames = ExpiringCache<String, String?>(lifetime: 60, capacity: 10_000)
-    private let openLines = ExpiringCache<String, Bool>(lifetime: 2, capacity: 1_000)
 
     init(_ services: Services, sessions: VisitorSessions) {
         (self.services, self.sessions, cluster) = (
             services, sessions, services.cluster.client(forChannel: WebChat.channel)
         )
-        flows = FlowChannel(services)
-    }
-
-    func isOpen(_ deployment: WebDeployment) async throws -> Bool {
-        guard let line = deployment.hoursServiceLine else { return true }
-        return try await openLines.value(for: line, now: services.now) {
-            do {
-                return try await cluster.reception(ofServiceLine: line).state == "open"
-            } catch let error as TandemError where error.status == 404 {
-                services.failures.report("a web deployment's hoursServiceLine is missing; it stays open", error)
-                return true
-            }
-        }
+        (flows, hours) = (FlowChannel(services), OpeningHours(services))
     }
 
     /// Messaging accepts messages at any time.
     func requireOpen(_ deployment: WebDeployment, for mode: WebDeployment.Mode) async throws {
-        if mode == .chat, try await !isOpen(deployment) { throw Self.closed(deployment.closedMessage) }
+        if mode == .chat, try await !hours.isOpen(deployment) { throw Self.closed(deployment.closedMessage) }
     }
 
     func send(_ message: NewWidgetMessage, from visitor: Visitor) async throws -> MessageID {
@@ -62,7 +50,7 @@ struct VisitorThread: Sendable {
             })
         let receipt = try await InboundMessages(channel: WebChat.channel, services).deliver(
             message.clientId, in: session.id, delivery)
-        if visitor.deployment.flow != nil {
+        if visitor.deployment.flow != nil || session.details.visit != nil {
             try await flows.didPost(receipt.number, in: receipt.conversation, key: message.clientId)
         }
         return MessageID(conversation: receipt.conversation, number: receipt.number)
@@ -141,8 +129,10 @@ struct VisitorThread: Sendable {
     private func open(_ visitor: Visitor, with message: NewWidgetMessage) async throws -> String {
         let (session, deployment) = (visitor.session, visitor.deployment)
         try await requireOpen(deployment, for: session.mode)
-        let program = try await flows.usableProgram(deployment.flow, for: deployment.division)
-        var request = Self.request(for: visitor)
+        let referral = try await visitor.referral(services)
+        let program = try await flows.usableProgram(
+            referral?.target.map(\.flow) ?? deployment.flow, for: deployment.division)
+        var request = Self.request(for: visitor, referral)
         if program != nil { request.lease = FlowChannel.lease }
         let conversation: Conversation
         do {
@@ -165,7 +155,7 @@ struct VisitorThread: Sendable {
         {
             try await cluster.postOnce(greeting, in: conversation.id, key: "greeting")
         }
-        try await sessions.add(conversation.id, to: session)
+        try await sessions.add(conversation.id, to: session, referral)
         return conversation.id
     }
 
@@ -188,7 +178,7 @@ struct VisitorThread: Sendable {
         visitor.deployment.topics.first { $0.id == visitor.session.details.topic } ?? visitor.deployment.topics[0]
     }
 
-    private static func request(for visitor: Visitor) -> NewConversation {
+    private static func request(for visitor: Visitor, _ referral: Referral?) -> NewConversation {
         let (session, details, topic) = (visitor.session, visitor.session.details, topic(of: visitor))
         var request = NewConversation(
             mediaType: session.mode.mediaType, queue: topic.queue, serviceLine: topic.serviceLine)
@@ -196,12 +186,19 @@ struct VisitorThread: Sendable {
             SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
         }
         (request.language, request.priority) = (topic.language, topic.priority)
+        if let target = referral?.target {
+            (request.queue, request.serviceLine, request.language) = (target.queue, nil, nil)
+            request.skills = target.skills.map { SkillRequest($0) }
+        }
         request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }
-        // These names choose the agent's script and CRM record, so a visitor must not set them.
-        var attributes = (details.attributes ?? [:]).filter { $0.key != "script" && !$0.key.hasPrefix("crm") }
+        // These names choose the agent's script, the CRM record or the route, so a visitor must not set them.
+        var attributes = (details.attributes ?? [:]).filter {
+            $0.key != "script" && !$0.key.hasPrefix("crm") && Referral.Attribute(rawValue: $0.key) == nil
+        }
+        for (name, value) in referral?.attributes ?? [:] { attributes[name.rawValue] = value }
         attributes["channel"] = WebChat.channel
         attributes["deployment"] = session.deployment
-        attributes["topic"] = topic.label
+        attributes["topic"] = referral?.target == nil ? topic.label : nil
         attributes["page"] = details.page?.trimmed
         attributes["visitorName"] = details.name?.trimmed
         request.attributes = attributes

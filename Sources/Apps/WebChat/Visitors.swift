@@ -2,13 +2,14 @@ import AppCore
 import Foundation
 
 /// An authenticated visitor.
-struct Visitor: Sendable {
+package struct Visitor: Sendable {
     let session: VisitorSession
-    let deployment: WebDeployment
-}
+    package let deployment: WebDeployment
 
+    package var conversation: String? { session.conversations.last }
+}
 /// Checks the origin, token and request rate of the widget's calls.
-struct Visitors: Sendable {
+package struct Visitors: Sendable {
     private struct Token: Codable {
         let session: String
         let expires: Date
@@ -23,22 +24,20 @@ struct Visitors: Sendable {
     private let sessions: VisitorSessions
     private let requestsByAddress = RateLimiter(6_000, per: 60, of: "requests from this address")
     private let requestsBySession = RateLimiter(600, per: 60, of: "requests")
-    /// Parsed origins, because every request has one and parsing uses a regular expression.
-    private let origins = ExpiringCache<String, AllowedOrigin?>(lifetime: 3_600, capacity: 10_000)
+    private let origins = SiteOrigins()
 
-    init(_ services: Services, deployments: ConfigurationStore<WebDeployment>, sessions: VisitorSessions) {
-        (self.services, self.deployments, self.sessions) = (services, deployments, sessions)
+    package init(_ services: Services) {
+        (self.services, deployments, sessions) = (services, ConfigurationStore(services), VisitorSessions(services))
     }
-
     /// For routes below `/widget/deployments/{id}`, which need no token.
-    var site: Access<WebDeployment> {
+    package var site: Access<WebDeployment> {
         Access(.widget(needsToken: false)) { call in
             try requestsByAddress.take(call.client, now: services.now)
             return try await deployment(call["id"], call)
         }
     }
 
-    var visitor: Access<Visitor> {
+    package var visitor: Access<Visitor> {
         Access(.widget(needsToken: true)) { call in try await authenticate(call.bearerToken, call) }
     }
 
@@ -66,30 +65,12 @@ struct Visitors: Sendable {
         return Visitor(session: session, deployment: try await deployment(session.deployment, call))
     }
 
-    private func deployment(_ id: String, _ call: Call) async throws -> WebDeployment {
+    /// Returns a deployment that allows the origin of the request.
+    package func deployment(_ id: String, _ call: Call) async throws -> WebDeployment {
         guard let deployment = try await deployments.document(id) else {
             throw Problem.notFound("web deployment '\(id)'")
         }
-        // Browsers leave the header out only of a GET from this server's own pages.
-        let origin = call.request.headers[.origin]
-        guard origin.map({ isAllowed($0, by: deployment, call) }) ?? (call.request.method == .get) else {
-            let detail = origin.map { "The site \($0.prefix(100)) is not an allowed origin of the deployment '\(id)'." }
-            throw Problem(
-                403, "origin-not-allowed", "The origin is not allowed", detail ?? "The Origin header is missing.")
-        }
+        try origins.require(call, among: deployment.allowedOrigins, of: "the deployment '\(id)'")
         return deployment
-    }
-
-    private func isAllowed(_ text: String, by deployment: WebDeployment, _ call: Call) -> Bool {
-        if deployment.allowedOrigins.contains(AllowedOrigin.own), call.isOwn(origin: text) { return true }
-        guard let origin = parsed(String(text.prefix(400))) else { return false }
-        return deployment.allowedOrigins.contains { parsed($0)?.covers(origin) ?? false }
-    }
-
-    private func parsed(_ text: String) -> AllowedOrigin? {
-        if let known = origins.value(for: text, now: services.now) { return known }
-        let origin = AllowedOrigin(text)
-        origins.set(origin, for: text, now: services.now)
-        return origin
     }
 }

@@ -33,7 +33,7 @@ package enum WebChat: Feature {
     package static func install(in registry: inout Registry, _ services: Services) {
         let deployments = ConfigurationStore<WebDeployment>(services)
         let sessions = VisitorSessions(services)
-        let visitors = Visitors(services, deployments: deployments, sessions: sessions)
+        let visitors = Visitors(services)
         let thread = VisitorThread(services, sessions: sessions)
         let presence = VisitorPresence(services, sessions: sessions)
         let socket = WidgetSocket(services: services, visitors: visitors, sessions: sessions, presence: presence)

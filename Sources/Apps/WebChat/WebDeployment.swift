@@ -24,10 +24,7 @@ package struct WebDeployment: ConfigurationKind {
         "mode": FieldRule(
             note: "A chat is live and ends for good. Messaging continues whenever the visitor writes again.",
             standard: "chat"),
-        "allowedOrigins": FieldRule(
-            .text(1...300),
-            note: "Sites that may embed it: https://shop.example, https://*.example.org, or self for the demo shop.",
-            count: 1...50, unique: ""),
+        "allowedOrigins": SiteOrigins.rule,
         "title": FieldRule(.text(1...100), note: "The heading of the chat window.", standard: "Chat with us"),
         "welcomeMessage": FieldRule(.text(0...1_000), standard: "Hello! How can we help?", widget: .multiline),
         "color": FieldRule(.text(7...7, colorPattern), standard: "#2f5bea", widget: .color),
@@ -53,6 +50,7 @@ package struct WebDeployment: ConfigurationKind {
             .integer(20...3_600), title: "Disconnect timeout (seconds)",
             note: "A chat closes this long after the visitor has left the site.", standard: 60),
         "allowFiles": FieldRule(note: "Visitors may send files and images.", standard: true),
+        "coBrowse": FieldRule(title: "Co-browse", note: "Lets visitors share the page with their agent."),
         "division": FieldRule(.identifier, note: "Limits it to the queues and service lines of this division."),
     ]
 
@@ -60,10 +58,10 @@ package struct WebDeployment: ConfigurationKind {
 
     let name: String
     let mode: Mode
-    let allowedOrigins: [String]
+    package let allowedOrigins: [String]
     let title: String
     let welcomeMessage: String
-    let color: String
+    package let color: String
     let position: Position
     let askName: Bool
     let askEmail: Bool
@@ -75,15 +73,14 @@ package struct WebDeployment: ConfigurationKind {
     let idleMessage: String
     let disconnectSeconds: Int
     let allowFiles: Bool
+    package let coBrowse: CoBrowseSettings?
     package let division: String?
 
+    package var mediaType: String { mode.mediaType }
+
     package func problems() -> [FieldProblem] {
-        let origins = allowedOrigins.indices.filter {
-            allowedOrigins[$0] != AllowedOrigin.own && AllowedOrigin(allowedOrigins[$0]) == nil
-        }
-        let form =
-            "must be a site's address without a path, as https://shop.example (with xn-- for non-ASCII names), or self"
-        return origins.map { FieldProblem("/allowedOrigins/\($0)", form) }
+        SiteOrigins.problems(of: allowedOrigins)
+            + SiteOrigins.problems(of: coBrowse?.assetOrigins ?? [], at: "/coBrowse/assetOrigins")
             + (color.fits(pattern: Self.colorPattern) ? [] : [FieldProblem("/color", "must be a colour as #2f5bea")])
             + topics.enumerated().flatMap { $1.problems(at: "/topics/\($0)") }
     }

@@ -22,6 +22,7 @@ struct WidgetSettings: APIModel {
     let open: Bool
     let closedMessage: String
     let allowFiles: Bool
+    let coBrowse: Bool
     let maxMessageLength: Int
     let maxFileBytes: Int
     let fileExtensions: [String]
@@ -33,6 +34,7 @@ struct WidgetSettings: APIModel {
         )
         topics = deployment.topics.map { WidgetTopic(id: $0.id, label: $0.label) }
         (open, closedMessage, allowFiles) = (isOpen, deployment.closedMessage, deployment.allowFiles)
+        coBrowse = deployment.coBrowse != nil
         (maxMessageLength, maxFileBytes, fileExtensions) = (
             NewWidgetMessage.lengthLimit, Attachments.sizeLimit, FileType.extensions
         )
@@ -45,6 +47,7 @@ struct VisitorDetails: APIModel {
         "topic": FieldRule(.identifier, note: "Required if the deployment has several."),
         "name": FieldRule(.text(0...100)), "email": FieldRule(.text(0...254)),
         "page": FieldRule(.text(0...2_048), note: "The address of the page."),
+        "visit": FieldRule(.text(1...500), note: "The tracking script's token. With it the topic is optional."),
         "attributes": FieldRule(.text(0...500), note: "The site's own facts for the agent.", count: 0...20),
     ]
 
@@ -53,9 +56,10 @@ struct VisitorDetails: APIModel {
     let email: String?
     let page: String?
     let attributes: [String: String]?
+    let visit: String?
 
     func problems() -> [FieldProblem] {
-        guard let email = email?.trimmed, email.wholeMatch(of: /[^@\s]+@[^@\s]+\.[^@\s]+/) == nil else { return [] }
+        guard let email = email?.trimmed, !email.isEmailAddress else { return [] }
         return [FieldProblem("/email", "must be an email address, as name@example.com")]
     }
 }
@@ -183,6 +187,8 @@ struct WidgetStatus: APIModel {
 }
 
 extension String {
+    package var isEmailAddress: Bool { wholeMatch(of: /[^@\s]+@[^@\s]+\.[^@\s]+/) != nil }
+
     /// The text without surrounding white space; nil if nothing is left.
     var trimmed: String? {
         let text = trimmingCharacters(in: .whitespacesAndNewlines)

@@ -21,7 +21,7 @@ struct WidgetRoutes: Sendable {
         let after = Schema.Field.optional("after", .text(1...100), "The id of the last message that the widget has.")
         return [
             Route(.get, "/widget/deployments/{id}", "Read the widget's settings", access: site) { _, deployment in
-                WidgetSettings(deployment, isOpen: try await thread.isOpen(deployment))
+                WidgetSettings(deployment, isOpen: try await thread.hours.isOpen(deployment))
             },
             Route(
                 .post, "/widget/deployments/{id}/sessions", "Start a visitor's session", access: site, statuses: [201],
@@ -58,7 +58,7 @@ struct WidgetRoutes: Sendable {
         _ call: Call, _ deployment: WebDeployment, _ details: VisitorDetails
     ) async throws -> WidgetSession {
         let topics = deployment.topics.map(\.id)
-        guard details.topic.map(topics.contains) ?? (topics.count == 1) else {
+        guard details.topic.map(topics.contains) ?? (topics.count == 1 || details.visit != nil) else {
             throw Problem.invalid("/topic", "must be one of \(topics.joined(separator: ", "))")
         }
         try await thread.requireOpen(deployment, for: deployment.mode)

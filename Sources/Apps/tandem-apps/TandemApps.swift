@@ -8,6 +8,8 @@ import Asterisk
 import Bots
 import Campaigns
 import Channels
+import CoBrowse
+import Colleagues
 import Dialer
 import Notifications
 import CustomerSearch
@@ -20,6 +22,7 @@ import MetaChannels
 import Dashboards
 import DataActions
 import Desktop
+import Engagement
 import ExternalRouting
 import FlowRuns
 import Flows
@@ -31,12 +34,14 @@ import Logging
 import Messaging
 import Payments
 import Performance
+import PhoneSystems
 import Quality
 import Recordings
 import ReportExports
 import Reporting
 import ServiceLifecycle
 import Supervision
+import TeamChat
 import Telephony
 import Voice
 import WebChat
@@ -67,7 +72,8 @@ struct TandemApps: AsyncParsableCommand {
         Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
         MailReplies.self, SocialNetworks.self,
         MetaChannels.self, Telephony.self, Recordings.self, Voice.self, Notifications.self, Campaigns.self,
-        Quality.self, Workforce.self, Performance.self,
+        Quality.self, Workforce.self, Performance.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
+        Colleagues.self, TeamChat.self,
     ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)

@@ -4,6 +4,82 @@ export type AcceptedOffer = { conversation: string; offerId: string; segment: st
 
 export type AcknowledgedAlerts = { acknowledged: number };
 
+export type ActionMap = {
+  action: "chat" | "bot" | "content" | "lead";
+  button?: string | null;
+  controlPercent?: number | null;
+  coolingMinutes?: number | null;
+  dataAction?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  endsAt?: string | null;
+  flow?: string | null;
+  goal?: string | null;
+  id: string;
+  inputs?: LeadInput[] | null;
+  link?: string | null;
+  maxWaitSeconds?: number | null;
+  name: string;
+  offersPerVisit?: number | null;
+  priority?: number | null;
+  queue?: string | null;
+  routes?: OfferRoute[] | null;
+  site: string;
+  skills?: string[] | null;
+  startsAt?: string | null;
+  text?: string | null;
+  title?: string | null;
+  trigger: OfferTrigger;
+};
+
+export type ActionMapFunnel = {
+  accepted: number;
+  action: "chat" | "bot" | "content" | "lead";
+  actionMap: string;
+  control: number;
+  controlConverted: number;
+  converted: number;
+  declined: number;
+  effect?: OfferEffect | null;
+  enabled: boolean;
+  engaged: number;
+  name: string;
+  offered: number;
+  qualified: number;
+};
+
+export type ActionMapFunnelList = { items: ActionMapFunnel[]; nextCursor?: string | null };
+
+export type ActionMapInput = {
+  action: "chat" | "bot" | "content" | "lead";
+  button?: string | null;
+  controlPercent?: number | null;
+  coolingMinutes?: number | null;
+  dataAction?: string | null;
+  division?: string | null;
+  enabled?: boolean | null;
+  endsAt?: string | null;
+  flow?: string | null;
+  goal?: string | null;
+  id?: string | null;
+  inputs?: LeadInput[] | null;
+  link?: string | null;
+  maxWaitSeconds?: number | null;
+  name: string;
+  offersPerVisit?: number | null;
+  priority?: number | null;
+  queue?: string | null;
+  routes?: OfferRoute[] | null;
+  site: string;
+  skills?: string[] | null;
+  startsAt?: string | null;
+  text?: string | null;
+  title?: string | null;
+  trigger: OfferTrigger;
+};
+
+export type ActionMapList = { items: ActionMap[]; nextCursor?: string | null };
+
 export type ActivityCode = {
   category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
   division?: string | null;
@@ -287,6 +363,7 @@ export type ArticleMatchList = { items: ArticleMatch[]; nextCursor?: string | nu
 export type ArticleUse = { article: string; count: number; title?: string | null };
 
 export type AssignedNumber = {
+  attendant?: string | null;
   closedGreeting?: string | null;
   division?: string | null;
   emergencyGreeting?: string | null;
@@ -299,11 +376,15 @@ export type AssignedNumber = {
   provider?: string | null;
   queue?: string | null;
   recording?: "off" | "announce" | "ask" | null;
+  ringGroup?: string | null;
   serviceLine?: string | null;
+  unassignedForward?: string | null;
+  unassignedMessage?: string | null;
   user?: string | null;
 };
 
 export type AssignedNumberInput = {
+  attendant?: string | null;
   closedGreeting?: string | null;
   division?: string | null;
   emergencyGreeting?: string | null;
@@ -316,7 +397,10 @@ export type AssignedNumberInput = {
   provider?: string | null;
   queue?: string | null;
   recording?: "off" | "announce" | "ask" | null;
+  ringGroup?: string | null;
   serviceLine?: string | null;
+  unassignedForward?: string | null;
+  unassignedMessage?: string | null;
   user?: string | null;
 };
 
@@ -348,6 +432,28 @@ export type AssumedHandleSeconds = {
 export type Attachment = { contentType: string; name: string; url: string };
 
 export type AttemptLimits = { perContact?: number | null; perDay?: number | null; perNumber?: number | null };
+
+export type Attendant = {
+  attempts?: number | null;
+  division?: string | null;
+  id: string;
+  includesPhoneSystems?: boolean | null;
+  name: string;
+  operatorNumber: string;
+  question?: string | null;
+};
+
+export type AttendantInput = {
+  attempts?: number | null;
+  division?: string | null;
+  id?: string | null;
+  includesPhoneSystems?: boolean | null;
+  name: string;
+  operatorNumber: string;
+  question?: string | null;
+};
+
+export type AttendantList = { items: Attendant[]; nextCursor?: string | null };
 
 export type AuditEntry = {
   address?: string | null;
@@ -653,16 +759,48 @@ export type CalibrationSummary = {
 export type CalibrationSummaryList = { items: CalibrationSummary[]; nextCursor?: string | null };
 
 export type CallCommand = {
-  action: "answer" | "hangUp" | "hold" | "resume" | "mute" | "unmute" | "keys" | "pauseRecording" | "resumeRecording" | "transfer" | "consult" | "conference" | "completeTransfer" | "dropGuest" | "startSecureFlow" | "cancelSecureFlow";
+  action: "answer" | "hangUp" | "hold" | "resume" | "mute" | "unmute" | "keys" | "pauseRecording" | "resumeRecording" | "startRecording" | "stopRecording" | "transfer" | "consult" | "conference" | "completeTransfer" | "dropGuest" | "startSecureFlow" | "cancelSecureFlow";
   flow?: string | null;
   inputs?: Record<string, string> | null;
   keys?: string | null;
   number?: string | null;
 };
 
+export type CallDetail = {
+  answeredAt?: string | null;
+  answeredBy?: string | null;
+  answeredNumber?: string | null;
+  conversation?: string | null;
+  destination?: string | null;
+  division: string;
+  endedAt?: string | null;
+  id: string;
+  origin?: string | null;
+  originUser?: string | null;
+  result: "answered" | "selfService" | "voicemail" | "missed" | "busy" | "failed";
+  startedAt: string;
+  trunk?: string | null;
+  trunkSeconds: number;
+  type: "inbound" | "outbound" | "internal";
+  users: string[];
+};
+
+export type CallDetailList = { items: CallDetail[]; nextCursor?: string | null };
+
+export type CallHandling = {
+  doNotDisturb?: boolean | null;
+  forwarding?: "off" | "unanswered" | "together" | "always" | null;
+  greeting?: string | null;
+  mailsVoicemail?: boolean | null;
+  numbers?: ForwardNumber[] | null;
+  ringSeconds?: number | null;
+  voicemail?: boolean | null;
+};
+
 export type CallParticipant = {
   joinedAt: string;
   leftAt?: string | null;
+  name?: string | null;
   number?: string | null;
   role: "customer" | "agent" | "supervisor" | "guest";
   user?: string | null;
@@ -1262,6 +1400,76 @@ export type ClusterNode = {
   zone?: string | null;
 };
 
+export type CoBrowseAnswer = { accepted: boolean; clientId: string; session: string };
+
+export type CoBrowseCommand = {
+  node?: number | null;
+  page: string;
+  points?: number[] | null;
+  type: "highlight" | "draw" | "clear" | "click" | "input" | "scroll";
+  value?: string | null;
+};
+
+export type CoBrowseControlAnswer = { granted: boolean };
+
+export type CoBrowseControlRequest = { wanted: boolean };
+
+export type CoBrowseFrame = {
+  activity?: boolean | null;
+  content: string;
+  page: string;
+  sequence: number;
+  snapshot: boolean;
+};
+
+export type CoBrowseInvitation = { agentName?: string | null; session?: string | null };
+
+export type CoBrowseKey = { clientId: string; key: string };
+
+export type CoBrowseOverview = {
+  allowControl: boolean;
+  method?: "prompt" | "key" | null;
+  session?: CoBrowseStatus | null;
+};
+
+export type CoBrowsePointer = { x: number; y: number };
+
+export type CoBrowseSettings = {
+  allowControl?: boolean | null;
+  assetOrigins?: string[] | null;
+  blockedControls?: string[] | null;
+  chatIdleSeconds?: number | null;
+  maskedElements?: string[] | null;
+  messagingIdleSeconds?: number | null;
+};
+
+export type CoBrowseSharing = {
+  agentName: string;
+  blockedControls: string[];
+  control: "readOnly" | "requested" | "granted";
+  endReason?: "customer" | "agent" | "declined" | "expired" | "inactivity" | "transferred" | "conversationEnded" | "disabled" | null;
+  lastCommand: number;
+  maskedElements: string[];
+  needsSnapshot: boolean;
+  state: "requested" | "active" | "ended";
+};
+
+export type CoBrowseStatus = {
+  connected: boolean;
+  control: "readOnly" | "requested" | "granted";
+  deployment?: string | null;
+  endReason?: "customer" | "agent" | "declined" | "expired" | "inactivity" | "transferred" | "conversationEnded" | "disabled" | null;
+  endedAt?: string | null;
+  expiresAt?: string | null;
+  id: string;
+  key?: string | null;
+  origin?: string | null;
+  startedAt?: string | null;
+  state: "requested" | "active" | "ended";
+};
+
+export type CoBrowseTicket = { token?: string | null };
+
 export type CoachingAppointment = {
   agentName: string;
   facilitatorName: string;
@@ -1569,6 +1777,8 @@ export type ConversationNames = {
 export type ConversationPage = { asOf: string; items: Conversation[]; nextCursor?: string | null };
 
 export type ConversationSummaries = { botSessions: BotSession[]; summaries: SegmentSummary[] };
+
+export type ConversationVisit = { detail?: VisitDetail | null };
 
 export type Copilot = {
   bot?: string | null;
@@ -1922,7 +2132,7 @@ export type DevelopmentFile = { contentType: string; id: string; name: string; s
 export type DialTest = { division?: string | null; number: string };
 
 export type DialTestResult = {
-  kind: "routed" | "user" | "outside" | "refused";
+  kind: "routed" | "user" | "group" | "outside" | "refused";
   number?: string | null;
   plan?: string | null;
   reason?: string | null;
@@ -1958,6 +2168,24 @@ export type DialingSettings = {
 export type DirectCallInput = { active: boolean };
 
 export type DirectStage = { backupQueue?: string | null; waitSeconds?: number | null };
+
+export type DirectoryEntry = {
+  department?: string | null;
+  directNumber?: string | null;
+  id: string;
+  kind: "user" | "group" | "external";
+  name: string;
+  note?: string | null;
+  number?: string | null;
+  presence?: "available" | "onCall" | "inMeeting" | "busy" | "doNotDisturb" | "away" | "offline" | "unknown" | null;
+  skills: string[];
+  system?: string | null;
+  title?: string | null;
+};
+
+export type DirectoryPage = { items: DirectoryEntry[]; systems: DirectoryTab[]; total: number };
+
+export type DirectoryTab = { id: string; name: string; platform: "teams" | "zoom" | "other" };
 
 export type DoNotContactEntry = {
   address?: string | null;
@@ -2564,6 +2792,10 @@ export type ForecastSeries = {
   offered: number[];
 };
 
+export type ForgottenVisitor = { visitor: string };
+
+export type ForwardNumber = { number: string; ringSeconds?: number | null };
+
 export type FoundCustomer = {
   emails: string[];
   id: string;
@@ -2678,11 +2910,15 @@ export type Guidance = {
 
 export type Health = { status: string };
 
+export type HeardMark = { isHeard: boolean };
+
 export type HeldTaskAction = { action: "retry" | "release" | "discard"; tasks?: string[] | null };
 
 export type HeldTaskCount = { count: number; hasMore: boolean };
 
 export type HistoryImport = { days: number; firstDay: string; groups: string[]; lastDay: string };
+
+export type IceServer = { credential?: string | null; urls: string; username?: string | null };
 
 export type IdentityProvider = {
   agentClaim?: string | null;
@@ -2722,6 +2958,17 @@ export type IdentityProviderInput = {
 };
 
 export type IdentityProviderList = { items: IdentityProvider[]; nextCursor?: string | null };
+
+export type ImportedVisit = {
+  events: VisitEvent[];
+  id: string;
+  origin?: VisitOrigin | null;
+  returning?: boolean | null;
+  startedAt: string;
+  userAgent?: string | null;
+};
+
+export type ImportedVisits = { visits: ImportedVisit[] };
 
 export type InboundAttachment = { contentType: string; name: string; url: string };
 
@@ -3097,6 +3344,11 @@ export type KnowledgeSearch = {
 };
 
 export type LastAgentStage = { waitSeconds?: number | null };
+
+export type LeadInput = {
+  input: string;
+  source: "email" | "name" | "segments" | "score" | "page" | "utmSource" | "utmCampaign" | "actionMap";
+};
 
 export type LeaderTransferInput = { to: string };
 
@@ -3561,6 +3813,12 @@ export type MediaUtilization = {
   weight?: number | null;
 };
 
+export type MeetingPeer = { id: string; name: string; user: string };
+
+export type MeetingPresence = { after?: number | null; resume?: boolean | null };
+
+export type MeetingSignal = { content: string; from: string; number: number };
+
 export type Membership = {
   agent?: string | null;
   delaySeconds?: number | null;
@@ -3752,6 +4010,8 @@ export type NewLearningAssignments = { agents: string[]; due?: string | null; mo
 
 export type NewMailDraft = { files?: string[] | null; options?: ReplyOptions | null; text?: string | null };
 
+export type NewMeetingSignal = { content: string; to: string };
+
 export type NewNote = { clientId: string; kind?: "note" | "consult" | null; text: string };
 
 export type NewNotification = {
@@ -3794,6 +4054,15 @@ export type NewSchedule = {
 };
 
 export type NewScreenPart = { ageMilliseconds?: number | null; monitor: number };
+
+export type NewTeamChat = { members: string[]; name?: string | null };
+
+export type NewTeamMessage = {
+  clientId: string;
+  conversation?: string | null;
+  files?: string[] | null;
+  text?: string | null;
+};
 
 export type NewTimeOff = {
   agent?: string | null;
@@ -3903,6 +4172,14 @@ export type NumberPlanInput = { id?: string | null; name: string; order?: number
 
 export type NumberPlanList = { items: NumberPlan[]; nextCursor?: string | null };
 
+export type NumberedCoBrowseCommand = { body: CoBrowseCommand; number: number };
+
+export type NumberedCoBrowseCommandList = { items: NumberedCoBrowseCommand[]; nextCursor?: string | null };
+
+export type NumberedCoBrowseFrame = { body: CoBrowseFrame; number: number };
+
+export type NumberedCoBrowseFrameList = { items: NumberedCoBrowseFrame[]; nextCursor?: string | null };
+
 export type OAuthClient = {
   disabled?: boolean | null;
   divisions?: string[] | null;
@@ -3949,7 +4226,21 @@ export type OfferCustomer = {
   segment?: string | null;
 };
 
+export type OfferEffect = { controlRate: number; difference: number; high: number; low: number; rate: number };
+
 export type OfferList = { asOf: string; items: Offer[] };
+
+export type OfferRoute = { conditions: VisitCondition[]; queue: string };
+
+export type OfferTrigger = {
+  conditions?: VisitCondition[] | null;
+  events?: VisitEventFilter[] | null;
+  maximumScore?: number | null;
+  minimumScore?: number | null;
+  outcome?: string | null;
+  scoreDrop?: number | null;
+  segments?: string[] | null;
+};
 
 export type OfferedWorkItem = {
   attributes: Record<string, unknown>;
@@ -4083,6 +4374,15 @@ export type OutboundRouteInput = {
 
 export type OutboundRouteList = { items: OutboundRoute[]; nextCursor?: string | null };
 
+export type OutcomeModelReport = {
+  accuracy?: ScoreAccuracy | null;
+  problem?: string | null;
+  reached: number;
+  reasons: ScoreReason[];
+  trainedAt?: string | null;
+  visits: number;
+};
+
 export type OutgoingMail = {
   heading: MailHeading;
   inReplyTo?: number | null;
@@ -4111,6 +4411,11 @@ export type OwnSchedule = {
   timeZone?: string | null;
   today: string;
   weekStart: "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday" | "sunday";
+};
+
+export type OwnStatus = {
+  note?: string | null;
+  status?: "available" | "busy" | "inMeeting" | "away" | "offline" | null;
 };
 
 export type Participant = {
@@ -4197,6 +4502,19 @@ export type PermissionInfo = { id: string; roles: string[] };
 
 export type PermissionInfoList = { items: PermissionInfo[]; nextCursor?: string | null };
 
+export type PersonalRecording = {
+  id: string;
+  isHeard: boolean;
+  kind: "call" | "voicemail";
+  name?: string | null;
+  number?: string | null;
+  seconds: number;
+  time: string;
+  transcript?: string | null;
+};
+
+export type PersonalRecordingPage = { items: PersonalRecording[]; nextCursor?: string | null; unheard: number };
+
 export type Phone = {
   calls: PhoneCall[];
   connection?: string | null;
@@ -4212,9 +4530,12 @@ export type PhoneCall = {
   guest?: PhoneGuest | null;
   hasSecureFlows: boolean;
   id: string;
+  isDirect: boolean;
   isMuted: boolean;
+  isRecorder: boolean;
   name?: string | null;
   number?: string | null;
+  parties: PhoneParty[];
   recording: "off" | "on" | "paused" | "refused";
   secureStage?: string | null;
   since: string;
@@ -4226,11 +4547,60 @@ export type PhoneConnection = { id: string; sdp: string };
 
 export type PhoneGuest = {
   isAnswered: boolean;
+  name?: string | null;
   number?: string | null;
   role: "destination" | "transfer" | "consult" | "conference";
 };
 
 export type PhoneNotice = { text: string; time: string };
+
+export type PhoneParty = { name?: string | null; number?: string | null };
+
+export type PhoneSystem = {
+  accountId?: string | null;
+  apiUrl?: string | null;
+  clientId?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+  platform: "teams" | "zoom" | "other";
+  presenceKey?: "id" | "externalId" | "userName" | null;
+  presenceMapping?: PresenceMapping[] | null;
+  roles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[] | null;
+  scimUrl?: string | null;
+  signInUrl?: string | null;
+  syncMinutes?: number | null;
+};
+
+export type PhoneSystemInput = {
+  accountId?: string | null;
+  apiUrl?: string | null;
+  clientId?: string | null;
+  clientSecret?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  platform: "teams" | "zoom" | "other";
+  presenceKey?: "id" | "externalId" | "userName" | null;
+  presenceMapping?: PresenceMapping[] | null;
+  roles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[] | null;
+  scimToken?: string | null;
+  scimUrl?: string | null;
+  signInUrl?: string | null;
+  syncMinutes?: number | null;
+};
+
+export type PhoneSystemList = { items: PhoneSystem[]; nextCursor?: string | null };
+
+export type PhoneSystemSync = {
+  errors: SyncError[];
+  malformed: number;
+  presenceProblem?: string | null;
+  problem?: string | null;
+  skipped: number;
+  syncedAt?: string | null;
+  users: number;
+};
 
 export type PlacementPlan = { asOf: string; moves: number; steps: PlacementStep[] };
 
@@ -4348,6 +4718,11 @@ export type PresenceInput = {
   onQueue: boolean;
   presence: "available" | "busy" | "away" | "break" | "meal" | "meeting" | "training" | "offline";
   reason?: string | null;
+};
+
+export type PresenceMapping = {
+  presence: "available" | "onCall" | "inMeeting" | "busy" | "doNotDisturb" | "away" | "offline" | "unknown";
+  status: string;
 };
 
 export type PriorityCondition = { attribute: string; values: (string | number | boolean)[] };
@@ -4652,6 +5027,8 @@ export type ReceivedMessage = {
   visibility: "private" | "public";
 };
 
+export type RecentVisits = { items: SiteVisit[]; total: number };
+
 export type Recording = {
   id: string;
   isArchived: boolean;
@@ -4678,6 +5055,12 @@ export type RecordingList = { items: Recording[]; nextCursor?: string | null };
 export type RecordingPause = { paused: boolean };
 
 export type RefusedRow = { column?: string | null; line: number; reason: string };
+
+export type RelayServer = { id: string; name: string; url: string };
+
+export type RelayServerInput = { id?: string | null; name: string; sharedSecret?: string | null; url: string };
+
+export type RelayServerList = { items: RelayServer[]; nextCursor?: string | null };
 
 export type ReplayCounts = {
   abandoned: number[];
@@ -4824,6 +5207,30 @@ export type RetryMinutes = {
   machine?: number | null;
   noAnswer?: number | null;
 };
+
+export type RingGroup = {
+  division?: string | null;
+  id: string;
+  members: string[];
+  name: string;
+  order?: "together" | "inOrder" | "random" | null;
+  overflow?: string | null;
+  ringSeconds?: number | null;
+  voicemailUser?: string | null;
+};
+
+export type RingGroupInput = {
+  division?: string | null;
+  id?: string | null;
+  members: string[];
+  name: string;
+  order?: "together" | "inOrder" | "random" | null;
+  overflow?: string | null;
+  ringSeconds?: number | null;
+  voicemailUser?: string | null;
+};
+
+export type RingGroupList = { items: RingGroup[]; nextCursor?: string | null };
 
 export type Role = {
   clusterRoles?: ("admin" | "supervisor" | "agent" | "integration" | "reporting" | "compliance" | "rulesAuthor")[] | null;
@@ -5082,6 +5489,12 @@ export type ScheduleSettings = {
 };
 
 export type ScheduleWarning = { agent: string; date: string; rule: string; text: string };
+
+export type ScoreAccuracy = { bands: ScoreBand[]; calibrationError: number; skill: number; visits: number };
+
+export type ScoreBand = { moments: number; observed: number; predicted: number };
+
+export type ScoreReason = { oddsFactor: number; text: string };
 
 export type ScoreSheet = { answers?: Record<string, EvaluationAnswer> | null; comment?: string | null };
 
@@ -5447,6 +5860,58 @@ export type SignInOptions = {
 
 export type SignInProvider = { id: string; name: string; url: string };
 
+export type SiteOffer = {
+  action: "chat" | "bot" | "content" | "lead";
+  actionMap: string;
+  button?: string | null;
+  color?: string | null;
+  email?: string | null;
+  link?: string | null;
+  name?: string | null;
+  text: string;
+  title: string;
+  visit?: string | null;
+};
+
+export type SiteOutcome = {
+  division?: string | null;
+  id: string;
+  name: string;
+  reachedBy: VisitEventFilter[];
+  site: string;
+  valueAttribute?: string | null;
+};
+
+export type SiteOutcomeInput = {
+  division?: string | null;
+  id?: string | null;
+  name: string;
+  reachedBy: VisitEventFilter[];
+  site: string;
+  valueAttribute?: string | null;
+};
+
+export type SiteOutcomeList = { items: SiteOutcome[]; nextCursor?: string | null };
+
+export type SiteVisit = {
+  attributes: Record<string, string>;
+  customer?: string | null;
+  email?: string | null;
+  id: string;
+  lastEventAt: string;
+  name?: string | null;
+  number: number;
+  offers: VisitOffer[];
+  outcomes: VisitLabel[];
+  page?: string | null;
+  pageTitle?: string | null;
+  pageViews: number;
+  scores: VisitScore[];
+  segments: VisitLabel[];
+  site: string;
+  startedAt: string;
+};
+
 export type Skill = { id: string; kind?: "skill" | "language" | null; name: string };
 
 export type SkillInput = { id?: string | null; kind?: "skill" | "language" | null; name: string };
@@ -5576,6 +6041,32 @@ export type SpokenMessage = {
 };
 
 export type SpokenMessageList = { items: SpokenMessage[]; nextCursor?: string | null };
+
+export type StaffProfile = {
+  calls?: CallHandling | null;
+  department?: string | null;
+  email?: string | null;
+  expertise?: string[] | null;
+  id: string;
+  listing?: "divisions" | "everyone" | "hidden" | null;
+  spokenNames?: string[] | null;
+  title?: string | null;
+  user: string;
+};
+
+export type StaffProfileInput = {
+  calls?: CallHandling | null;
+  department?: string | null;
+  email?: string | null;
+  expertise?: string[] | null;
+  id?: string | null;
+  listing?: "divisions" | "everyone" | "hidden" | null;
+  spokenNames?: string[] | null;
+  title?: string | null;
+  user: string;
+};
+
+export type StaffProfileList = { items: StaffProfile[]; nextCursor?: string | null };
 
 export type StaffRule = { exclude?: StaffSelection | null; include?: StaffSelection | null };
 
@@ -5743,6 +6234,8 @@ export type SurveyResponse = {
 
 export type SurveyResponseList = { items: SurveyResponse[]; nextCursor?: string | null };
 
+export type SyncError = { reason: string; user: string };
+
 export type TableCheck = {
   complete: boolean;
   findings: DecisionFinding[];
@@ -5813,6 +6306,45 @@ export type TaskView = { name: string; query: string; sharedWith?: string[] | nu
 export type TaskViewEntry = { canEdit: boolean; document: TaskView; id: string; ownerName: string; version: number };
 
 export type TaskViewEntryList = { items: TaskViewEntry[]; nextCursor?: string | null };
+
+export type TeamChat = {
+  id: string;
+  inMeeting: string[];
+  lastMessage?: TeamMessage | null;
+  members: TeamMember[];
+  name?: string | null;
+  read: number;
+  unread: number;
+};
+
+export type TeamChatList = { items: TeamChat[]; nextCursor?: string | null };
+
+export type TeamChatName = { name: string };
+
+export type TeamFile = { contentType: string; id: string; name: string; size: number };
+
+export type TeamMeeting = { iceServers: IceServer[]; peers: MeetingPeer[]; signals: MeetingSignal[] };
+
+export type TeamMember = { id: string; name: string };
+
+export type TeamMessage = {
+  author?: string | null;
+  authorName: string;
+  clientId?: string | null;
+  conversation?: string | null;
+  editedAt?: string | null;
+  files: TeamFile[];
+  kind: "text" | "deleted" | "created" | "renamed" | "added" | "removed" | "left" | "meeting";
+  number: number;
+  text: string;
+  time: string;
+};
+
+export type TeamMessageEdit = { text: string };
+
+export type TeamMessageList = { items: TeamMessage[]; nextCursor?: string | null };
+
+export type TeamReadMark = { number: number };
 
 export type TelegramBot = {
   apiUrl?: string | null;
@@ -5951,6 +6483,8 @@ export type TimeOffRequestList = { items: TimeOffRequest[]; nextCursor?: string 
 
 export type TimeZoneMapping = { prefix: string; timeZones: string[] };
 
+export type TimedVisitEvent = { attributes: Record<string, string>; time: string; type: string };
+
 export type TokenIdentity = {
   divisions: string[];
   expiresAt: string;
@@ -6007,6 +6541,59 @@ export type TopicProgramInput = {
 export type TopicProgramList = { items: TopicProgram[]; nextCursor?: string | null };
 
 export type TopicProposal = { examples: string[]; interactions: number; name: string; phrases: string[] };
+
+export type TrackedEvents = {
+  canChat?: boolean | null;
+  consent?: boolean | null;
+  events: VisitEvent[];
+  origin?: VisitOrigin | null;
+  requestId: string;
+  visitor: string;
+};
+
+export type TrackingReceipt = { offer?: SiteOffer | null; show?: string | null; visit: string };
+
+export type TrackingSettings = {
+  cookieDomain?: string | null;
+  idleSeconds: number;
+  keepDays: number;
+  requireConsent: boolean;
+  searchParameters: string[];
+};
+
+export type TrackingSite = {
+  allowedOrigins: string[];
+  cookieDomain?: string | null;
+  deployment?: string | null;
+  division?: string | null;
+  eventsPerSecond?: number | null;
+  id: string;
+  idleSeconds?: number | null;
+  keepDays?: number | null;
+  name: string;
+  prefill?: boolean | null;
+  requireConsent?: boolean | null;
+  searchParameters?: string[] | null;
+  visitMinutes?: number | null;
+};
+
+export type TrackingSiteInput = {
+  allowedOrigins: string[];
+  cookieDomain?: string | null;
+  deployment?: string | null;
+  division?: string | null;
+  eventsPerSecond?: number | null;
+  id?: string | null;
+  idleSeconds?: number | null;
+  keepDays?: number | null;
+  name: string;
+  prefill?: boolean | null;
+  requireConsent?: boolean | null;
+  searchParameters?: string[] | null;
+  visitMinutes?: number | null;
+};
+
+export type TrackingSiteList = { items: TrackingSite[]; nextCursor?: string | null };
 
 export type TradeMatch = { date?: string | null };
 
@@ -6188,6 +6775,7 @@ export type Trunk = {
   id: string;
   maximumChannels?: number | null;
   name: string;
+  passesCallerId?: boolean | null;
   plusPrefix?: string | null;
   port?: number | null;
   registers?: boolean | null;
@@ -6207,6 +6795,7 @@ export type TrunkInput = {
   id?: string | null;
   maximumChannels?: number | null;
   name: string;
+  passesCallerId?: boolean | null;
   password?: string | null;
   plusPrefix?: string | null;
   port?: number | null;
@@ -6317,13 +6906,70 @@ export type VersionFloorInput = { floor: number };
 
 export type VisibleCustomers = { divisions?: string[] | null; items: CustomerMatch[] };
 
+export type VisitCondition = {
+  comparison?: "equals" | "differs" | "contains" | "startsWith" | "atLeast" | "atMost" | "exists" | null;
+  field: string;
+  value?: string | null;
+};
+
+export type VisitDetail = { events: TimedVisitEvent[]; otherVisits: SiteVisit[]; visit: SiteVisit };
+
+export type VisitEvent = { attributes?: Record<string, string> | null; type: string };
+
+export type VisitEventFilter = { conditions?: VisitCondition[] | null; event: string };
+
+export type VisitImportResult = { repeated: number; stored: number };
+
+export type VisitLabel = { id: string; name: string };
+
+export type VisitOffer = {
+  actionMap: VisitLabel;
+  stage: "heldBack" | "qualified" | "offered" | "declined" | "accepted";
+};
+
+export type VisitOrigin = {
+  language?: string | null;
+  referrer?: string | null;
+  timeZone?: string | null;
+  utmCampaign?: string | null;
+  utmMedium?: string | null;
+  utmSource?: string | null;
+};
+
+export type VisitScore = { outcome: VisitLabel; peak: number; reasons: ScoreReason[]; score: number };
+
 export type VisitorDetails = {
   attributes?: Record<string, string> | null;
   email?: string | null;
   name?: string | null;
   page?: string | null;
   topic?: string | null;
+  visit?: string | null;
 };
+
+export type VisitorSegment = {
+  attributes?: VisitCondition[] | null;
+  division?: string | null;
+  endsWith?: VisitEventFilter[] | null;
+  id: string;
+  name: string;
+  pattern?: VisitEventFilter[] | null;
+  scope?: "visit" | "visitor" | null;
+  site: string;
+};
+
+export type VisitorSegmentInput = {
+  attributes?: VisitCondition[] | null;
+  division?: string | null;
+  endsWith?: VisitEventFilter[] | null;
+  id?: string | null;
+  name: string;
+  pattern?: VisitEventFilter[] | null;
+  scope?: "visit" | "visitor" | null;
+  site: string;
+};
+
+export type VisitorSegmentList = { items: VisitorSegment[]; nextCursor?: string | null };
 
 export type VoicePrompt = { division?: string | null; id: string; name: string; text?: string | null };
 
@@ -6372,6 +7018,28 @@ export type VoiceQueueInput = {
 };
 
 export type VoiceQueueList = { items: VoiceQueue[]; nextCursor?: string | null };
+
+export type VoicemailPolicy = {
+  division?: string | null;
+  id: string;
+  keepDays?: number | null;
+  mailbox?: string | null;
+  mailsTranscript?: boolean | null;
+  name: string;
+  provider?: string | null;
+};
+
+export type VoicemailPolicyInput = {
+  division?: string | null;
+  id?: string | null;
+  keepDays?: number | null;
+  mailbox?: string | null;
+  mailsTranscript?: boolean | null;
+  name: string;
+  provider?: string | null;
+};
+
+export type VoicemailPolicyList = { items: VoicemailPolicy[]; nextCursor?: string | null };
 
 export type WaitEstimate = { high: number; low: number; seconds: number };
 
@@ -6424,6 +7092,7 @@ export type WebDeployment = {
   askEmail?: boolean | null;
   askName?: boolean | null;
   closedMessage?: string | null;
+  coBrowse?: CoBrowseSettings | null;
   color?: string | null;
   disconnectSeconds?: number | null;
   division?: string | null;
@@ -6446,6 +7115,7 @@ export type WebDeploymentInput = {
   askEmail?: boolean | null;
   askName?: boolean | null;
   closedMessage?: string | null;
+  coBrowse?: CoBrowseSettings | null;
   color?: string | null;
   disconnectSeconds?: number | null;
   division?: string | null;
@@ -6663,6 +7333,7 @@ export type WidgetSettings = {
   askEmail: boolean;
   askName: boolean;
   closedMessage: string;
+  coBrowse: boolean;
   color: string;
   fileExtensions: string[];
   maxFileBytes: number;
@@ -7111,6 +7782,11 @@ export type XAccountList = { items: XAccount[]; nextCursor?: string | null };
 
 export type Routes = {
   get: {
+    "/action-maps": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: ActionMapList;
+    };
+    "/action-maps/{id}": { request: { path: { id: string } }; response: ActionMap };
     "/activities": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: WorkforceActivityList;
@@ -7170,6 +7846,11 @@ export type Routes = {
     };
     "/application-backups/{id}/files/{fileId}": { request: { path: { fileId: string; id: string } }; response: Blob };
     "/application-backups/{id}/rows": { request: { path: { id: string }; query?: { cursor?: string } }; response: BackupRows };
+    "/attendants": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: AttendantList;
+    };
+    "/attendants/{id}": { request: { path: { id: string } }; response: Attendant };
     "/audit": {
       request: {
         query?: {
@@ -7229,6 +7910,20 @@ export type Routes = {
       response: CalibrationSummaryList;
     };
     "/calibrations/{id}": { request: { path: { id: string } }; response: Calibration };
+    "/call-details": {
+      request: {
+        query?: {
+          cursor?: string;
+          from?: string;
+          limit?: number;
+          number?: string;
+          to?: string;
+          type?: "inbound" | "outbound" | "internal";
+          user?: string;
+        };
+      };
+      response: CallDetailList;
+    };
     "/callable-times": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: CallableTimesList;
@@ -7390,6 +8085,10 @@ export type Routes = {
       };
       response: CoachingSlots;
     };
+    "/cobrowse-sessions/{id}/frames": {
+      request: { path: { id: string }; query?: { after?: number } };
+      response: NumberedCoBrowseFrameList;
+    };
     "/configuration-changes": {
       request: {
         query?: {
@@ -7461,6 +8160,7 @@ export type Routes = {
     "/conversations/{id}/calls": { request: { path: { id: string } }; response: ConversationCalls };
     "/conversations/{id}/campaign": { request: { path: { id: string } }; response: ConversationCampaign };
     "/conversations/{id}/channel": { request: { path: { id: string } }; response: ConversationChannel };
+    "/conversations/{id}/cobrowse": { request: { path: { id: string } }; response: CoBrowseOverview };
     "/conversations/{id}/customer": { request: { path: { id: string } }; response: Customer };
     "/conversations/{id}/customer-matches": {
       request: {
@@ -7530,6 +8230,7 @@ export type Routes = {
       request: { path: { id: string }; query?: { limit?: number; q?: string } };
       response: TransferTargets;
     };
+    "/conversations/{id}/visit": { request: { path: { id: string } }; response: ConversationVisit };
     "/conversations/{id}/wrap-up-codes": { request: { path: { id: string } }; response: WrapUpChoices };
     "/copilots": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -7608,6 +8309,19 @@ export type Routes = {
     };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: DeskPhone };
     "/development-files/{id}": { request: { path: { id: string } }; response: Blob };
+    "/directory": {
+      request: {
+        query?: {
+          kind?: "user" | "group" | "external";
+          limit?: number;
+          offset?: number;
+          q?: string;
+          system?: string;
+          users?: string;
+        };
+      };
+      response: DirectoryPage;
+    };
     "/do-not-contact-lists": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: DoNotContactListList;
@@ -7915,7 +8629,23 @@ export type Routes = {
       response: AssignedNumberList;
     };
     "/phone-numbers/{id}": { request: { path: { id: string } }; response: AssignedNumber };
+    "/phone-systems": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: PhoneSystemList;
+    };
+    "/phone-systems/{id}": { request: { path: { id: string } }; response: PhoneSystem };
+    "/phone-systems/{id}/sync": { request: { path: { id: string } }; response: PhoneSystemSync };
     "/phone/calls/{id}/secure-flows": { request: { path: { id: string } }; response: SecureFlowChoiceList };
+    "/phone/history": {
+      request: { query?: { cursor?: string; from?: string; limit?: number; to?: string } };
+      response: CallDetailList;
+    };
+    "/phone/recordings": {
+      request: { query?: { cursor?: string; kind?: "call" | "voicemail"; limit?: number } };
+      response: PersonalRecordingPage;
+    };
+    "/phone/recordings/{id}/audio": { request: { path: { id: string } }; response: Blob };
+    "/phone/settings": { request: unknown; response: CallHandling };
     "/planning-groups": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: PlanningGroupList;
@@ -7979,6 +8709,11 @@ export type Routes = {
       };
       response: RecordingAccessList;
     };
+    "/relay-servers": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: RelayServerList;
+    };
+    "/relay-servers/{id}": { request: { path: { id: string } }; response: RelayServer };
     "/report-exports": { request: { query?: { cursor?: string; limit?: number } }; response: ReportExportList };
     "/report-exports/{id}": { request: { path: { id: string } }; response: ReportExport };
     "/report-exports/{id}/file": { request: { path: { id: string } }; response: Blob };
@@ -7986,6 +8721,11 @@ export type Routes = {
     "/reports/interactions/{id}": { request: { path: { id: string } }; response: InteractionDetail };
     "/reports/roll-ups": { request: unknown; response: RollUpStatus };
     "/reports/views": { request: unknown; response: ReportViewList };
+    "/ring-groups": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: RingGroupList;
+    };
+    "/ring-groups/{id}": { request: { path: { id: string } }; response: RingGroup };
     "/roles": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: RoleList;
@@ -8046,6 +8786,13 @@ export type Routes = {
       response: ShiftTradeList;
     };
     "/sign-in-options": { request: unknown; response: SignInOptions };
+    "/site-outcomes": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: SiteOutcomeList;
+    };
+    "/site-outcomes/{id}": { request: { path: { id: string } }; response: SiteOutcome };
+    "/site-outcomes/{id}/model": { request: { path: { id: string } }; response: OutcomeModelReport };
+    "/site-visits/{id}": { request: { path: { id: string } }; response: VisitDetail };
     "/skills": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: SkillPage;
@@ -8079,6 +8826,11 @@ export type Routes = {
       response: SocialTopicList;
     };
     "/social-topics/{id}": { request: { path: { id: string } }; response: SocialTopic };
+    "/staff-profiles": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: StaffProfileList;
+    };
+    "/staff-profiles/{id}": { request: { path: { id: string } }; response: StaffProfile };
     "/standard-responses": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: StandardResponseList;
@@ -8113,6 +8865,13 @@ export type Routes = {
     };
     "/task-views": { request: { query?: { cursor?: string; limit?: number } }; response: TaskViewEntryList };
     "/task-views/{id}": { request: { path: { id: string } }; response: TaskViewEntry };
+    "/team-chats": { request: unknown; response: TeamChatList };
+    "/team-chats/{id}": { request: { path: { id: string } }; response: TeamChat };
+    "/team-chats/{id}/files/{file}": { request: { path: { file: string; id: string } }; response: Blob };
+    "/team-chats/{id}/messages": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; q?: string } };
+      response: TeamMessageList;
+    };
     "/telegram-bots": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: TelegramBotList;
@@ -8156,6 +8915,19 @@ export type Routes = {
       response: TopicList;
     };
     "/topics/{id}": { request: { path: { id: string } }; response: Topic };
+    "/tracking-sites": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: TrackingSiteList;
+    };
+    "/tracking-sites/{id}": { request: { path: { id: string } }; response: TrackingSite };
+    "/tracking-sites/{id}/funnel": {
+      request: { path: { id: string }; query?: { from?: string; to?: string } };
+      response: ActionMapFunnelList;
+    };
+    "/tracking-sites/{id}/visits": {
+      request: { path: { id: string }; query?: { limit?: number; minutes?: number; segment?: string } };
+      response: RecentVisits;
+    };
     "/treatments": {
       request: { query?: { cursor?: string; limit?: number; sort?: "id" } };
       response: TreatmentPage;
@@ -8196,6 +8968,11 @@ export type Routes = {
     };
     "/users/{id}": { request: { path: { id: string } }; response: User };
     "/utilization": { request: unknown; response: Utilization };
+    "/visitor-segments": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: VisitorSegmentList;
+    };
+    "/visitor-segments/{id}": { request: { path: { id: string } }; response: VisitorSegment };
     "/voice-prompt-audio": { request: unknown; response: PromptRecordingList };
     "/voice-prompts": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -8208,6 +8985,11 @@ export type Routes = {
       response: VoiceQueueList;
     };
     "/voice-queues/{id}": { request: { path: { id: string } }; response: VoiceQueue };
+    "/voicemail-policies": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: VoicemailPolicyList;
+    };
+    "/voicemail-policies/{id}": { request: { path: { id: string } }; response: VoicemailPolicy };
     "/wallboard": {
       request: {
         query?: {
@@ -8249,9 +9031,14 @@ export type Routes = {
     };
     "/whatsapp-numbers/{id}": { request: { path: { id: string } }; response: WhatsAppNumber };
     "/whoami": { request: unknown; response: TokenIdentity };
+    "/widget/cobrowse": { request: unknown; response: CoBrowseSharing };
+    "/widget/cobrowse-request": { request: unknown; response: CoBrowseInvitation };
+    "/widget/cobrowse/commands": { request: { query?: { after?: number } }; response: NumberedCoBrowseCommandList };
     "/widget/deployments/{id}": { request: { path: { id: string } }; response: WidgetSettings };
+    "/widget/deployments/{id}/cobrowse-frame": { request: { path: { id: string } }; response: Blob };
     "/widget/files/{id}": { request: { path: { id: string } }; response: Blob };
     "/widget/messages": { request: { query?: { after?: string } }; response: WidgetMessageList };
+    "/widget/sites/{id}": { request: { path: { id: string } }; response: TrackingSettings };
     "/widget/status": { request: unknown; response: WidgetStatus };
     "/work-plans": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -8525,6 +9312,8 @@ export type Routes = {
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
     "/coaching-appointments": { request: { body: CoachingPlan }; response: CoachingAppointment };
     "/coaching-appointments/{id}/notes": { request: { path: { id: string }; body: NewCoachingNote }; response: CoachingDetail };
+    "/cobrowse-sessions/{id}/commands": { request: { path: { id: string }; body: CoBrowseCommand }; response: undefined };
+    "/cobrowse-sessions/{id}/snapshot": { request: { path: { id: string } }; response: undefined };
     "/configuration/apply": { request: { body: ApplyRequest }; response: ApplyReport };
     "/consents": { request: { body: NewChannelConsent }; response: undefined };
     "/contact-erasures": { request: { body: ContactErasure }; response: ContactCount };
@@ -8551,6 +9340,7 @@ export type Routes = {
       request: { path: { id: string }; body: CampaignContactAction };
       response: ConversationCampaign;
     };
+    "/conversations/{id}/cobrowse": { request: { path: { id: string } }; response: CoBrowseStatus };
     "/conversations/{id}/connect-failed": { request: { path: { id: string }; body?: EmptyInput }; response: Conversation };
     "/conversations/{id}/consult": { request: { path: { id: string }; body: ConsultInput }; response: Conversation };
     "/conversations/{id}/consult/cancel": { request: { path: { id: string }; body?: EmptyInput }; response: Conversation };
@@ -8617,6 +9407,7 @@ export type Routes = {
     "/decision-tables/{id}/publish": { request: { path: { id: string }; body?: RulePublishInput }; response: DecisionTable };
     "/decision-tables/{id}/rollback": { request: { path: { id: string }; body: RuleRollbackInput }; response: DecisionTable };
     "/development-files": { request: { query: { name: string }; body: Blob }; response: DevelopmentFile };
+    "/directory/heartbeat": { request: unknown; response: OwnStatus };
     "/do-not-contact-lists/{id}/entries": { request: { path: { id: string }; body: NewDoNotContactEntries }; response: undefined };
     "/do-not-contact-lists/{id}/imports": { request: { path: { id: string }; body: Blob }; response: ListImport };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
@@ -8673,6 +9464,7 @@ export type Routes = {
     "/oauth-clients/{id}/secrets": { request: { path: { id: string }; body: NewClientSecret }; response: ClientSecret };
     "/offers/{id}/accept": { request: { path: { id: string }; body?: EmptyInput }; response: AcceptedOffer };
     "/offers/{id}/decline": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
+    "/phone-systems/{id}/sync": { request: { path: { id: string } }; response: PhoneSystemSync };
     "/phone/calls": { request: { body: NewCall }; response: StartedCall };
     "/phone/calls/{id}/commands": { request: { path: { id: string }; body: CallCommand }; response: undefined };
     "/phone/connections": { request: { body: SessionDescription }; response: PhoneConnection };
@@ -8704,16 +9496,28 @@ export type Routes = {
     "/shift-trades/{id}/cancel": { request: { path: { id: string } }; response: ShiftTrade };
     "/shift-trades/{id}/match": { request: { path: { id: string }; body: TradeMatch }; response: ShiftTrade };
     "/shift-trades/{id}/refuse": { request: { path: { id: string }; body: TradeRefusal }; response: ShiftTrade };
+    "/site-outcomes/{id}/model": { request: { path: { id: string } }; response: OutcomeModelReport };
     "/social-authors/erase": { request: { body: SocialAuthor }; response: ErasedSocialPosts };
     "/social-authors/export": { request: { body: SocialAuthor }; response: ListenedPostList };
     "/social-listening/posts": { request: { body: ListenedPostQuery }; response: ListenedPostList };
     "/social-listening/summary": { request: { body: ListeningSummaryQuery }; response: ListeningSummary };
+    "/team-chats": { request: { body: NewTeamChat }; response: TeamChat };
+    "/team-chats/{id}/files": {
+      request: { path: { id: string }; query: { name: string }; body: Blob };
+      response: TeamFile;
+    };
+    "/team-chats/{id}/meeting/{peer}/signals": {
+      request: { path: { id: string; peer: string }; body: NewMeetingSignal };
+      response: undefined;
+    };
+    "/team-chats/{id}/messages": { request: { path: { id: string }; body: NewTeamMessage }; response: TeamMessage };
     "/telephony/dial-test": { request: { body: DialTest }; response: DialTestResult };
     "/time-off-requests": { request: { body: NewTimeOff }; response: TimeOffRequest };
     "/time-off-requests/{id}/approve": { request: { path: { id: string }; body: TimeOffDecision }; response: TimeOffRequest };
     "/time-off-requests/{id}/cancel": { request: { path: { id: string } }; response: TimeOffRequest };
     "/time-off-requests/{id}/deny": { request: { path: { id: string }; body: TimeOffDecision }; response: TimeOffRequest };
     "/topic-proposals": { request: { body: AnalysisScope }; response: MinedTopics };
+    "/tracking-sites/{id}/visit-imports": { request: { path: { id: string }; body: ImportedVisits }; response: VisitImportResult };
     "/trigger-previews": { request: { body: TriggerPreviewInput }; response: TriggerPreview };
     "/trigger-runs/discard": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
     "/trigger-runs/redeliver": { request: { body: TriggerRunSelection }; response: TriggerRunCount };
@@ -8723,10 +9527,15 @@ export type Routes = {
     };
     "/webhooks/{id}/test": { request: { path: { id: string } }; response: WebhookTest };
     "/what-ifs": { request: { body: WhatIfRequest }; response: WhatIfRun };
+    "/widget/cobrowse/end": { request: unknown; response: undefined };
+    "/widget/cobrowse/frames": { request: { body: CoBrowseFrame }; response: undefined };
+    "/widget/deployments/{id}/cobrowse-keys": { request: { path: { id: string }; body: CoBrowseKey }; response: CoBrowseTicket };
     "/widget/deployments/{id}/sessions": { request: { path: { id: string }; body: VisitorDetails }; response: WidgetSession };
     "/widget/end": { request: unknown; response: undefined };
     "/widget/files": { request: { query: { name: string }; body: Blob }; response: StoredFile };
     "/widget/messages": { request: { body: NewWidgetMessage }; response: SentWidgetMessage };
+    "/widget/sites/{id}/erasures": { request: { path: { id: string }; body: ForgottenVisitor }; response: undefined };
+    "/widget/sites/{id}/events": { request: { path: { id: string }; body: TrackedEvents }; response: TrackingReceipt };
     "/work-schedules": { request: { body: NewSchedule }; response: WorkSchedule };
     "/work-schedules/{id}/cancel": { request: { path: { id: string } }; response: WorkSchedule };
     "/work-schedules/{id}/publish": { request: { path: { id: string }; body: SchedulePublication }; response: WorkSchedule };
@@ -8753,6 +9562,7 @@ export type Routes = {
     "/workitems/{id}/take": { request: { path: { id: string }; body?: TakeInput }; response: WorkItem };
   };
   put: {
+    "/action-maps/{id}": { request: { path: { id: string }; body: ActionMapInput }; response: ActionMap };
     "/activity-codes/{id}": { request: { path: { id: string }; body: ActivityCodeInput }; response: ActivityCode };
     "/agent-scripts/{id}": { request: { path: { id: string }; body: AgentScriptInput }; response: AgentScript };
     "/agents/{id}": { request: { path: { id: string }; body: AgentInput }; response: AgentSummary };
@@ -8761,6 +9571,7 @@ export type Routes = {
     "/agents/{id}/presence": { request: { path: { id: string }; body: PresenceInput }; response: Agent };
     "/application-restores/{id}": { request: { path: { id: string }; body: RestoreInput }; response: ApplicationRestore };
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
+    "/attendants/{id}": { request: { path: { id: string }; body: AttendantInput }; response: Attendant };
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
     "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
     "/business-units/{id}": { request: { path: { id: string }; body: BusinessUnitInput }; response: BusinessUnit };
@@ -8778,6 +9589,11 @@ export type Routes = {
       request: { path: { id: string }; body: CoachingStateChange };
       response: CoachingAppointment;
     };
+    "/cobrowse-sessions/{id}/control": {
+      request: { path: { id: string }; body: CoBrowseControlRequest };
+      response: CoBrowseStatus;
+    };
+    "/cobrowse-sessions/{id}/pointer": { request: { path: { id: string }; body: CoBrowsePointer }; response: undefined };
     "/contact-lists/{id}": { request: { path: { id: string }; body: ContactListInput }; response: ContactList };
     "/conversations/{id}/contact": { request: { path: { id: string }; body: ContactChoice }; response: Guidance };
     "/conversations/{id}/customer": { request: { path: { id: string }; body: CustomerLinkInput }; response: Conversation };
@@ -8813,6 +9629,7 @@ export type Routes = {
       response: TableTestCaseList;
     };
     "/desk-phones/{id}": { request: { path: { id: string }; body: DeskPhoneInput }; response: DeskPhone };
+    "/directory/status": { request: { body: OwnStatus }; response: OwnStatus };
     "/do-not-contact-lists/{id}": {
       request: { path: { id: string }; body: DoNotContactListInput };
       response: DoNotContactList;
@@ -8888,6 +9705,9 @@ export type Routes = {
       response: PaymentApplication;
     };
     "/phone-numbers/{id}": { request: { path: { id: string }; body: AssignedNumberInput }; response: AssignedNumber };
+    "/phone-systems/{id}": { request: { path: { id: string }; body: PhoneSystemInput }; response: PhoneSystem };
+    "/phone/recordings/{id}/heard": { request: { path: { id: string }; body: HeardMark }; response: undefined };
+    "/phone/settings": { request: { body: CallHandling }; response: CallHandling };
     "/planning-groups/{id}": { request: { path: { id: string }; body: PlanningGroupInput }; response: PlanningGroup };
     "/quality-interactions/{id}/protection": {
       request: { path: { id: string }; body: InteractionProtection };
@@ -8901,10 +9721,12 @@ export type Routes = {
       request: { path: { agentId: string; id: string }; body: Membership };
       response: Membership;
     };
+    "/relay-servers/{id}": { request: { path: { id: string }; body: RelayServerInput }; response: RelayServer };
     "/report-schedules/{id}": {
       request: { path: { id: string }; body: ReportScheduleSettings };
       response: ReportSchedule;
     };
+    "/ring-groups/{id}": { request: { path: { id: string }; body: RingGroupInput }; response: RingGroup };
     "/roles/{id}": { request: { path: { id: string }; body: RoleInput }; response: Role };
     "/rules-schemas/{id}": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
     "/rules-schemas/{id}/draft": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
@@ -8917,6 +9739,7 @@ export type Routes = {
     "/service-lines/{id}": { request: { path: { id: string }; body: ServiceLineInput }; response: ServiceLine };
     "/service-lines/{id}/emergency": { request: { path: { id: string }; body: EmergencyStateInput }; response: ServiceLine };
     "/session/password": { request: { body: PasswordChange }; response: undefined };
+    "/site-outcomes/{id}": { request: { path: { id: string }; body: SiteOutcomeInput }; response: SiteOutcome };
     "/skills/{id}": { request: { path: { id: string }; body: SkillInput }; response: Skill };
     "/smpp-numbers/{id}": { request: { path: { id: string }; body: SMPPNumberInput }; response: SMPPNumber };
     "/social-escalation-rules/{id}": {
@@ -8928,30 +9751,50 @@ export type Routes = {
       response: SocialIngestionRule;
     };
     "/social-topics/{id}": { request: { path: { id: string }; body: SocialTopicInput }; response: SocialTopic };
+    "/staff-profiles/{id}": { request: { path: { id: string }; body: StaffProfileInput }; response: StaffProfile };
     "/standard-responses/{id}": {
       request: { path: { id: string }; body: StandardResponseInput };
       response: StandardResponse;
     };
     "/survey-forms/{id}": { request: { path: { id: string }; body: SurveyFormInput }; response: SurveyForm };
     "/task-views/{id}": { request: { path: { id: string }; body: TaskView }; response: TaskViewEntry };
+    "/team-chats/{id}/meeting/{peer}": {
+      request: { path: { id: string; peer: string }; body: MeetingPresence };
+      response: TeamMeeting;
+    };
+    "/team-chats/{id}/members/{user}": { request: { path: { id: string; user: string } }; response: undefined };
+    "/team-chats/{id}/messages/{number}": {
+      request: { path: { id: string; number: string }; body: TeamMessageEdit };
+      response: undefined;
+    };
+    "/team-chats/{id}/name": { request: { path: { id: string }; body: TeamChatName }; response: undefined };
+    "/team-chats/{id}/read-mark": { request: { path: { id: string }; body: TeamReadMark }; response: undefined };
     "/telegram-bots/{id}": { request: { path: { id: string }; body: TelegramBotInput }; response: TelegramBot };
     "/time-off-limits/{id}": { request: { path: { id: string }; body: TimeOffLimitInput }; response: TimeOffLimit };
     "/time-off-plans/{id}": { request: { path: { id: string }; body: TimeOffPlanInput }; response: TimeOffPlan };
     "/time-off-requests/{id}": { request: { path: { id: string }; body: NewTimeOff }; response: TimeOffRequest };
     "/topic-programs/{id}": { request: { path: { id: string }; body: TopicProgramInput }; response: TopicProgram };
     "/topics/{id}": { request: { path: { id: string }; body: TopicInput }; response: Topic };
+    "/tracking-sites/{id}": { request: { path: { id: string }; body: TrackingSiteInput }; response: TrackingSite };
     "/treatments/{id}": { request: { path: { id: string }; body: TreatmentInput }; response: Treatment };
     "/triggers/{id}": { request: { path: { id: string }; body: TriggerInput }; response: Trigger };
     "/trunks/{id}": { request: { path: { id: string }; body: TrunkInput }; response: Trunk };
     "/twilio-numbers/{id}": { request: { path: { id: string }; body: TwilioNumberInput }; response: TwilioNumber };
     "/users/{id}": { request: { path: { id: string }; body: UserInput }; response: User };
     "/utilization": { request: { body: Utilization }; response: Utilization };
+    "/visitor-segments/{id}": { request: { path: { id: string }; body: VisitorSegmentInput }; response: VisitorSegment };
     "/voice-prompts/{id}": { request: { path: { id: string }; body: VoicePromptInput }; response: VoicePrompt };
     "/voice-prompts/{id}/audio": { request: { path: { id: string }; body: Blob }; response: PromptRecording };
     "/voice-queues/{id}": { request: { path: { id: string }; body: VoiceQueueInput }; response: VoiceQueue };
+    "/voicemail-policies/{id}": {
+      request: { path: { id: string }; body: VoicemailPolicyInput };
+      response: VoicemailPolicy;
+    };
     "/web-deployments/{id}": { request: { path: { id: string }; body: WebDeploymentInput }; response: WebDeployment };
     "/webhooks/{id}": { request: { path: { id: string }; body: WebhookInput }; response: Webhook };
     "/whatsapp-numbers/{id}": { request: { path: { id: string }; body: WhatsAppNumberInput }; response: WhatsAppNumber };
+    "/widget/cobrowse-request": { request: { body: CoBrowseAnswer }; response: CoBrowseTicket };
+    "/widget/cobrowse/control": { request: { body: CoBrowseControlAnswer }; response: CoBrowseSharing };
     "/widget/delivery-mark": { request: { body: WidgetDeliveryMark }; response: undefined };
     "/widget/read-mark": { request: { body: WidgetReadMark }; response: undefined };
     "/work-plans/{id}": { request: { path: { id: string }; body: WorkPlanInput }; response: WorkPlan };
@@ -8980,10 +9823,12 @@ export type Routes = {
     "/workitems/{id}": { request: { path: { id: string }; body: WorkItemChange }; response: WorkItem };
   };
   delete: {
+    "/action-maps/{id}": { request: { path: { id: string } }; response: undefined };
     "/activity-codes/{id}": { request: { path: { id: string } }; response: undefined };
     "/agent-scripts/{id}": { request: { path: { id: string } }; response: undefined };
     "/agents/{id}": { request: { path: { id: string } }; response: undefined };
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
+    "/attendants/{id}": { request: { path: { id: string } }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/bots/{id}": { request: { path: { id: string } }; response: undefined };
     "/business-units/{id}": { request: { path: { id: string } }; response: undefined };
@@ -8995,6 +9840,7 @@ export type Routes = {
     "/case-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/cluster/join-tokens/{id}": { request: { path: { id: string } }; response: undefined };
     "/coaching-appointments/{id}/notes/{note}": { request: { path: { id: string; note: string } }; response: undefined };
+    "/cobrowse-sessions/{id}": { request: { path: { id: string } }; response: undefined };
     "/consents/{id}": { request: { path: { id: string } }; response: undefined };
     "/contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
     "/contact-lists/{id}/contacts": { request: { path: { id: string } }; response: ContactCount };
@@ -9048,7 +9894,9 @@ export type Routes = {
     "/outbound-routes/{id}": { request: { path: { id: string } }; response: undefined };
     "/payment-applications/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone-numbers/{id}": { request: { path: { id: string } }; response: undefined };
+    "/phone-systems/{id}": { request: { path: { id: string } }; response: undefined };
     "/phone/connections/{id}": { request: { path: { id: string } }; response: undefined };
+    "/phone/recordings/{id}": { request: { path: { id: string } }; response: undefined };
     "/planning-groups/{id}": { request: { path: { id: string } }; response: undefined };
     "/planning-groups/{id}/history": { request: { path: { id: string } }; response: undefined };
     "/quality-interactions/{id}/protection": { request: { path: { id: string } }; response: QualityInteraction };
@@ -9056,8 +9904,10 @@ export type Routes = {
     "/queue-thresholds/{id}": { request: { path: { id: string } }; response: undefined };
     "/queues/{id}": { request: { path: { id: string }; query?: { drainTo?: string } }; response: undefined };
     "/queues/{id}/members/{agentId}": { request: { path: { agentId: string; id: string } }; response: undefined };
+    "/relay-servers/{id}": { request: { path: { id: string } }; response: undefined };
     "/report-exports/{id}": { request: { path: { id: string } }; response: undefined };
     "/report-schedules/{id}": { request: { path: { id: string } }; response: undefined };
+    "/ring-groups/{id}": { request: { path: { id: string } }; response: undefined };
     "/roles/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}/draft": { request: { path: { id: string } }; response: RulesSchema };
@@ -9069,29 +9919,37 @@ export type Routes = {
     "/service-goals/{id}": { request: { path: { id: string } }; response: undefined };
     "/service-lines/{id}": { request: { path: { id: string } }; response: undefined };
     "/session": { request: unknown; response: undefined };
+    "/site-outcomes/{id}": { request: { path: { id: string } }; response: undefined };
     "/skills/{id}": { request: { path: { id: string } }; response: undefined };
     "/smpp-numbers/{id}": { request: { path: { id: string } }; response: undefined };
     "/social-escalation-rules/{id}": { request: { path: { id: string } }; response: undefined };
     "/social-ingestion-rules/{id}": { request: { path: { id: string } }; response: undefined };
     "/social-subscriptions/{id}": { request: { path: { id: string } }; response: undefined };
     "/social-topics/{id}": { request: { path: { id: string } }; response: undefined };
+    "/staff-profiles/{id}": { request: { path: { id: string } }; response: undefined };
     "/standard-responses/{id}": { request: { path: { id: string } }; response: undefined };
     "/survey-forms/{id}": { request: { path: { id: string } }; response: undefined };
     "/task-views/{id}": { request: { path: { id: string } }; response: undefined };
+    "/team-chats/{id}/meeting/{peer}": { request: { path: { id: string; peer: string } }; response: undefined };
+    "/team-chats/{id}/members/{user}": { request: { path: { id: string; user: string } }; response: undefined };
+    "/team-chats/{id}/messages/{number}": { request: { path: { id: string; number: string } }; response: undefined };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: undefined };
     "/time-off-limits/{id}": { request: { path: { id: string } }; response: undefined };
     "/time-off-plans/{id}": { request: { path: { id: string } }; response: undefined };
     "/time-off-requests/{id}": { request: { path: { id: string } }; response: undefined };
     "/topic-programs/{id}": { request: { path: { id: string } }; response: undefined };
     "/topics/{id}": { request: { path: { id: string } }; response: undefined };
+    "/tracking-sites/{id}": { request: { path: { id: string } }; response: undefined };
     "/treatments/{id}": { request: { path: { id: string } }; response: undefined };
     "/triggers/{id}": { request: { path: { id: string } }; response: undefined };
     "/trunks/{id}": { request: { path: { id: string } }; response: undefined };
     "/twilio-numbers/{id}": { request: { path: { id: string } }; response: undefined };
     "/users/{id}": { request: { path: { id: string } }; response: undefined };
     "/users/{id}/identities": { request: { path: { id: string } }; response: undefined };
+    "/visitor-segments/{id}": { request: { path: { id: string } }; response: undefined };
     "/voice-prompts/{id}": { request: { path: { id: string } }; response: undefined };
     "/voice-queues/{id}": { request: { path: { id: string } }; response: undefined };
+    "/voicemail-policies/{id}": { request: { path: { id: string } }; response: undefined };
     "/web-deployments/{id}": { request: { path: { id: string } }; response: undefined };
     "/webhooks/{id}": { request: { path: { id: string } }; response: undefined };
     "/webhooks/{id}/dead-letters": { request: { path: { id: string } }; response: undefined };

@@ -9,7 +9,11 @@ struct StaticSite: Sendable {
     /// The types that the build also writes compressed, as `NAME.gz`.
     private static let compressedTypes = [
         "js": "text/javascript; charset=utf-8", "css": "text/css; charset=utf-8", "html": "text/html; charset=utf-8",
-        "svg": "image/svg+xml", "ttf": "font/ttf",
+        "svg": "image/svg+xml", "ttf": "font/ttf", "webmanifest": "application/manifest+json",
+    ]
+    private static let rootFiles: Set = [
+        "/widget.js", "/cobrowse.js", "/tracking.js", "/offers.js", "/favicon.ico", "/manifest.webmanifest",
+        "/service-worker.js",
     ]
 
     private let files: FileMiddleware<AppContext, LocalFileSystem>?
@@ -45,9 +49,9 @@ struct StaticSite: Sendable {
 
     /// Every path that names no file is a view of the web app.
     private func file(for path: String) -> String? {
-        if path == "/demo" || path == "/demo/" { return servesDemo ? "/demo.html" : nil }
         if path == "/demo/crm" { return servesDemo ? "/crm.html" : nil }
-        if path.hasPrefix("/assets/") || ["/widget.js", "/favicon.ico"].contains(path) { return path }
+        if path == "/demo" || path.hasPrefix("/demo/") { return servesDemo ? "/demo.html" : nil }
+        if path.hasPrefix("/assets/") || Self.rootFiles.contains(path) { return path }
         return path.hasPrefix("/api/") ? nil : "/index.html"
     }
 

@@ -3,11 +3,13 @@ package enum ClusterRole: String, Choice {
     case admin, supervisor, agent, integration, reporting, compliance, rulesAuthor
 }
 
-/// The built-in roles that are no cluster roles. Each has the cluster role `reporting` with its permissions.
+/// The built-in roles that are no cluster roles.
 package enum ExtraRole: String, CaseIterable, Sendable {
-    case analyst, qualityAdmin, qualityEvaluator, planner
-}
+    case analyst, qualityAdmin, qualityEvaluator, planner, businessUser
 
+    /// The role also has the permissions of these.
+    package var clusterRoles: [ClusterRole] { self == .businessUser ? [] : [.reporting] }
+}
 /// The right to use some of the applications' routes.
 package struct Permission: Sendable {
     package let id: String
@@ -20,7 +22,8 @@ package struct Permission: Sendable {
     package init(_ id: String, roles: [ClusterRole], extraRoles: [ExtraRole] = [], isEmbeddable: Bool = false) {
         self.isEmbeddable = isEmbeddable
         (self.id, self.roles, self.extraRoles) = (
-            id, roles, roles.contains(.reporting) ? ExtraRole.allCases : extraRoles
+            id, roles,
+            ExtraRole.allCases.filter { extraRoles.contains($0) || $0.clusterRoles.contains(where: roles.contains) }
         )
     }
 

@@ -25,7 +25,9 @@ struct Timeline {
     private init(names: [String: String]) { self.names = names }
 
     /// Returns nil if the user may see no part of the conversation.
-    static func detail(of id: String, _ run: QueryRun) async throws -> InteractionDetail? {
+    static func detail(
+        of id: String, _ run: QueryRun, sources: [any TimelineSource.Type]
+    ) async throws -> InteractionDetail? {
         let rows = try await InteractionList(run: run).rows(of: id)
         guard !rows.isEmpty else { return nil }
         let (access, numbers) = (run.plan.access, rows.compactMap { $0.key["number"] })
@@ -47,6 +49,12 @@ struct Timeline {
         for item in interactions { timeline.add(item.began, "started", item.dormant == nil ? "Started" : "Reopened") }
         for leg in legs { timeline.add(leg) }
         for event in events { timeline.add(event.time, event.type, sentences[event.type], agent: event.agent) }
+        for source in sources {
+            for entry in try await source.timeline(of: id, in: run.transaction)
+            where legs.contains(where: { $0.agent == entry.agent }) {
+                timeline.add(entry.time, entry.type, entry.sentence, agent: entry.agent)
+            }
+        }
         for item in interactions { timeline.add(item.ended, "ended", "Ended") }
         return InteractionDetail(
             id: id, columns: InteractionList.columns, interactions: rows, segments: legs.map(timeline.segment),

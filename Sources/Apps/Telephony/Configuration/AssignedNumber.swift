@@ -16,6 +16,15 @@ package struct AssignedNumber: ConfigurationKind {
         "name": FieldRule(.text(1...200)),
         "number": FieldRule(.text(1...16), note: "Such as +442079460123, or an extension such as 1001."),
         "user": FieldRule(.identifier, note: "Rings this user, without routing or recording.", references: "users"),
+        "ringGroup": FieldRule(.identifier, references: "ring-groups"),
+        "attendant": FieldRule(
+            .identifier, note: "It hears names through the model provider.", references: "attendants"),
+        "unassignedForward": FieldRule(
+            .text(1...16), title: "While unassigned, forward to",
+            note: "Another of the centre's numbers. It also applies once the user is disabled or deleted."),
+        "unassignedMessage": FieldRule(
+            .text(1...2_000), title: "While unassigned, say", note: "Without it or a forward, calls are refused.",
+            widget: .multiline),
         "queue": FieldRule(.identifier, note: "With a flow, this is its fallback.", references: "queues"),
         "serviceLine": FieldRule(
             .identifier, note: "In place of a queue: its hours, emergency switch and menu apply.",
@@ -39,6 +48,10 @@ package struct AssignedNumber: ConfigurationKind {
     package let name: String
     package let number: String
     package let user: String?
+    package let ringGroup: String?
+    package let attendant: String?
+    let unassignedForward: String?
+    package let unassignedMessage: String?
     package let queue: String?
     package let serviceLine: String?
     package let flow: String?
@@ -57,8 +70,11 @@ package struct AssignedNumber: ConfigurationKind {
         var checks = KindChecks(services, division: division)
         checks.expectNumber(number, at: "/number")
         checks.expect(
-            [user, queue, serviceLine].count { $0 != nil } <= 1, user == nil ? "/queue" : "/user",
-            "must be the only one of user, queue and service line")
+            [user, ringGroup, attendant, queue, serviceLine].count { $0 != nil } <= 1, user == nil ? "/queue" : "/user",
+            "must be the only one of user, ring group, attendant, queue and service line")
+        checks.expectNumber(unassignedForward, at: "/unassignedForward")
+        try await checks.expectDocument("ring-groups", ringGroup, at: "/ringGroup")
+        try await checks.expectDocument("attendants", attendant, at: "/attendant")
         checks.expect(flow == nil || isRouted, "/queue", "is required with a flow, as its fallback")
         checks.expect(language.fits(pattern: "[a-z]{2}(-[A-Z]{2})?"), "/language", "must be a code such as en or en-GB")
         if let flow {

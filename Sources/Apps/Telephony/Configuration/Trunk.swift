@@ -40,6 +40,10 @@ package struct Trunk: ConfigurationKind {
         "maximumChannels": FieldRule(.integer(1...100_000), note: "Calls at once, in both directions."),
         "codecs": FieldRule(standard: ["alaw", "ulaw"], count: 1...3, unique: ""),
         "callerId": FieldRule(.text(1...16), title: "Caller ID", note: "Shown if neither queue nor user has a number."),
+        "passesCallerId": FieldRule(
+            title: "Pass on the caller's number",
+            note: "Forwarded and transferred calls show it. For other phone systems; carriers often refuse it.",
+            standard: false),
         "plusPrefix": FieldRule(
             .text(0...16), title: "International prefix", note: "Replaces the + of a dialled number, such as 00.",
             standard: "+"),
@@ -60,6 +64,7 @@ package struct Trunk: ConfigurationKind {
     package let maximumChannels: Int?
     let codecs: [Codec]
     package let callerId: String?
+    package let passesCallerId: Bool
     let plusPrefix: String
     package let enabled: Bool
 

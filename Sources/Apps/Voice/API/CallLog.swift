@@ -79,6 +79,7 @@ struct CallLog: PersonalData {
 
     /// The report on authentication keeps its counts.
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await CallDetails.anonymize(where: "conversation = ANY(\(conversations))", in: transaction)
         try await transaction.query(
             """
             UPDATE calls SET conversation = '', record = record - 'number' - 'participants' - 'attributes'
@@ -86,10 +87,13 @@ struct CallLog: PersonalData {
             """)
     }
 
-    func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
-        [
+    func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let numbers = try await Voice.numbers(in: conversations, services.database)
+        return [
             "calls":
-                "SELECT record::json AS item FROM calls WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)"
+                "SELECT record::json AS item FROM calls WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)",
+            "callDetails":
+                "SELECT detail::json AS item FROM call_details WHERE conversation = ANY(\(conversations)) OR numbers && \(numbers)::text[] ORDER BY began LIMIT \(limit)",
         ]
     }
 

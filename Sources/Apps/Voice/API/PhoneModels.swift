@@ -39,8 +39,14 @@ struct PhoneCall: APIModel, Equatable {
         case off, on, failed
     }
 
+    struct PhoneParty: APIModel, Equatable {
+        let number: String?
+        let name: String?
+    }
+
     struct PhoneGuest: APIModel, Equatable {
         let number: String?
+        let name: String?
         let role: CallState.GuestRole
         let isAnswered: Bool
     }
@@ -54,7 +60,10 @@ struct PhoneCall: APIModel, Equatable {
     static let rules = [
         "state": FieldRule(note: "Incoming rings in this user's browser. Connecting waits for the user's own phone."),
         "number": FieldRule(note: "The other party's."),
-        "guest": FieldRule(note: "A number that the agent has called in."),
+        "guest": FieldRule(note: "A number that this user has called in."),
+        "isDirect": FieldRule(note: "The call has no conversation, so each user can hold, transfer and record it."),
+        "isRecorder": FieldRule(note: "This user records the call on demand."),
+        "parties": FieldRule(note: "The others in a conference without a conversation."),
         "secureStage": FieldRule(note: "In a secure flow: question, amount, number, expiry, code or charging."),
         "attributes": FieldRule(note: "Those that secure flows have set. They replace the conversation's."),
     ]
@@ -62,11 +71,14 @@ struct PhoneCall: APIModel, Equatable {
     let id: String
     let conversation: String?
     let state: State
+    let isDirect: Bool
     let number: String?
     let name: String?
     let since: Date
     let isMuted: Bool
     let recording: CallState.Recording
+    let isRecorder: Bool
+    let parties: [PhoneParty]
     let transcription: Transcription
     let guest: PhoneGuest?
     let secureStage: String?
@@ -108,7 +120,8 @@ struct StartedCall: APIModel {
 
 struct CallCommand: APIModel {
     enum Action: String, Choice {
-        case answer, hangUp, hold, resume, mute, unmute, keys, pauseRecording, resumeRecording
+        case answer, hangUp, hold, resume, mute, unmute, keys, pauseRecording, resumeRecording, startRecording,
+            stopRecording
         case transfer, consult, conference, completeTransfer, dropGuest, startSecureFlow, cancelSecureFlow
     }
 
@@ -133,4 +146,11 @@ struct CallCommand: APIModel {
         default: []
         }
     }
+}
+
+/// What the phone system knows about users' presence.
+package struct PhoneActivity: Codable, Sendable {
+    package var onCall: Set<String> = []
+    /// Those with a connected browser phone or a registered desk phone.
+    package var reachable: Set<String> = []
 }

@@ -15,7 +15,7 @@ enum PhoneRequest: Codable, Sendable {
     case secureFlows(user: String, call: String)
     /// Without `pauses`, it only reads.
     case recording(conversation: String, pauses: Bool?, byAgent: Bool)
-    case health
+    case health, activity
     case demoCall(number: String, sdp: String)
     /// Without a command, it only checks that the call is in progress.
     case demoCommand(connection: String, CallCommand?)

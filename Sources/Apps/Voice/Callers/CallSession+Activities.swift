@@ -6,6 +6,7 @@ import FlowRuns
 import Foundation
 import Payments
 import TandemSDK
+import Telephony
 
 /// Runs the activity of a customer who is not in a bridge.
 extension CallSession {
@@ -73,6 +74,9 @@ extension CallSession {
         case .voicemail(let queue):
             return .farewell(
                 try await takeVoicemail(for: queue, on: line) ? CallStep.callbackPromise : CallStep.apology)
+        case .mailbox(let user):
+            try await takeMessage(for: user, on: line)
+            return .farewell("Thank you. Goodbye.")
         case .secureStop:
             await line.say("The secure entry has stopped. Please do not press any more keys.")
             try await line.discardKeys()
@@ -161,8 +165,13 @@ extension CallSession {
     /// Calls a number for a caller who has no agent. Returns why that failed, or nil once it has answered.
     func forward(to number: String, on line: CallerLine) async throws -> String? {
         if state.guest == nil {
-            let destination = try await exchange.plans.current().destination(of: number, from: divisions)
-            guard let guest = Party(destination, now: now) else {
+            var destination = try await exchange.plans.current().destination(of: number, from: divisions)
+            if case .routed(let own) = destination,
+                let attendant = exchange.plans.latest.attendants[own.attendant ?? ""]
+            {
+                destination = try await exchange.plans.latest.destination(of: ask(attendant, on: line), from: divisions)
+            }
+            guard let guest = guest(for: destination, hasFallback: false) else {
                 return "No user has the number, and no outbound route allows it."
             }
             try await line.finishSpeaking()

@@ -18,6 +18,7 @@ extension CallSession {
         guard let number = exchange.plans.latest.numbers[state.ownNumber ?? ""] else {
             return .farewell(CallStep.apology)
         }
+        guard number.isRouted else { return try await attend(to: number, on: line, hops: hops) }
         var body = JSONValue.fields([
             "queue": number.queue.map(JSONValue.text), "serviceLine": number.serviceLine.map(JSONValue.text),
         ])
@@ -60,9 +61,28 @@ extension CallSession {
         }
         stored.pendingRequest =
             origin(body, phone: state.customer.number).setting("mediaType", to: "voice").setting(
-                "externalId", to: .text(id)
+                "externalId", to: .text(stored.record.id)
             ).encoded
         try await createConversation()
+        return nil
+    }
+
+    /// Serves the caller of an attendant, or of an unassigned number.
+    private func attend(to number: AssignedNumber, on line: CallerLine, hops: Int) async throws -> CallState.CallerTask?
+    {
+        guard let attendant = exchange.plans.latest.attendants[number.attendant ?? ""] else {
+            return .farewell(number.unassignedMessage ?? CallStep.apology)
+        }
+        guard state.guest == nil else { return nil }
+        if let greeting = number.greeting { await line.say(greeting) }
+        let destination = try await exchange.plans.latest.destination(of: ask(attendant, on: line), from: divisions)
+        try await line.finishSpeaking()
+        if case .routed(let other) = destination, hops < Self.hopLimit {
+            (state.ownNumber, stored.speech.division) = (other.number, other.division)
+            return try await receive(on: line, hops: hops + 1)
+        }
+        guard let guest = guest(for: destination, hasFallback: true) else { return .farewell(CallStep.apology) }
+        (state.parties[.guest], state.guestRole) = (guest, .destination)
         return nil
     }
 

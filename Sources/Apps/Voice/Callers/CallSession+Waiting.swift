@@ -117,7 +117,8 @@ extension CallSession {
             callback = try await book("callbacks", origin(body, phone: voicemail.number))
         }
         if let callback, callback != own { try await mark(callback, hasVoicemail: true) }
-        try exchange.recordings.submit(voicemail.part, of: callback ?? stored.recordedUnder.first)
+        try exchange.recordings.submit(
+            voicemail.part, for: (callback ?? stored.recordedUnder.first).map { .conversation($0) })
         stored.voicemail = nil
         exchange.request(.recordings)
         if callback != nil, !state.customer.isLive, let conversation { try await exchange.flows.complete(conversation) }

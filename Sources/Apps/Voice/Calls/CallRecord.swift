@@ -21,6 +21,7 @@ struct CallRecord: APIModel, Equatable {
         let role: Role
         let user: String?
         let number: String?
+        let name: String?
         let joinedAt: Date
         var leftAt: Date?
     }
@@ -69,8 +70,8 @@ struct CallRecord: APIModel, Equatable {
         }
         var present = call.parties.filter(\.value.isUp).map { seat, party in
             let own: CallParticipant.Role = layout.listeners[party.user ?? ""] == nil ? .agent : .supervisor
-            let role = seat == .customer ? .customer : seat == .guest ? .guest : own
-            return CallParticipant(role: role, user: party.user, number: party.number, joinedAt: now)
+            let role = seat == .customer ? .customer : seat == .agent(party.user ?? "") ? own : .guest
+            return CallParticipant(role: role, user: party.user, number: party.number, name: party.name, joinedAt: now)
         }
         for index in participants.indices where participants[index].leftAt == nil {
             let known = participants[index]

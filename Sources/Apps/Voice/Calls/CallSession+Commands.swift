@@ -13,10 +13,15 @@ extension CallSession {
             return nil
         }
         let (layout, isAgent) = (layout, seat == .agent(user))
-        guard !isAgent || layout.agents[user] == .join, own.phase != .new || seat != .guest || own.wasUp else {
+        guard !isAgent || layout.agents[user] == .join, own.phase != .new || !isCalled(seat) || own.wasUp else {
             return nil
         }
-        let other = seat == .customer ? state.guest : state.customer
+        let isInviter = !isAgent && state.inviter == user && !state.members.isEmpty
+        let inviter =
+            isCalled(seat) && state.isGuestAside && state.conversation == nil
+            ? state.inviter.flatMap(state.seat(ofUser:)) : nil
+        // While a user consults, the other party is the one who waits.
+        let other = state.parties[inviter ?? (seat != .customer ? .customer : isInviter ? state.members[0] : .guest)]
         var phase = PhoneCall.State.connected
         if !own.isUp {
             phase = own.phase == .ringing && own.channel == nil ? .incoming : .connecting
@@ -26,19 +31,28 @@ extension CallSession {
             phase = .ringing
         } else if isAgent, layout.phase == .secure {
             phase = .secure
-        } else if isAgent ? routing?.isHeld == true : state.holder == seat {
+        } else if isAgent ? routing?.isHeld == true : state.holder == seat || (isInviter && state.isGuestAside) {
             phase = .held
         }
         let guest =
-            isAgent
-            ? state.guest.map { PhoneCall.PhoneGuest(number: $0.number, role: state.guestRole, isAnswered: $0.isUp) }
-            : nil
+            isAgent || isInviter
+            ? state.guest.map {
+                PhoneCall.PhoneGuest(number: $0.number, name: $0.name, role: state.guestRole, isAnswered: $0.isUp)
+            } : nil
+        let others =
+            state.members.isEmpty
+            ? []
+            : layout.main.contains(seat)
+                ? ([.customer] + state.members + [.guest]).filter { $0 != seat && layout.main.contains($0) } : []
         let transcribes =
             isAgent && queueSettings?.transcriptionProvider != nil && [.on, .off].contains(state.recording)
         return PhoneCall(
-            id: id, conversation: isAgent ? state.conversation : nil, state: phase,
+            id: id, conversation: isAgent ? state.conversation : nil, state: phase, isDirect: state.conversation == nil,
             number: other == nil ? state.ownNumber : other?.number,
-            name: other?.name, since: own.since, isMuted: own.isMuted, recording: isAgent ? state.recording : .off,
+            name: other?.name, since: own.since, isMuted: own.isMuted,
+            recording: state.conversation != nil ? state.recording : state.recorder == nil ? .off : .on,
+            isRecorder: state.recorder == user,
+            parties: others.compactMap { state.parties[$0] }.map { .init(number: $0.number, name: $0.name) },
             transcription: transcribes ? (hasTranscriptionFailed ? .failed : .on) : .off, guest: guest,
             secureStage: phase == .secure ? secureStage : nil,
             hasSecureFlows: user == layout.owner && queueSettings?.secureFlows.isEmpty == false,
@@ -75,10 +89,12 @@ extension CallSession {
         case .keys: try await send(keys: command.keys ?? "", from: seat)
         case .hold, .resume:
             if case .agent(let agent) = seat { return try await self.command(command.action.rawValue, by: agent) }
-            guard state.conversation == nil, state.holder ?? seat == seat else {
+            guard state.conversation == nil, state.holder ?? seat == seat, !state.isGuestAside else {
                 throw Problem.conflict("The call cannot be held now.")
             }
             state.holder = command.action == .hold ? seat : nil
+        case .startRecording, .stopRecording: try await record(command.action == .startRecording, by: user ?? "")
+        case _ where state.conversation == nil: try await performWithoutConversation(command, by: user ?? "")
         default:
             try await reread()
             try await performAsOwner(command, try requireOwner(user))
@@ -158,11 +174,7 @@ extension CallSession {
 
     /// The customer waits on hold, and comes back to the agent if the number does not answer.
     private func invite(_ number: String, as role: CallState.GuestRole, by agent: String) async throws {
-        let destination = try await exchange.plans.current().destination(of: number, from: divisions)
-        if case .refused(let reason) = destination { throw Problem.invalid("/number", "cannot be called. \(reason)") }
-        guard let guest = Party(destination, now: now), guest.user.flatMap(state.seat(ofUser:)) == nil else {
-            throw Problem.invalid("/number", "leads to a queue, or to somebody who is on this call")
-        }
+        let guest = try await invitee(number, from: divisions)
         if role == .transfer { try await requireTransferable(guest) }
         var isFree: Bool {
             state.guest == nil && state.task == nil && state.customer.isUp
@@ -175,12 +187,16 @@ extension CallSession {
         (state.parties[.guest], state.guestRole, state.inviter) = (guest, role, agent)
     }
 
-    /// The cluster would refuse the transfer only after the number has answered.
+    /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, is always allowed.
     private func requireTransferable(_ guest: Party?) async throws {
-        guard let number = guest?.number, guest?.user == nil, let queue = routing?.queue else { return }
+        guard let guest, guest.user == nil, guest.name == nil, try await !isRecordedAsTransfer(guest) else { return }
+        throw Problem.invalid("/number", "is not among the numbers that the queue allows for transfers")
+    }
+
+    /// Whether the guest is an outside number that the queue allows.
+    func isRecordedAsTransfer(_ guest: Party) async throws -> Bool {
+        guard let number = guest.number, guest.user == nil, let queue = routing?.queue else { return false }
         let allowed = try await exchange.cluster.json("queues/\(queue)")["callback"]?["allowedNumbers"]?.list ?? []
-        guard allowed.compactMap(\.text).contains(where: number.hasPrefix) else {
-            throw Problem.invalid("/number", "is not among the numbers that the queue allows for transfers")
-        }
+        return allowed.compactMap(\.text).contains(where: number.hasPrefix)
     }
 }

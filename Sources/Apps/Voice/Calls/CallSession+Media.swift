@@ -17,12 +17,12 @@ extension CallSession {
     func applyMedia() async throws {
         let (layout, call) = (layout, state)
         await stopActivity(unless: layout.activity)
-        let isRecorded = layout.isWithAgent && call.recording == .on
+        let target = recordingTarget(call, layout)
         let provider =
             layout.isWithAgent && [.on, .off].contains(call.recording) ? queueSettings?.transcriptionProvider : nil
         if provider == nil { transcription.take()?.cancel() }
         if let recording = stored.recording,
-            !isRecorded || now.timeIntervalSince(recording.part.startedAt) > Self.partSeconds
+            recording.owner != target?.owner || now.timeIntervalSince(recording.part.startedAt) > Self.partSeconds
         {
             try await stop(recording)
         }
@@ -34,7 +34,7 @@ extension CallSession {
         for channel in Set(leaving + failed) where !stored.media.uses(channel) { try await dismiss(channel) }
         guard call.customer.isUp, let channel = call.customer.channel, layout == self.layout else { return }
         startActivity(layout.activity, on: channel)
-        if isRecorded, stored.recording == nil { try await startRecording(channel) }
+        if let target, stored.recording == nil { try await startRecording(target.channel, for: target.owner) }
         if let provider, transcription == nil {
             transcription = Task {
                 // It returns only if Asterisk stops sending the audio.
@@ -82,9 +82,20 @@ extension CallSession {
         }
     }
 
-    private func startRecording(_ channel: String) async throws {
-        guard let conversation = state.conversation else { return }
-        let recording = StoredCall.Recording(part: RecordingPart(.call, now: now), conversation: conversation)
+    /// Returns the channel to record now. A user's recording on demand has what that user says and hears.
+    private func recordingTarget(_ call: CallState, _ layout: CallLayout) -> (channel: String, owner: RecordingOwner)? {
+        if let conversation = call.conversation {
+            return layout.isWithAgent && call.recording == .on
+                ? call.customer.channel.map { ($0, .conversation(conversation)) } : nil
+        }
+        guard let user = call.recorder, let seat = call.seat(ofUser: user), layout.main.contains(seat),
+            let channel = call.parties[seat]?.channel
+        else { return nil }
+        return (channel, owner(user, other: seat == .customer ? call.guest : call.customer))
+    }
+
+    private func startRecording(_ channel: String, for owner: RecordingOwner) async throws {
+        let recording = StoredCall.Recording(part: RecordingPart(.call, now: now), owner: owner)
         stored.recording = recording
         save()
         do {
@@ -102,7 +113,7 @@ extension CallSession {
     private func stop(_ recording: StoredCall.Recording) async throws {
         try await exchange.recordings.stop(recording.part)
         for track in recording.part.tracks { try await exchange.ari.hangUp("\(id).\(track.name)") }
-        try exchange.recordings.submit(recording.part, of: recording.conversation)
+        try exchange.recordings.submit(recording.part, for: recording.owner)
         stored.recording = nil
         exchange.request(.recordings)
     }

@@ -44,6 +44,9 @@ extension CallSession {
         case "PlaybackFinished":
             await line?.didFinish(
                 event["playback"]?["id"]?.text ?? "", isFailure: event["playback"]?["state"] == "failed")
+        case "ChannelHold" where state.conversation == nil && state.holder == nil && !state.isGuestAside:
+            state.holder = seat
+        case "ChannelUnhold" where state.holder == seat: state.holder = nil
         case "ChannelHold", "ChannelUnhold":
             guard case .agent(let agent) = seat, agent == routing?.owner else { return }
             // In order, and whatever the last known state is. The cluster refuses a command that does not apply.
@@ -103,7 +106,7 @@ extension CallSession {
         guard state.customer.phase == .ringing, let channel = state.customer.channel, !channel.hasPrefix(id) else {
             return
         }
-        guard state.direction == .inbound || state.guest?.isUp == true else {
+        guard state.direction == .inbound || state.task != nil || state.guest?.isUp == true else {
             if state.guest?.phase == .ringing, !isRingingBack {
                 isRingingBack = true
                 try await exchange.ari.sendIfPresent("POST", "channels/\(channel)/ring")
@@ -115,7 +118,7 @@ extension CallSession {
     }
 
     private func connect(_ seat: Seat) async throws {
-        guard let party = state.parties[seat] else { return }
+        guard let party = state.parties[seat], party.hunt == nil else { return }
         let age = now.timeIntervalSince(party.since)
         // Asterisk ends its own calls a little earlier, unless it never got the command.
         if party.phase == .ringing, age > Double(ringSeconds(of: seat) + (party.channel == nil ? 0 : 5)),
@@ -126,7 +129,7 @@ extension CallSession {
         guard party.phase == .new else { return }
         // Nobody is called before the user who calls is on the line.
         let isCallerWaiting = state.customer.isUp || state.customer.channel?.hasPrefix(id) == false
-        if seat == .guest, !isCallerWaiting, !party.wasUp { return }
+        if isCalled(seat), !isCallerWaiting, !party.wasUp { return }
         if seat == .customer, state.conversation != nil, !party.wasUp {
             guard let owner = routing?.owner, state.parties[.agent(owner)]?.isUp == true else { return }
             let isOnLine = exchange.directory.withLock { $0.numbers.values.contains(party.number ?? "") }
@@ -134,7 +137,7 @@ extension CallSession {
         }
         if seat == .customer, await !clearCampaignCall() { return }
         guard let user = party.user else { return try await dialOutside(seat) }
-        let isCalled = !party.wasUp && (seat == .guest || (seat == .customer && state.conversation != nil))
+        let isCalled = !party.wasUp && (isCalled(seat) || (seat == .customer && state.conversation != nil))
         if let channel = exchange.browsers.channel(of: user) {
             if isCalled {
                 let isBusy = exchange.browsers.isBusy(channel)
@@ -143,18 +146,27 @@ extension CallSession {
             }
             if attach(channel, to: seat) { return }
         } else if let phone = exchange.plans.latest.phone(of: user), !party.wasUp {
-            let caller = seat == .customer ? state.guest?.number : state.customer.number
-            return try await originate("PJSIP/\(phone)", for: seat, callerID: caller, trunk: nil)
+            return try await originate("PJSIP/\(phone)", for: seat, callerID: shownNumber(to: seat), trunk: nil)
         }
         if isCalled || age > (party.wasUp ? Self.reloadWait : Self.browserWait) {
             state.parties[seat]?.enter(.gone, because: .failed, now: now)
         }
     }
 
+    func isCalled(_ seat: Seat) -> Bool { seat == .guest || state.candidates.contains(seat) }
+
     private func ringSeconds(of seat: Seat) -> Int {
-        (seat == .customer ? stored.campaign?.ringSeconds : nil) ?? Self.ringSeconds
+        (seat == .customer
+            ? stored.campaign?.ringSeconds : state.candidates.contains(seat) ? state.guest?.hunt?.seconds : nil)
+            ?? Self.ringSeconds
     }
 
+    /// The number of the party whom this one is to talk with. In a call without a conversation, a consulted party sees the user's.
+    private func shownNumber(to seat: Seat) -> String? {
+        let inviter =
+            state.conversation == nil && state.guestRole == .consult ? state.inviter.flatMap(state.seat(ofUser:)) : nil
+        return state.parties[seat == .customer ? .guest : inviter ?? .customer]?.number
+    }
     /// Returns false if another call uses the browser.
     func attach(_ channel: String, to seat: Seat) -> Bool {
         guard exchange.browsers.claim(channel, for: id) else { return false }
@@ -168,9 +180,19 @@ extension CallSession {
         guard let party = state.parties[seat], let number = party.number, let name = party.trunks.first else {
             return state.parties[seat]?.enter(.gone, because: .failed, now: now) ?? ()
         }
+        // A flow forwards many callers to one number, so it counts for each caller.
+        let caller =
+            seat == .guest && state.guestRole == .destination && state.customer.trunk != nil
+            ? state.customer.number : nil
+        if state.candidates.contains(seat) || caller != nil,
+            !exchange.mayForward(id, along: "\(caller ?? "") \(number)")
+        {
+            return state.parties[seat]?.enter(.gone, because: .busy, now: now) ?? ()
+        }
         state.parties[seat]?.trunks.removeFirst()
         guard let trunk = exchange.plans.latest.trunks[name] else { return }
         var callerID = state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
+        if trunk.passesCallerId, seat != .customer { callerID = shownNumber(to: seat) ?? callerID }
         if let name = stored.campaign?.callerName { callerID = callerID.map { "\"\(name)\" <\($0)>" } }
         try await originate(trunk.dialString(name, number: number), for: seat, callerID: callerID, trunk: name)
     }

@@ -2,6 +2,7 @@ import AppCore
 import CallControl
 import JSONDocuments
 import TandemSDK
+import Telephony
 
 /// Performs each ``CallStep``.
 extension CallSession {
@@ -15,10 +16,17 @@ extension CallSession {
             detach(
                 takesMessages ? .voicemail(queue: queue) : .farewell("Sorry, nobody can take your call now. Goodbye."))
         case .forward(let number):
-            let guest = Party(try await exchange.plans.current().destination(of: number, from: divisions), now: now)
+            let guest = guest(
+                for: try await exchange.plans.current().destination(of: number, from: divisions), hasFallback: true)
             remove(.guest)
             (state.parties[.guest], state.guestRole) = (guest, .destination)
             detach(guest == nil ? .farewell(CallStep.apology) : nil)
+        case .overflow(let number):
+            if let own = exchange.plans.latest.numbers[number] {
+                route(to: own)
+            } else {
+                detach(.farewell(CallStep.apology))
+            }
         case .abandon: try await report("\(path)/abandon")
         case .end: try await report("\(path)/end")
         case .reportAttempt(let outcome):
@@ -102,7 +110,8 @@ extension CallSession {
         do {
             // The cluster records transfers only to agents and to outside numbers. It can take a while, so this is repeated.
             let (name, body): (String, JSONValue) =
-                guest.user == nil ? ("transfer", ["external": .text(guest.number ?? "")]) : ("end", [:])
+                try await isRecordedAsTransfer(guest)
+                ? ("transfer", ["external": .text(guest.number ?? "")]) : ("end", [:])
             _ = try await client(of: owner).json(
                 "conversations/\(conversation)/\(name)", posting: body, key: "\(id)-transfer-\(stored.serial)")
         } catch {

@@ -123,6 +123,7 @@ actor CallSession {
         }
         guard !isOver, !Task.isCancelled, state.conversation == nil || routing != nil else { return }
         do {
+            settleSeats()
             try await connectParties()
             noteCampaignProgress()
             try await applyMedia()
@@ -130,6 +131,7 @@ actor CallSession {
             exchange.report("a call could not be changed in Asterisk", error)
         }
         stored.record.update(state, layout, conversation?.attributes ?? [:], now: now)
+        meterCall()
         save()
         show()
         await reportDirectUsers()
@@ -141,8 +143,11 @@ actor CallSession {
         }
         try await abandonIfOverdue()
         for _ in 0..<Self.stepLimit {
+            meterCall()
+            settleSeats()
             await stopActivity(unless: layout.activity)
             if activity == nil { try await createConversation() }
+            if activity == nil { try await submitMessage() }
             let hasVoicemail = activity == nil && stored.voicemail != nil
             if hasVoicemail { _ = try await submitVoicemail() }
             if hasVoicemail || routing == nil { try await reread() }
@@ -172,12 +177,19 @@ actor CallSession {
         }
         for seat in state.parties.keys { state.parties[seat]?.enter(.gone, now: now) }
         await stopActivity(unless: nil)
+        try await submitMessage()
         leaving += state.parties.values.compactMap(\.channel)
         try await applyMedia()
         await reportDirectUsers()
         try await finishCampaignCall()
         stored.record.finish(state, conversation?.attributes ?? [:], now: now)
         log()
+        meterCall()
+        stored.meter.detail.endedAt = now
+        do { try CallDetails.submit(stored.meter.detail, to: exchange.folder) } catch {
+            exchange.report("a call's detail cannot be written", error)
+        }
+        exchange.request(.recordings)
         isOver = true
         exchange.folder.remove(.calls, id + ".json")
         exchange.directory.withLock { all in
@@ -186,6 +198,8 @@ actor CallSession {
         }
         show()
     }
+
+    private func meterCall() { stored.meter.update(state, layout, division: conversation?.division, now: now) }
 
     /// Tells the users whose view of the call has changed.
     private func show() {
@@ -213,7 +227,9 @@ actor CallSession {
 
     /// Lets the cluster keep other calls away from users who are on a call that it did not route.
     private func reportDirectUsers() async {
-        let parties = [state.customer, state.guest].compactMap(\.self).filter { $0.isLive && $0.phase != .new }
+        let parties = ([.customer, .guest] + state.members + state.candidates).compactMap { state.parties[$0] }.filter {
+            $0.isLive && $0.phase != .new
+        }
         let users = Set(parties.filter { $0.channel != nil }.compactMap(\.user))
         for user in users.symmetricDifference(stored.directUsers) {
             do {

@@ -1,3 +1,4 @@
+import Accounts
 import CallControl
 import Foundation
 import JSONDocuments
@@ -15,7 +16,7 @@ struct StoredCall: Codable, Equatable, Sendable {
 
     struct Recording: Codable, Equatable {
         let part: RecordingPart
-        let conversation: String
+        let owner: RecordingOwner
     }
 
     /// Marks a callback that has a message, which its agent hears before dialling.
@@ -30,6 +31,9 @@ struct StoredCall: Codable, Equatable, Sendable {
     var pendingRequest: [UInt8]?
     var recording: Recording?
     var voicemail: Voicemail?
+    /// A message for a user that is being recorded.
+    var message: Recording?
+    var meter: CallMeter
     var campaign: CampaignCall?
     var record: CallRecord
     /// The conversation and the division under which the record is stored.
@@ -41,6 +45,7 @@ struct StoredCall: Codable, Equatable, Sendable {
 
     init(_ state: CallState, now: Date) {
         self.state = state
+        meter = CallMeter(state, now: now)
         record = CallRecord(id: state.id, direction: state.direction.rawValue, startedAt: now)
     }
 
@@ -49,15 +54,25 @@ struct StoredCall: Codable, Equatable, Sendable {
         if case .routed(let number) = destination {
             self.init(CallState(id: Exchange.newCallID(), .inbound, customer: caller), now: now)
             (state.ownNumber, state.task, speech) = (number.number, .reception, number.speech)
-        } else if let guest = Party(destination, now: now) {
+            meter.detail.destination = number.number
+        } else if let guest = Party(
+            hunting: destination, excluding: Set([caller.user].compactMap(\.self)), in: plan, now: now)
+        {
             self.init(CallState(id: Exchange.newCallID(), .direct, customer: caller), now: now)
-            state.parties[.guest] = guest
-            state.ownNumber = caller.user.flatMap { plan.number(of: $0, isOutside: true) }
+            (state.parties[.guest], meter.detail.destination) = (guest, guest.number)
+            let dialled = plan.numbers[guest.number ?? ""]
+            state.ownNumber =
+                caller.user == nil ? dialled?.number : caller.user.flatMap { plan.number(of: $0, isOutside: true) }
+            speech = (dialled ?? plan.numbers[caller.number ?? ""])?.speech ?? Speech()
+            if case .outside = destination { meter.detail.type = .outbound }
         } else {
             return nil
         }
+        let people = [caller.user, plan.numbers[meter.detail.destination ?? ""]?.user].compactMap {
+            plan.staff[$0 ?? ""]
+        }
+        meter.detail.division = speech.division ?? people.flatMap(\.divisions).first { $0 != "*" } ?? ""
     }
-
     /// The ids of its channels and bridges in Asterisk.
     var resources: [String] {
         let snoopers = recording?.part.tracks.map { "\(state.id).\($0.name)" } ?? []
@@ -98,7 +113,23 @@ extension Party {
         case .outside(let number, _, let trunks):
             self.init(number: number, now: now)
             self.trunks = trunks
-        case .routed, .refused: return nil
+        case .routed, .group, .refused: return nil
         }
+    }
+
+    /// The same for a call that follows a user's forwarding, or rings a group.
+    init?(hunting destination: DialPlan.Destination, excluding users: Set<String>, in plan: DialPlan, now: Date) {
+        var generator = SystemRandomNumberGenerator()
+        switch destination {
+        case .user(let user, let number):
+            self.init(number: number, now: now)
+            name = plan.staff[user]?.name
+        case .group(let group, let number):
+            self.init(number: number, now: now)
+            name = plan.groups[group]?.name
+        default: self.init(destination, now: now)
+        }
+        hunt = plan.hunt(for: destination, excluding: users, using: &generator)
+        if hunt != nil { phase = .ringing }
     }
 }

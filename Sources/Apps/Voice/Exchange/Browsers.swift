@@ -28,6 +28,7 @@ final class Browsers: Sendable {
     static func isBrowser(_ channel: String) -> Bool { channel.hasPrefix(prefix) }
 
     var count: Int { connections.withLock(\.count) }
+    var users: Set<String> { connections.withLock { Set($0.values.compactMap(\.user)) } }
 
     /// Returns the channel, whose id names its user, and the SDP answer.
     func connect(_ offer: String, for user: String?) async throws -> (channel: String, answer: String) {

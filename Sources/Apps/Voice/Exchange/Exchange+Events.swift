@@ -3,6 +3,7 @@ import Asterisk
 import CallControl
 import Foundation
 import JSONDocuments
+import PhoneSystems
 import TandemSDK
 import Telephony
 
@@ -150,6 +151,9 @@ extension Exchange {
         let transport: SIPTransport
         if let (id, trunk) = plan.trunk(ofEndpoint: arguments[1]) {
             (caller.trunk, transport) = (id, trunk.transport)
+            caller.name =
+                trunk.passesCallerId
+                ? await ExternalUsers(services).name(ofNumber: caller.number ?? "", for: ["*"]) : nil
         } else if let phone = plan.phones[arguments[1]],
             let user = try await principal(of: phone.user)
         {

@@ -72,7 +72,9 @@ extension Exchange {
                     if !isRequested, round % 3 == 0 { plans.invalidate() }
                     if isConnected { try await configureAsterisk(isForced: false) }
                     speaker.deleteUnusedSounds()
-                case .recordings: if isConnected { try await recordings.storeFinished() }
+                case .recordings:
+                    if isConnected { try await recordings.storeFinished() }
+                    try await CallDetails.storeSubmitted(from: folder, services)
                 case .browsers: for channel in try await browsers.silent() { await drop(browser: channel) }
                 case .callbacks: if isRequested { try await dialMissedCallbacks() }
                 case .health:

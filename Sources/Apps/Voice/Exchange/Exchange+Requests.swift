@@ -17,6 +17,7 @@ extension Exchange {
         case .health: return try await health()
         case .phone(let user): return await phone(of: user)
         case _ where !isConnected: throw Problem.unavailable("The phone system is down.")
+        case .activity: return try await activity()
         case .connect(let user, let offer):
             let (channel, answer) = try await browsers.connect(offer, for: user)
             for earlier in browsers.channels(of: user) where earlier != channel { await drop(browser: earlier) }
@@ -66,11 +67,26 @@ extension Exchange {
         return phone
     }
 
+    private func activity() async throws -> PhoneActivity {
+        let phones = plans.latest.phones
+        let online = try await health().phones.filter { $0.state == .online }.compactMap { phones[$0.id]?.user }
+        var activity = PhoneActivity(reachable: browsers.users.union(online))
+        for session in sessions {
+            let call = await session.state
+            activity.onCall.formUnion(
+                call.parties.filter { $0.value.isUp || ($0.key == .customer && $0.value.isLive) }.values.compactMap(
+                    \.user))
+        }
+        return activity
+    }
+
     /// A visitor can call only numbers that lead to a queue.
     private func demoCall(to number: String, offer: String) async throws -> PhoneConnection {
         let plan = try await plans.current()
         let destination = plan.destination(of: number, from: nil)
-        guard case .routed = destination else { throw Problem.invalid("/number", "is not a number of the centre") }
+        guard case .routed(let own) = destination, own.isRouted else {
+            throw Problem.invalid("/number", "is not a number of the centre")
+        }
         guard browsers.channels(of: nil).count < Self.demoCallLimit else {
             throw Problem.unavailable("All lines of the demo are busy.")
         }

@@ -20,6 +20,8 @@ final class Exchange: Sendable {
         var trunks: [String: String] = [:]
         /// The numbers of the customers who are on the line, by call.
         var numbers: [String: String] = [:]
+        /// The calls that are forwarded along each path to an outside number.
+        var forwards: [String: Set<String>] = [:]
         /// The incoming channels that have no call yet, and have not hung up.
         var arriving: Set<String> = []
     }
@@ -126,6 +128,17 @@ final class Exchange: Sendable {
         return directory.withLock { all in
             if let limit, all.trunks.values.count(where: { $0 == trunk }) >= limit { return false }
             all.trunks[channel] = trunk
+            return true
+        }
+    }
+
+    /// Counts a call that is forwarded to an outside number. Returns false if two others take the same path, which ends a loop through another system.
+    func mayForward(_ call: String, along path: String) -> Bool {
+        directory.withLock { all in
+            let calls = all.calls
+            all.forwards = all.forwards.mapValues { $0.filter { calls[$0] != nil } }.filter { !$0.value.isEmpty }
+            guard all.forwards[path, default: []].subtracting([call]).count < 2 else { return false }
+            all.forwards[path, default: []].insert(call)
             return true
         }
     }

@@ -1,0 +1,47 @@
+import AppCore
+import Database
+
+/// An enabled user, with the details that SCIM has provided.
+package struct StaffMember: Sendable {
+    /// Signalled after changes of users.
+    package static let topic = Sessions.topic
+
+    package let id: String
+    package let name: String
+    package let roles: [String]
+    package let divisions: [String]
+    package var email: String?
+    package var title: String?
+    package var department: String?
+
+    package init(id: String, name: String, roles: [String] = [], divisions: [String]) {
+        (self.id, self.name, self.roles, self.divisions) = (id, name, roles, divisions)
+    }
+
+    /// - Parameter ids: nil for all.
+    package static func read(
+        _ ids: [String]? = nil, in database: some SQLExecutor
+    ) async throws -> [String: StaffMember] {
+        let rows = try await database.query(
+            """
+            SELECT to_json(users) AS json, password_hash, document->>'title' AS title,
+                document->'urn:ietf:params:scim:schemas:extension:enterprise:2.0:User'->>'department' AS department,
+                coalesce(jsonb_path_query_first(document::jsonb, '$.emails[*] ? (@.primary == true).value')#>>'{}',
+                    document->'emails'->0->>'value') AS email
+            FROM user_details users LEFT JOIN scim_resources ON user_id = users.id
+            WHERE NOT disabled AND (\(ids == nil) OR users.id = ANY(\(ids)))
+            """)
+        var members: [String: StaffMember] = [:]
+        for row in rows {
+            let user = try StoredUser(row).user
+            let rights = user.allRights
+            var member = StaffMember(
+                id: user.id, name: user.name, roles: rights.roles,
+                divisions: rights.roles.contains("admin") ? ["*"] : rights.divisions)
+            member.email = try row.optional("email") ?? (user.username.contains("@") ? user.username : nil)
+            (member.title, member.department) = (try row.optional("title"), try row.optional("department"))
+            members[user.id] = member
+        }
+        return members
+    }
+}

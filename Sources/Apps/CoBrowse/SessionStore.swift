@@ -1,0 +1,137 @@
+import AppCore
+import Database
+import Foundation
+import TandemSDK
+import WebChat
+
+/// Reads and changes sessions, and ends those whose conversation has moved on.
+struct SessionStore: Sendable {
+    private static let checkKind = "cobrowse.check"
+    /// Requests and the customer's socket notice a transfer at once. This covers sessions that have neither.
+    private static let checkInterval: TimeInterval = 10
+
+    let services: Services
+    let deployments: ConfigurationStore<WebDeployment>
+
+    init(_ services: Services) { (self.services, deployments) = (services, ConfigurationStore(services)) }
+
+    static func topic(_ id: String) -> String { "cobrowse/\(id)" }
+
+    /// Returns the newest 100, newest first.
+    static func sessions(where condition: SQL, in database: some SQLExecutor) async throws -> [CoBrowseSession] {
+        try await database.query(
+            "SELECT state FROM cobrowse_sessions WHERE \(sql: condition) ORDER BY is_open DESC, began DESC LIMIT 100"
+        ).map { try $0.json("state") }
+    }
+
+    var checkJob: JobKind {
+        JobKind(Self.checkKind, .atLeastOnce(attempts: 50)) { job in
+            guard let session = try await current(where: "id = \(job.key)"), session.state != .ended else {
+                return .done
+            }
+            return .again(at: min(session.deadline ?? .distantFuture, services.now + Self.checkInterval))
+        }
+    }
+
+    /// Returns the newest matching session, after ending it if it must not go on.
+    func current(where condition: SQL) async throws -> CoBrowseSession? {
+        guard let session = try await Self.sessions(where: condition, in: services.database).first else { return nil }
+        guard session.state != .ended else { return session }
+        let reason = try await reasonToEnd(session)
+        guard reason != nil || session.deadline.map({ $0 <= services.now }) == true else { return session }
+        return try await change(session.id) { session, _ in
+            if let reason { session.end(reason, now: services.now) }
+        }
+    }
+
+    func settings(of deployment: String?) async throws -> CoBrowseSettings? {
+        guard let deployment else { return nil }
+        return try await deployments.document(deployment)?.coBrowse
+    }
+
+    func add(_ session: CoBrowseSession) async throws {
+        try await services.database.transaction { transaction in
+            try await ErasedConversations.refuse(session.conversation, in: transaction)
+            try await save(session, in: transaction)
+            try await services.jobs.schedule(
+                Self.checkKind, key: session.id, at: services.now + Self.checkInterval, in: transaction)
+        }
+        announce(session)
+    }
+
+    /// Changes a session under its lock, and notifies both sides if they can see the difference.
+    @discardableResult
+    func change(
+        _ id: String, _ body: (inout CoBrowseSession, Transaction) async throws -> Void
+    ) async throws -> CoBrowseSession {
+        let (old, new) = try await services.database.transaction { transaction in
+            guard
+                let row = try await transaction.query("SELECT state FROM cobrowse_sessions WHERE id = \(id) FOR UPDATE")
+                    .first
+            else { throw Problem.notFound("such co-browse session") }
+            let old: CoBrowseSession = try row.json("state")
+            var new = old
+            new.endIfDue(now: services.now)
+            try await body(&new, transaction)
+            if new.state == .ended {
+                try await transaction.query("DELETE FROM cobrowse_messages WHERE session = \(id)")
+            }
+            if new != old { try await save(new, in: transaction) }
+            return (old, new)
+        }
+        let now = services.now
+        if CoBrowseStatus(old, now: now) != CoBrowseStatus(new, now: now) || old.needsSnapshot != new.needsSnapshot {
+            announce(new)
+        }
+        return new
+    }
+
+    /// Reaches the agent's tab as a frame of this type.
+    func signalAgent(_ name: String, of session: CoBrowseSession, _ details: [String: String] = [:]) {
+        services.hub.publish(Signal(name, on: Hub.topic(conversation: session.conversation), details))
+    }
+
+    /// Reaches the customer's socket as a frame of this type.
+    func signalCustomer(_ name: String, of session: CoBrowseSession, _ details: [String: String] = [:]) {
+        services.hub.publish(Signal(name, on: Self.topic(session.id), details))
+    }
+
+    private func announce(_ session: CoBrowseSession) {
+        // The widget reads its status again after any signal from the agent.
+        signalAgent("cobrowse", of: session, ["from": "agent"])
+        signalCustomer("status", of: session)
+    }
+
+    private func reasonToEnd(_ session: CoBrowseSession) async throws -> CoBrowseSession.EndReason? {
+        if session.deployment != nil, try await settings(of: session.deployment) == nil { return .disabled }
+        let cluster = services.cluster.client(forChannel: "cobrowse")
+        guard let conversation = try await cluster.conversationIfPresent(session.conversation),
+            conversation.state != "ended"
+        else { return .conversationEnded }
+        return conversation.ownerSegment(of: session.agent) == session.segment ? nil : .transferred
+    }
+
+    private func save(_ session: CoBrowseSession, in transaction: Transaction) async throws {
+        let state = String(decoding: try TandemJSON.encode(session), as: UTF8.self)
+        // A used key stays reserved while the session is open, so that the browser can repeat its request.
+        let key = session.state == .ended ? nil : session.key
+        try await transaction.query(
+            """
+            INSERT INTO cobrowse_sessions VALUES (
+                \(session.id), \(session.conversation), \(session.agent), \(session.division), \(session.mediaType), \(key),
+                \(state), \(session.state != .ended), \(session.requestedAt), \(session.requestedAt), \(session.startedAt),
+                \(session.endedAt), \(session.endReason?.rawValue ?? ""), \(session.firstControlAt != nil))
+            ON CONFLICT (id) DO UPDATE SET key = excluded.key, state = excluded.state, is_open = excluded.is_open,
+                started = excluded.started, ended = excluded.ended, reason = excluded.reason,
+                used_control = excluded.used_control
+            """)
+    }
+}
+
+extension Conversation {
+    /// Returns the id of the segment in which this agent owns the conversation now.
+    func ownerSegment(of agent: String) -> String? {
+        guard owner == agent, state != "ended" else { return nil }
+        return segments.last { $0.agent == agent && $0.state == "connected" }?.id
+    }
+}

@@ -1,0 +1,108 @@
+import Alerts
+import AppCore
+import DataActions
+import Database
+import Foundation
+import JSONDocuments
+
+/// Sends each action map's lead to the CRM once for each email address.
+struct Leads: Sendable {
+    private enum State: String {
+        case pending, sending, sent, failed, unknown
+    }
+
+    private static let jobName = "engagement.lead"
+    private static let attemptLimit = 12
+
+    let catalogue: SiteCatalogue
+
+    private var services: Services { catalogue.services }
+
+    /// Does nothing for a visitor who has submitted no address.
+    static func add(
+        _ map: String, of visitor: TrackedVisitor, visit: String, _ services: Services, in transaction: Transaction
+    ) async throws {
+        guard let email = visitor.email else { return }
+        for row in try await transaction.query(
+            """
+            INSERT INTO web_leads (action_map, email, visitor, visit, state)
+            VALUES (\(map), \(email), \(visitor.id), \(visit), \(State.pending.rawValue)) ON CONFLICT DO NOTHING RETURNING id::text
+            """)
+        {
+            try await services.jobs.schedule(jobName, key: row.get("id"), at: services.now, in: transaction)
+        }
+    }
+
+    var job: JobKind {
+        JobKind(Self.jobName, .atLeastOnce(attempts: 2 * Self.attemptLimit), ownSlots: 4, timeLimit: 90) { job in
+            guard let id = Int(job.key),
+                let lead = try await services.database.query("SELECT * FROM web_leads WHERE id = \(id)").first,
+                let state = State(rawValue: try lead.get("state")), [.pending, .sending].contains(state),
+                let map = try await catalogue.maps.document(lead.get("action_map"))
+            else { return .done }
+            let (runner, action) = (DataActionRunner(services), map.dataAction ?? "")
+            let contract = try await runner.contract(of: action, from: map.division)
+            let isRepeatable = contract?.isSafeToRepeat ?? false
+            guard state == .pending || isRepeatable else {
+                try await finish(lead, as: .unknown, of: map, because: "The call was interrupted.")
+                return .done
+            }
+            let inputs = try await inputs(of: map, for: lead)
+            try await set(.sending, of: id)
+            switch try await runner.run(action, from: map.division, inputs: inputs) {
+            case .success: try await finish(lead, as: .sent, of: map, because: nil)
+            case .failure(let failure) where (isRepeatable || !failure.mayHaveRun) && job.attempt < Self.attemptLimit:
+                try await set(.pending, of: id)
+                throw Problem.unavailable("The CRM did not take a lead: \(failure.kind.rawValue).")
+            case .failure(let failure):
+                try await finish(
+                    lead, as: failure.mayHaveRun ? .unknown : .failed, of: map,
+                    because: "The data action ended with \(failure.kind.rawValue).")
+            }
+            return .done
+        }
+    }
+
+    private func inputs(of map: ActionMap, for lead: Row) async throws -> JSONValue {
+        let visitor = try await TrackedVisitor.find(lead.get("visitor"), in: services.database)
+        let visit = try await services.database.query(
+            "SELECT state FROM web_visits WHERE id = \(try lead.get("visit", as: String.self)) AND state IS NOT NULL"
+        ).first.map(VisitBatch.visit)
+        return .object(
+            map.inputs.compactMap { input in
+                let text: String? =
+                    switch input.source {
+                    case .email: visitor?.email
+                    case .name: visitor?.name ?? visitor?.email
+                    case .segments: visit?.matchedSegments.sorted().joined(separator: ",")
+                    case .score: visit.flatMap(map.score).map { String(format: "%.2f", $0) }
+                    case .page: visit?.page
+                    case .utmSource, .utmCampaign: visit?.attributes[input.source.rawValue]
+                    case .actionMap: map.name
+                    }
+                return text.map { .init(input.input, .text($0)) }
+            })
+    }
+
+    private func set(_ state: State, of id: Int, in transaction: (any SQLExecutor)? = nil) async throws {
+        try await (transaction ?? services.database).query(
+            "UPDATE web_leads SET state = \(state.rawValue) WHERE id = \(id)")
+    }
+
+    private func finish(_ lead: Row, as state: State, of map: ActionMap, because reason: String?) async throws {
+        let (id, visit): (String, String) = (try lead.get("action_map"), try lead.get("visit"))
+        try await services.database.transaction { transaction in
+            try await set(state, of: lead.get("id"), in: transaction)
+            guard let reason else {
+                try await transaction.query(
+                    "UPDATE web_offers SET is_engaged = true WHERE visit = \(visit) AND action_map = \(id)")
+                return try await AlertInbox(services).resolve("leads/\(id)", in: transaction)
+            }
+            try await AlertInbox(services).raise(
+                Alert(
+                    key: "leads/\(id)", severity: .warning, title: "A lead of \(map.name) may be missing from the CRM",
+                    detail: reason, link: "/engagement/visits/\(visit)",
+                    audience: .permission(.manageEngagement, division: map.division)), in: transaction)
+        }
+    }
+}

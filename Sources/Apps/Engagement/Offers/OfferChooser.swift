@@ -1,0 +1,114 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import TandemSDK
+import WebChat
+
+/// An offer for the visitor's page.
+struct SiteOffer: APIModel {
+    static let rules = [
+        "visit": FieldRule(note: "For a chat or a bot: the token that replaces the visit's after an acceptance."),
+        "name": FieldRule(note: "What this browser has submitted before, for the chat's form."),
+    ]
+
+    let actionMap: String
+    let action: ActionMap.Action
+    let title: String
+    let text: String
+    let button: String?
+    let link: String?
+    let color: String?
+    var visit: String?
+    var name: String?
+    var email: String?
+}
+
+/// Chooses among the offers that are due. A chat is offered only if the router expects an agent in time.
+struct OfferChooser: Sendable {
+    private struct Estimate: Decodable {
+        let ewt: Conversation.EstimatedWait?
+    }
+
+    private let services: Services
+    private let deployments: ConfigurationStore<WebDeployment>
+    private let hours: OpeningHours
+    private let waits = ExpiringCache<[String], Double?>(lifetime: 1, capacity: 10_000)
+    private let waitReads = SharedWork<[String], Double?>()
+    private let customers = ExpiringCache<String, [String: String]>(lifetime: 30, capacity: 10_000)
+
+    init(_ services: Services) {
+        (self.services, deployments, hours) = (services, ConfigurationStore(services), OpeningHours(services))
+    }
+
+    /// Never fails, because the visitor's events are already stored.
+    func offer(for visit: Visit, of visitor: TrackedVisitor, on site: Site, canChat: Bool) async -> SiteOffer? {
+        for id in visit.dueOffers(site.rules) {
+            guard let map = site.rules.maps[id], map.action != .lead, canChat || !map.opensChat else { continue }
+            do {
+                let deployment = try await deployments.document(
+                    site.settings.deployment, usableIn: site.settings.division)
+                var offer = SiteOffer(
+                    actionMap: id, action: map.action, title: map.title, text: map.text, button: map.button,
+                    link: map.action == .content ? map.link : nil, color: deployment?.color)
+                guard map.opensChat else { return offer }
+                guard let deployment, try await isAvailable(map, on: deployment, for: visit, of: visitor) else {
+                    continue
+                }
+                offer.visit = try VisitToken(visit: visit.id, actionMap: id).signed(services)
+                // Never the customer's record: anyone can submit another person's address.
+                if site.settings.prefill { (offer.name, offer.email) = (visitor.name, visitor.email) }
+                return offer
+            } catch {
+                services.failures.report("an offer was skipped", error, ["actionMap": "\(id)"])
+            }
+        }
+        return nil
+    }
+
+    private func isAvailable(
+        _ map: ActionMap, on deployment: WebDeployment, for visit: Visit, of visitor: TrackedVisitor
+    ) async throws -> Bool {
+        let isOpen = try await hours.isOpen(deployment)
+        guard map.action == .chat else { return isOpen || deployment.mediaType != "chat" }
+        guard isOpen else { return false }
+        var customer: [String: String] = [:]
+        if map.usesCustomer, let email = visitor.email {
+            customer = try await customers.value(for: email, now: services.now) {
+                try await ActionMap.fields(ofCustomer: email, services)
+            }
+        }
+        let queue = map.queue(for: visit, customer: customer)
+        let key = [queue, deployment.mediaType] + map.skills
+        let wait = try await waits.value(for: key, now: services.now) {
+            try await waitReads.value(for: key) { [services] in
+                let skills = map.skills.isEmpty ? nil : map.skills.joined(separator: ",")
+                return try await services.cluster.client(forChannel: "engagement")
+                    .get(
+                        ["queues", queue, "ewt"], query: ["mediaType": deployment.mediaType, "skills": skills],
+                        as: Estimate.self
+                    )
+                    .ewt?.seconds
+            }
+        }
+        return wait.map { $0 <= Double(map.maxWaitSeconds) } ?? false
+    }
+}
+
+extension ActionMap {
+    var usesCustomer: Bool { routes.contains { $0.conditions.contains { $0.field.hasPrefix("customer.") } } }
+
+    /// Returns the customer's segment and attributes under the names that routes test.
+    static func fields(ofCustomer email: String, _ services: Services) async throws -> [String: String] {
+        let customer = try await VisitorRecords(services).customer(withEmail: email).found
+        var fields: [String: String] = [:]
+        for member in customer?["attributes"]?.members ?? [] { fields["customer.\(member.name)"] = member.value.text }
+        fields["customer.segment"] = customer?["segment"]?.text
+        return fields
+    }
+
+    func queue(for visit: Visit, customer: [String: String]) -> String {
+        var fields = visit.fields.merging(customer) { $1 }
+        for segment in visit.segments { fields["segment.\(segment)"] = "true" }
+        return routes.first { $0.conditions.hold(for: fields) }?.queue ?? queue ?? ""
+    }
+}

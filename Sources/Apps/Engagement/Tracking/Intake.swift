@@ -1,0 +1,144 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import Synchronization
+
+/// Stores the requests that arrive together in one transaction, so that tracking uses one connection at any load.
+final class Intake: Sendable {
+    struct Request: Sendable {
+        let site: Site
+        /// The digest of the site and the cookie.
+        let key: String
+        let id: String
+        let origin: [String: String]
+        let events: [VisitEvent]
+    }
+
+    struct Receipt: Sendable {
+        let visit: Visit
+        let visitor: TrackedVisitor
+        /// The events that the visit took. Empty after a repetition.
+        let taken: [VisitEvent]
+    }
+
+    private typealias Waiting = (request: Request, continuation: CheckedContinuation<Receipt, any Error>)
+
+    private static let (waitingLimit, batchLimit, rememberedRequests) = (4_000, 500, 4)
+    /// Requests collect for this long after each transaction.
+    private static let interval = Duration.milliseconds(100)
+
+    private let services: Services
+    /// Nil after the instance has begun to stop.
+    private let waiting = Mutex<[Waiting]?>([])
+    private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+
+    init(_ services: Services) { self.services = services }
+
+    /// Returns after the commit.
+    func store(_ request: Request) async throws -> Receipt {
+        try await withCheckedThrowingContinuation { continuation in
+            waiting.withLock { list in
+                guard list?.count ?? .max < Self.waitingLimit else {
+                    return continuation.resume(
+                        throwing: Problem.unavailable("Too many events are waiting to be stored."))
+                }
+                list?.append((request, continuation))
+            }
+            wakeUps.continuation.yield()
+        }
+    }
+
+    @Sendable func run() async {
+        for await _ in wakeUps.stream {
+            let batch = waiting.withLock { list in
+                let batch = Array((list ?? []).prefix(Self.batchLimit))
+                list?.removeFirst(batch.count)
+                return batch
+            }
+            guard !batch.isEmpty else { continue }
+            do {
+                let receipts = try await services.database.transaction { try await store(batch.map(\.request), in: $0) }
+                for (item, receipt) in zip(batch, receipts) { item.continuation.resume(returning: receipt) }
+            } catch {
+                for item in batch { item.continuation.resume(throwing: error) }
+            }
+            if batch.count == Self.batchLimit {
+                wakeUps.continuation.yield()
+            } else {
+                try? await Task.sleep(for: Self.interval)
+            }
+        }
+        for item in waiting.withLock({ $0.take() }) ?? [] {
+            item.continuation.resume(throwing: Problem.unavailable("The server is stopping."))
+        }
+    }
+
+    private func store(_ requests: [Request], in transaction: Transaction) async throws -> [Receipt] {
+        let now = services.now
+        var visitors = try await lockVisitors(of: requests, now: now, in: transaction)
+        var visits: [String: Visit] = [:]
+        for row in try await transaction.query(
+            """
+            SELECT wanted, state FROM unnest(\(visitors.values.map(\.id))::text[]) AS wanted,
+                LATERAL (SELECT state FROM web_visits WHERE visitor = wanted ORDER BY number DESC LIMIT 1) AS latest
+            """)
+        {
+            visits[try row.get("wanted")] = try VisitBatch.visit(in: row)
+        }
+        var (batch, receipts) = (VisitBatch(), [Receipt]())
+        for request in requests {
+            guard var visitor = visitors[request.key] else { throw Problem.unavailable("A visitor was not stored.") }
+            let (site, latest) = (request.site, visits[visitor.id])
+            if let latest, latest.requests.contains(request.id) {
+                receipts.append(Receipt(visit: latest, visitor: visitor, taken: []))
+                continue
+            }
+            var visit =
+                latest.flatMap { $0.continues(at: now, within: site.visitLength) ? $0 : nil }
+                ?? Visit(id: Signer.randomID(), attributes: request.origin, after: latest, site.rules, now: now)
+            visit.requests = visit.requests.suffix(Self.rememberedRequests - 1) + [request.id]
+            let before = visit.offers
+            let taken = batch.apply(request.events, to: &visit, of: visitor.id, on: site, now: now)
+            let details = request.events.last { $0.standard == .identify }?.attributes
+            if let email = details?["email"] {
+                try await visitor.identify(email, name: details?["name"], services, in: transaction)
+            }
+            for (id, offer) in visit.offers
+            where offer.action == .lead && !offer.isControl && (before[id] == nil || details != nil) {
+                try await Leads.add(id, of: visitor, visit: visit.id, services, in: transaction)
+            }
+            (visits[visitor.id], visitors[request.key]) = (visit, visitor)
+            receipts.append(Receipt(visit: visit, visitor: visitor, taken: taken))
+        }
+        try await batch.write(forJourneys: true, in: transaction)
+        try await services.jobs.schedule(JourneyWriter.jobName, key: "all", at: now, in: transaction)
+        return receipts
+    }
+
+    /// Creates those that are new. The rows are locked in order, because other instances do the same.
+    private func lockVisitors(
+        of requests: [Request], now: Date, in transaction: Transaction
+    ) async throws -> [String: TrackedVisitor] {
+        let sites = Dictionary(requests.map { ($0.key, $0.site) }) { first, _ in first }
+        let rows: [JSONValue] = sites.map { key, site in
+            [
+                "key": .text(key), "site": .text(site.id), "division": .text(site.division),
+                // Rounded up to the hour, so that the row's index entries seldom change.
+                "expires_at": .text(
+                    Date(
+                        timeIntervalSince1970: ((now + site.retention).timeIntervalSince1970 / 3_600).rounded(.up)
+                            * 3_600
+                    ).sqlText),
+            ]
+        }
+        let found = try await transaction.query(
+            """
+            INSERT INTO web_visitors (id, key, site, division, expires_at)
+            SELECT gen_random_uuid(), key, site, division, expires_at
+            FROM json_populate_recordset(NULL::web_visitors, \(JSONValue.list(rows).encodedText)) ORDER BY key
+            ON CONFLICT (key) DO UPDATE SET expires_at = excluded.expires_at RETURNING *
+            """)
+        return Dictionary(uniqueKeysWithValues: try found.map { (try $0.get("key"), try TrackedVisitor($0)) })
+    }
+}

@@ -1,0 +1,139 @@
+import AppCore
+import Cryptography
+import Database
+import Foundation
+import JSONDocuments
+import Synchronization
+import WebChat
+
+/// The routes of the tracking script.
+final class TrackingRoutes: Sendable {
+    private struct TrackingSettings: APIModel {
+        let requireConsent: Bool
+        let cookieDomain: String?
+        let keepDays: Int
+        let searchParameters: [String]
+        let idleSeconds: Int
+    }
+
+    private struct TrackedEvents: APIModel {
+        static let rules = [
+            "visitor": visitorRule,
+            "requestId": FieldRule(.identifier, note: "A repetition with it has no further effect."),
+            "consent": FieldRule(note: "The visitor has agreed to tracking.", standard: false),
+            "canChat": FieldRule(note: "The page has the widget, and no chat is going on.", standard: false),
+            "origin": FieldRule(note: "Counts only for the first events of a visit.", standard: [:]),
+            "events": FieldRule(count: 1...20),
+        ]
+
+        let visitor: String
+        let requestId: String
+        let consent: Bool
+        let canChat: Bool
+        let origin: VisitOrigin
+        let events: [VisitEvent]
+
+        func problems() -> [FieldProblem] { events.enumerated().flatMap { $1.problems(at: "/events/\($0)") } }
+    }
+
+    private struct TrackingReceipt: APIModel {
+        static let rules = [
+            "visit": FieldRule(note: "The token to give the widget, so that the agent sees the visit."),
+            "offer": FieldRule(note: "Report offerShown for it, and show it if the response names it in `show`."),
+            "show": FieldRule(note: "The action map whose offerShown was taken. Another tab may have been faster."),
+        ]
+
+        let visit: String
+        let offer: SiteOffer?
+        let show: String?
+    }
+
+    private struct ForgottenVisitor: APIModel {
+        static let rules = ["visitor": visitorRule]
+        let visitor: String
+    }
+
+    private static let bodyLimit = 64 << 10
+    private static let visitorRule = FieldRule(.text(32...64), note: "The random secret in the visitor's cookie.")
+
+    private let catalogue: SiteCatalogue
+    private let intake: Intake
+    private let chooser: OfferChooser
+    private let origins = SiteOrigins()
+    private let requestsByAddress = RateLimiter(1_200, per: 60, of: "tracking requests from this address")
+    private let eventsByVisitor = RateLimiter(120, per: 60, of: "events of this visitor")
+    private let eventsByAddress = RateLimiter(3_000, per: 60, of: "events from this address")
+    private let eventsBySite = Mutex<[String: (rate: Int, limiter: RateLimiter)]>([:])
+
+    init(catalogue: SiteCatalogue, intake: Intake) {
+        (self.catalogue, self.intake, chooser) = (catalogue, intake, OfferChooser(catalogue.services))
+    }
+
+    var routes: [Route] {
+        let access = Access(.widget(needsToken: false)) { [self] call in
+            try requestsByAddress.take("\(call["id"]) \(call.client)", now: call.services.now)
+            let site = try await catalogue.site(call["id"])
+            try origins.require(call, among: site.settings.allowedOrigins, of: "the tracked site '\(site.id)'")
+            return site
+        }
+        let (path, schema) = ("/widget/sites/{id}", TrackedEvents.schema)
+        return [
+            Route(.get, path, "Read the tracking script's settings", access: access) { _, site in
+                let settings = site.settings
+                return TrackingSettings(
+                    requireConsent: settings.requireConsent, cookieDomain: settings.cookieDomain,
+                    keepDays: settings.keepDays,
+                    searchParameters: settings.searchParameters, idleSeconds: settings.idleSeconds)
+            },
+            Route(.post, path + "/events", "Record a visitor's events", access: access, input: .json(schema)) {
+                [self] call, site in
+                try await record(TrackedEvents(json: call.json(limit: Self.bodyLimit), schema: schema), on: site, call)
+            },
+            Route(.post, path + "/erasures", "Erase everything that was tracked in this browser", access: access) {
+                (call: Call, site: Site, input: ForgottenVisitor) in
+                _ = try await call.services.database.transaction { transaction in
+                    try await VisitorData(services: call.services)
+                        .erase(where: "key = \(Self.key(input.visitor, site))", in: transaction)
+                }
+                return NoContent()
+            },
+        ]
+    }
+
+    private static func key(_ secret: String, _ site: Site) -> String {
+        Secrets.hex(Secrets.sha256(Array("\(site.id) \(secret)".utf8)))
+    }
+
+    private func record(_ input: TrackedEvents, on site: Site, _ call: Call) async throws -> TrackingReceipt {
+        guard input.consent || !site.settings.requireConsent else {
+            throw Problem(
+                403, "consent-required", "Consent is required", "This site tracks only after the visitor's consent.")
+        }
+        let (key, now, siteLimiter) = (Self.key(input.visitor, site), call.services.now, limiter(of: site))
+        for _ in input.events {
+            try eventsByVisitor.take(key, now: now)
+            try eventsByAddress.take("\(site.id) \(call.client)", now: now)
+            try siteLimiter.take(site.id, now: now)
+        }
+        let origin = input.origin.attributes(userAgent: call.request.headers[.userAgent] ?? "")
+        let receipt = try await intake.store(
+            .init(site: site, key: key, id: input.requestId, origin: origin, events: input.events))
+        let shown = receipt.taken.last { $0.standard == .offerShown }?.attributes["actionMap"]
+        return TrackingReceipt(
+            visit: try VisitToken(visit: receipt.visit.id, actionMap: nil).signed(call.services),
+            offer: shown == nil
+                ? await chooser.offer(for: receipt.visit, of: receipt.visitor, on: site, canChat: input.canChat) : nil,
+            show: shown)
+    }
+
+    /// A site may use five seconds' worth of events at once.
+    private func limiter(of site: Site) -> RateLimiter {
+        eventsBySite.withLock { limiters in
+            let rate = site.settings.eventsPerSecond
+            if let known = limiters[site.id], known.rate == rate { return known.limiter }
+            let limiter = RateLimiter(max(20, rate * 5), per: max(5, 20 / Double(rate)), of: "events on this site")
+            limiters[site.id] = (rate, limiter)
+            return limiter
+        }
+    }
+}

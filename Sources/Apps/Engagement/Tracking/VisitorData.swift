@@ -1,0 +1,124 @@
+import AppCore
+import Database
+import Foundation
+
+/// Erases, expires and exports what was tracked. The counts of visits and offers stay for reports, without their visitor.
+struct VisitorData: PersonalData {
+    static let expiryName = "engagement.expire"
+    private static let expiredAtOnce = 500
+    /// How long the counts stay.
+    private static let reportRetention: TimeInterval = 730 * 86_400
+
+    let services: Services
+
+    func conversations(after cursor: String, limit: Int) -> SQL {
+        "SELECT conversation FROM web_visit_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    func customers(after cursor: String, limit: Int) -> SQL? {
+        "SELECT record AS customer FROM web_visitors WHERE record > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    }
+
+    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await erase(where: Self.visitors(of: conversations), in: transaction)
+    }
+
+    func expire(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.query("DELETE FROM web_visit_conversations WHERE conversation = ANY(\(conversations))")
+    }
+
+    func erase(customers: [String], in transaction: Transaction) async throws {
+        try await erase(
+            where: Self.visitors(ofCustomers: customers), keeping: "record = ANY(\(customers))", in: transaction)
+    }
+
+    func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        [
+            "visitsBeforeChats": Self.export(
+                "\(sql: Self.visitors(of: conversations)) AND customer IS NULL", limit: limit)
+        ]
+    }
+
+    func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> {
+        ["siteVisits": Self.export(Self.visitors(ofCustomers: customers), limit: limit)]
+    }
+
+    /// Deletes visitors, and has the cluster erase their records.
+    /// - Parameter keeping: selects those whose records stay, or are being erased already.
+    @discardableResult
+    func erase(where condition: SQL, keeping: SQL = "false", in transaction: Transaction) async throws -> Int {
+        let rows = try await transaction.query(
+            """
+            DELETE FROM web_visitors WHERE id IN (SELECT id FROM web_visitors WHERE \(sql: condition) ORDER BY key FOR UPDATE)
+            RETURNING id, CASE WHEN NOT (\(sql: keeping)) THEN record END AS record
+            """)
+        guard !rows.isEmpty else { return 0 }
+        let ids: [String] = try rows.map { try $0.get("id") }
+        try await anonymize(where: "visitor = ANY(\(ids))", in: transaction)
+        for case let record? in try rows.map({ try $0.optional("record", as: String.self) }) {
+            try await services.jobs.schedule(VisitorRecords.eraseName, key: record, at: services.now, in: transaction)
+        }
+        return rows.count
+    }
+
+    /// The journey of an identified visitor stays with its customer, under the cluster's retention.
+    var expiryJob: JobKind {
+        JobKind(Self.expiryName, .atLeastOnce(attempts: 1_000)) { _ in
+            let (now, limit) = (services.now, Self.expiredAtOnce)
+            let most = try await services.database.transaction { transaction in
+                let visitors = try await erase(
+                    where:
+                        "expires_at <= \(now) AND id IN (SELECT id FROM web_visitors WHERE expires_at <= \(now) LIMIT \(limit))",
+                    keeping: "is_merged", in: transaction)
+                let visits = try await anonymize(
+                    where:
+                        "id IN (SELECT id FROM web_visits WHERE state IS NOT NULL AND expires_at <= \(now) LIMIT \(limit))",
+                    in: transaction)
+                return max(visitors, visits)
+            }
+            guard most < limit else { return .again(at: now) }
+            for table in ["web_offers", "web_visits"] {
+                try await services.database.query(
+                    "DELETE FROM \(raw: table) WHERE began < \(now - Self.reportRetention)")
+            }
+            return try await services.database.query("SELECT FROM web_visits LIMIT 1").isEmpty
+                ? .done : .again(at: now + 3_600)
+        }
+    }
+
+    @discardableResult
+    private func anonymize(where condition: SQL, in transaction: Transaction) async throws -> Int {
+        try await transaction.query(
+            """
+            WITH visits AS (UPDATE web_visits SET visitor = NULL, state = NULL WHERE \(sql: condition) RETURNING id),
+                events AS (DELETE FROM web_events WHERE visit IN (SELECT id FROM visits)),
+                links AS (DELETE FROM web_visit_conversations WHERE visit IN (SELECT id FROM visits))
+            SELECT FROM visits
+            """
+        ).count
+    }
+
+    private static func visitors(of conversations: [String]) -> SQL {
+        """
+        web_visitors.id IN (SELECT visitor FROM web_visit_conversations JOIN web_visits ON web_visits.id = visit
+            WHERE conversation = ANY(\(conversations)))
+        """
+    }
+
+    private static func visitors(ofCustomers ids: [String]) -> SQL {
+        "(record = ANY(\(ids)) OR customer = ANY(\(ids)))"
+    }
+
+    private static func export(_ visitors: SQL, limit: Int) -> SQL {
+        """
+        SELECT json_build_object(
+            'site', visit.site, 'name', name, 'email', email, 'startedAt', began, 'attributes', state::json->'attributes',
+            'segments', segments, 'outcomes', outcomes, 'scores', state::json->'scores',
+            'events', ARRAY(
+                SELECT json_build_object('time', time, 'type', type, 'attributes', attributes) FROM web_events
+                WHERE web_events.visit = visit.id ORDER BY web_events.id)) AS item
+        FROM web_visitors JOIN web_visits AS visit ON visit.visitor = web_visitors.id
+        WHERE \(sql: visitors) ORDER BY began LIMIT \(limit)
+        """
+    }
+}

@@ -1,0 +1,169 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// One browser on one site.
+struct TrackedVisitor: Sendable {
+    let id: String
+    let division: String
+    /// The visitor's own record among the cluster's customers, which holds its journey.
+    let record: String?
+    /// The customer who has the visitor's email address.
+    let customer: String?
+    private(set) var name: String?
+    private(set) var email: String?
+
+    init(_ row: Row) throws {
+        (id, division) = (try row.get("id"), try row.get("division"))
+        (record, customer) = (try row.optional("record"), try row.optional("customer"))
+        (name, email) = (try row.optional("name"), try row.optional("email"))
+    }
+
+    static func find(_ id: String, in database: some SQLExecutor) async throws -> TrackedVisitor? {
+        try await database.query("SELECT * FROM web_visitors WHERE id = \(id)").first.map(Self.init)
+    }
+
+    /// Stores details that the visitor has submitted. The first address stays, because the journey has joined its customer.
+    mutating func identify(
+        _ address: String, name: String?, _ services: Services, in transaction: Transaction
+    ) async throws {
+        let address = address.lowercased()
+        guard email == nil || email == address else { return }
+        (email, self.name) = (address, name.flatMap { $0.isEmpty ? nil : String($0.prefix(100)) } ?? self.name)
+        try await transaction.query("UPDATE web_visitors SET email = \(email), name = \(self.name) WHERE id = \(id)")
+        guard customer == nil else { return }
+        try await services.jobs.schedule(VisitorRecords.identifyName, key: id, at: services.now, in: transaction)
+    }
+}
+
+/// Creates, merges and erases visitors' records in the cluster.
+///
+/// A record never gets an identifier. It is merged into the customer who has the address, so that it can be split off
+/// again: the address is unverified, and a visitor's erasure must not erase that customer.
+struct VisitorRecords: Sendable {
+    static let (identifyName, eraseName) = ("engagement.identify", "engagement.erase")
+    private static let createdAtOnce = 8
+    /// Leaves half of the cluster's limit of merged records to people.
+    private static let mergedLimit = 10
+
+    let cluster: TandemClient
+    private let services: Services
+
+    init(_ services: Services) {
+        (self.services, cluster) = (services, services.cluster.client(forChannel: "engagement"))
+    }
+
+    /// Returns the new records by visitor.
+    /// - Parameter visitors: the division of each visitor.
+    func create(for visitors: [String: String]) async throws -> [String: String] {
+        guard !visitors.isEmpty else { return [:] }
+        let created = try await withThrowingTaskGroup(of: (String, String).self) { group in
+            var created: [String: String] = [:]
+            for (index, (id, division)) in visitors.enumerated() {
+                if index >= Self.createdAtOnce, let (id, record) = try await group.next() { created[id] = record }
+                group.addTask { (id, try await create([:], in: division, key: id)) }
+            }
+            return try await group.reduce(into: created) { $0[$1.0] = $1.1 }
+        }
+        return try await services.database.transaction { transaction in
+            let ids = Array(created.keys)
+            try await transaction.query(
+                "SELECT FROM web_visitors WHERE id = ANY(\(ids)) ORDER BY key FOR NO KEY UPDATE")
+            var stored: [String: String] = [:]
+            for row in try await transaction.query(
+                """
+                UPDATE web_visitors SET record = coalesce(record, new_record)
+                FROM unnest(\(ids)::text[], \(ids.compactMap { created[$0] })::text[]) AS created(visitor, new_record)
+                WHERE id = visitor RETURNING id, record
+                """)
+            {
+                stored[try row.get("id")] = try row.get("record", as: String.self)
+            }
+            for (id, record) in created where stored[id] != record {
+                try await services.jobs.schedule(Self.eraseName, key: record, at: services.now, in: transaction)
+            }
+            return stored
+        }
+    }
+
+    /// Returns the customer who alone has this address, and whether several have it.
+    func customer(withEmail email: String) async throws -> (found: JSONValue?, isAmbiguous: Bool) {
+        do {
+            let result = try await cluster.json("customers/resolve", posting: ["email": .text(email)])
+            return (result["customer"], result["match"] == "several")
+        } catch let error as TandemError where error.status == 422 {
+            return (nil, true)
+        }
+    }
+
+    /// One slot, so that two devices with the same new address do not create two customers.
+    var identifyJob: JobKind {
+        JobKind(Self.identifyName, .atLeastOnce(attempts: 20), ownSlots: 1) { job in
+            guard let visitor = try await TrackedVisitor.find(job.key, in: services.database), let email = visitor.email
+            else { return .done }
+            let (found, isAmbiguous) = try await customer(withEmail: email)
+            var record = visitor.record
+            if record == nil { record = try await create(for: [visitor.id: visitor.division])[visitor.id] }
+            guard !isAmbiguous, let record else { return .done }
+            var id = found?["mergedInto"]?.text ?? found?["id"]?.text
+            if id == nil {
+                let details = JSONValue.fields(["name": visitor.name.map { .text($0) }, "emails": [.text(email)]])
+                id = try await create(details, in: visitor.division, key: "customer-" + visitor.id)
+            }
+            guard let id else { return .done }
+            // Stored first, so that an erasure of the customer also finds a visitor who is never merged.
+            try await services.database.query("UPDATE web_visitors SET customer = \(id) WHERE id = \(visitor.id)")
+            do {
+                let merged = try await cluster.json("customers/\(id)")["merged"]?.list ?? []
+                guard merged.count < Self.mergedLimit || merged.contains(.text(record)) else { return .done }
+                _ = try await cluster.json("customers/\(id)/merge", posting: ["customer": .text(record)])
+            } catch let error as TandemError where error.status == 409 || error.status == 404 {
+                return .done
+            }
+            try await services.database.query("UPDATE web_visitors SET is_merged = true WHERE id = \(visitor.id)")
+            return .done
+        }
+    }
+
+    /// Erases a record and its journey. A legal hold on its customer postpones that.
+    var eraseJob: JobKind {
+        let officer = services.cluster.client(
+            for: Principal(
+                id: "apps:engagement", name: "Engagement", clusterRoles: [.integration, .compliance], divisions: ["*"],
+                permissions: []))
+        return JobKind(Self.eraseName, .atLeastOnce(attempts: 1_000), ownSlots: 8) { job in
+            let path = "customers/\(job.key)"
+            do {
+                if try await officer.json(path + "/legal-hold")["active"] == true {
+                    return .again(at: services.now + 86_400)
+                }
+                let record = try await officer.json(path)
+                // Somebody has made it a customer of its own.
+                let isCustomer = ["merged", "emails", "phones", "handles", "externalIds"].contains {
+                    record[$0]?.list?.isEmpty == false
+                }
+                guard !isCustomer else { return .done }
+                if let primary = record["mergedInto"]?.text {
+                    _ = try await officer.json("customers/\(primary)/unmerge", posting: ["customer": .text(job.key)])
+                    // An erasure covers all records that are merged with its own.
+                    guard try await officer.json(path)["mergedInto"] == nil else { return .again(at: services.now + 1) }
+                }
+                let response = try await officer.send("DELETE", "\(TandemClient.basePath)/\(path)")
+                guard response.status == 202 else { throw TandemError(response) }
+            } catch let error as TandemError where error.status == 404 {
+                // It is already erased.
+            }
+            return .done
+        }
+    }
+
+    private func create(_ customer: JSONValue, in division: String, key: String) async throws -> String {
+        let body = customer.setting("divisions", to: division.isEmpty ? nil : [.text(division)])
+        guard let id = try await cluster.json("customers", posting: body, key: key)["id"]?.text else {
+            throw Problem.unavailable("The cluster returned a customer without an id.")
+        }
+        return id
+    }
+}

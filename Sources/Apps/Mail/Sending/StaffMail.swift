@@ -1,0 +1,22 @@
+import AppCore
+import Channels
+import MailFormat
+
+/// Sends a plain notice to a user. It belongs to no conversation, and no opt-out applies.
+package enum StaffMail {
+    /// - Parameter id: makes the Message-ID, by which mail programs recognise a repetition.
+    package static func send(
+        _ text: String, subject: String, to address: String, from mailbox: String, id: String, _ services: Services
+    ) async throws {
+        guard let account = try await ConfigurationStore<Mailbox>(services).document(mailbox, in: services.database),
+            account.smtp != nil
+        else { throw MailSender.noServer }
+        let context = ChannelContext(account, id: mailbox, services)
+        let sender = MailSender(account, context)
+        var mail = sender.envelope(id + sender.sender.drop { $0 != "@" })
+        (mail.to, mail.subject, mail.text, mail.isGenerated) = ([address], subject, text, true)
+        try await MailConnection.using(.smtp, of: account, context) { [mail] in
+            try await Submission($0, from: sender.sender).send(mail.encoded, to: mail.to)
+        }
+    }
+}

@@ -1,0 +1,138 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import PhoneNumbers
+
+/// A user of another phone system.
+package struct ExternalUser: Sendable {
+    struct Malformed: Error {
+        let reason: String
+    }
+
+    package let system: String
+    package let id: String
+    package let name: String
+    package let number: String
+    package let department: String?
+    package let title: String?
+    let presenceID: String
+}
+
+extension ExternalUser {
+    init(_ row: Row) throws {
+        try self.init(
+            system: row.get("system"), id: row.get("id"), name: row.get("name"), number: row.get("number"),
+            department: row.optional("department"), title: row.optional("title"), presenceID: row.get("presence_id"))
+    }
+
+    /// Reads a SCIM user (RFC 7643). Returns nil if it is inactive or has no number.
+    init?(scim user: JSONValue, of system: String, presenceKey: String, country: String?) throws(Malformed) {
+        guard user.attribute("active")?.flag != false, user.attribute("active")?.text?.lowercased() != "false" else {
+            return nil
+        }
+        guard let listed = user.attribute("phoneNumbers").map(\.list) ?? [] else {
+            throw Malformed(reason: "phoneNumbers is not a list.")
+        }
+        let phones = listed.filter { !["fax", "pager"].contains($0.attribute("type")?.text?.lowercased()) }
+        let chosen =
+            phones.first { $0.attribute("primary") == true } ?? phones.first { $0.attribute("type") == "work" }
+            ?? phones.first
+        let parts = ["givenName", "familyName"].compactMap { user.attribute("name")?.attribute($0)?.text }.joined(
+            separator: " ")
+        let names = [
+            user.attribute("displayName"), user.attribute("name")?.attribute("formatted"), .text(parts),
+            user.attribute("userName"),
+        ]
+        try self.init(
+            system: system, id: user.attribute("id"), name: names.first { $0?.plainText != nil } ?? nil,
+            number: chosen.map { $0.attribute("value") ?? .null },
+            department: user.attribute("urn:ietf:params:scim:schemas:extension:enterprise:2.0:User")?.attribute(
+                "department"),
+            title: user.attribute("title"), presenceID: user.attribute(presenceKey), country: country)
+    }
+
+    /// Reads a user of Microsoft Graph. Returns nil if it is disabled or has no number.
+    init?(graph user: JSONValue, of system: String, country: String?) throws(Malformed) {
+        guard user["accountEnabled"] != false else { return nil }
+        try self.init(
+            system: system, id: user["id"], name: user["displayName"], number: user["businessPhones"]?.list?.first,
+            department: user["department"], title: user["jobTitle"], presenceID: user["id"], country: country)
+    }
+
+    /// Reads a user of Zoom Phone. Returns nil if it is not active.
+    init?(zoom user: JSONValue, of system: String, country: String?) throws(Malformed) {
+        guard user["status"] ?? "activate" == "activate" else { return nil }
+        try self.init(
+            system: system, id: user["id"], name: user["name"],
+            number: user["phone_numbers"]?.list?.first?["number"] ?? user["extension_number"],
+            department: user["department"], title: nil, presenceID: user["id"], country: country)
+    }
+
+    private init?(
+        system: String, id: JSONValue?, name: JSONValue?, number: JSONValue?, department: JSONValue?, title: JSONValue?,
+        presenceID: JSONValue?, country: String?
+    ) throws(Malformed) {
+        guard let id = id?.plainText else { throw Malformed(reason: "It has no id.") }
+        guard let name = name?.plainText else { throw Malformed(reason: "It has no name.") }
+        guard let number else { return nil }
+        // RFC 3966 allows a prefix and parameters, as in tel:+44-20-7946-0123;ext=12.
+        let written = String((number.plainText ?? "").trimmingPrefix("tel:").prefix { $0 != ";" })
+        guard
+            let dialled = written.fits(pattern: "[0-9]{2,6}")
+                ? written : (try? PhoneNumber(written, country: country))?.e164
+        else {
+            throw Malformed(reason: "\"\(written.prefix(40))\" is not a phone number.")
+        }
+        self.init(
+            system: system, id: id, name: name, number: dialled, department: department?.plainText,
+            title: title?.plainText,
+            presenceID: presenceID?.plainText ?? id)
+    }
+}
+
+extension JSONValue {
+    /// SCIM's attribute names are not case-sensitive.
+    func attribute(_ name: String) -> JSONValue? {
+        members?.first { $0.name.lowercased() == name.lowercased() && $0.value != .null }?.value
+    }
+
+    /// Up to 200 characters, without control characters and surrounding space; nil if nothing is left.
+    var plainText: String? {
+        let scalars = (text ?? integer.map(String.init) ?? "").unicodeScalars.filter { $0.value >= 32 }.prefix(200)
+        let plain = String(String.UnicodeScalarView(scalars)).trimmingCharacters(in: .whitespaces)
+        return plain.isEmpty ? nil : plain
+    }
+}
+
+/// Reads the stored users.
+package struct ExternalUsers: Sendable {
+    private let services: Services
+
+    package init(_ services: Services) { self.services = services }
+
+    package func systems() async throws -> [(id: String, document: PhoneSystem)] {
+        try await ConfigurationStore<PhoneSystem>(services).documents(in: services.database)
+    }
+
+    /// Returns the users of the systems that are shared or in these divisions.
+    package func all(for divisions: [String]) async throws -> [ExternalUser] {
+        try await users(of: systemIDs(for: divisions))
+    }
+    package func users(of systems: [String]) async throws -> [ExternalUser] {
+        try await services.database.query("SELECT * FROM external_users WHERE system = ANY(\(systems))").map(
+            ExternalUser.init)
+    }
+
+    /// Returns nil also while the database is down.
+    package func name(ofNumber number: String, for divisions: [String]) async -> String? {
+        try? await services.database.query(
+            "SELECT name FROM external_users WHERE number = \(number) AND system = ANY(\(systemIDs(for: divisions))) ORDER BY 1 LIMIT 1"
+        ).first?.get("name")
+    }
+
+    private func systemIDs(for divisions: [String]) async throws -> [String] {
+        try await systems().filter { divisions.contains("*") || $0.document.division.map(divisions.contains) ?? true }
+            .map(\.id)
+    }
+}

@@ -1,0 +1,31 @@
+import AppCore
+
+/// Other phone systems: their users and presence.
+package enum PhoneSystems: Feature {
+    package static let name = "phoneSystems"
+    package static let permissions = [Permission.managePhoneSystems]
+    package static let migrations = [
+        """
+        CREATE TABLE external_users (
+            system text, id text, name text NOT NULL, number text NOT NULL, department text, title text,
+            presence_id text NOT NULL, PRIMARY KEY (system, id)
+        );
+        CREATE INDEX ON external_users (number);
+        CREATE TABLE phone_system_syncs (system text PRIMARY KEY, result json NOT NULL);
+        """
+    ]
+
+    /// Its people are staff, not customers.
+    package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        let sync = UserSync(services)
+        registry.add(sync.systems)
+        registry.routes += sync.routes
+        registry.jobs.append(sync.job)
+    }
+}
+
+extension Permission {
+    static let managePhoneSystems = Permission("phoneSystems.manage", roles: [.admin])
+}

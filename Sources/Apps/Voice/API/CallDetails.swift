@@ -1,0 +1,143 @@
+import AppCore
+import Asterisk
+import Database
+import Foundation
+import JSONDocuments
+import Reporting
+import TandemSDK
+
+/// Stores and reports the details of ended calls. They wait in Asterisk's folder through an outage of the database.
+enum CallDetails {
+    static let schema = """
+        CREATE TABLE call_details (
+            number bigint GENERATED ALWAYS AS IDENTITY UNIQUE, id text PRIMARY KEY, detail jsonb NOT NULL,
+            division text NOT NULL, conversation text, users text[] NOT NULL, numbers text[] NOT NULL, agent text NOT NULL,
+            type text NOT NULL, result text NOT NULL, trunk text NOT NULL, talk float8 NOT NULL, trunk_seconds float8 NOT NULL,
+            began timestamptz NOT NULL, updated timestamptz NOT NULL
+        );
+        CREATE INDEX ON call_details (began);
+        CREATE INDEX ON call_details USING gist (tstzrange(began, updated, '[]')) WHERE updated - began > '1 hour';
+        CREATE INDEX ON call_details (conversation);
+        CREATE INDEX ON call_details USING gin (users);
+        CREATE INDEX ON call_details USING gin (numbers);
+        """
+    private static let suffix = ".detail"
+
+    static var routes: [Route] {
+        let filters: [Schema.Field] = [
+            .optional("user", .identifier, "Calls in which this user took part."),
+            .optional("type", .choice(CallDetail.Kind.allCases.map(\.rawValue))),
+            .optional("number", .text(1...32), "The origin or the destination, as the list shows it."),
+        ]
+        return [
+            Route(
+                .get, "/call-details", "List ended calls, the last ended first", access: .permission(.readCalls),
+                query: Route.paging + QueryPeriod.fields + filters
+            ) { call, user in
+                try await list(
+                    call, of: call.query["user"],
+                    where: "(\(user.seesAllDivisions) OR division = ANY(\(user.divisions)))")
+            },
+            Route(
+                .get, "/phone/history", "List your own ended calls", access: .permission(.usePhone),
+                query: Route.paging + QueryPeriod.fields
+            ) { call, user in try await list(call, of: user.id, where: "true") },
+        ]
+    }
+
+    static func submit(_ detail: CallDetail, to folder: AsteriskFolder) throws {
+        try folder.write(TandemJSON.encode(detail), to: .recordings, detail.id + suffix)
+    }
+
+    static func storeSubmitted(from folder: AsteriskFolder, _ services: Services) async throws {
+        for name in folder.names(in: .recordings) where name.hasSuffix(suffix) {
+            if let detail = try? TandemJSON.decode(CallDetail.self, from: folder.read(.recordings, name) ?? []) {
+                try await services.database.transaction { try await store(detail, in: $0) }
+                for user in detail.users { services.hub.publish(TabAudience(user: user).signal("callHistory")) }
+            }
+            folder.remove(.recordings, name)
+        }
+    }
+
+    /// The counts stay.
+    static func anonymize(where condition: SQL, in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            UPDATE call_details SET conversation = NULL, numbers = '{}',
+                detail = detail - 'origin' - 'destination' - 'answeredNumber' - 'conversation'
+            WHERE \(sql: condition)
+            """)
+    }
+
+    static func registerReport() {
+        func count(_ id: String, _ title: String, _ note: String, _ condition: String) -> Metric {
+            Metric(id, title, note, Measure("count_" + id.lowercased(), at: "began", if: condition))
+        }
+        let answered = count(
+            "answeredCalls", "Answered", "Calls in which two people were connected.", "result = 'answered'")
+        let talk = Metric(
+            "connectedSeconds", "Connected time", "From the answer to the end.",
+            Measure("sum_connected", at: "began", milliseconds: "1000 * talk"))
+        let metrics = [
+            count("calls", "Calls", "Ended calls, with or without a queue.", "true"), answered,
+            count("voicemails", "Voicemail", "Calls that left a user a message.", "result = 'voicemail'"),
+            count(
+                "missedCalls", "Not answered", "Missed, busy and failed calls.",
+                "result IN ('missed', 'busy', 'failed')"),
+            talk,
+            Metric("averageConnectedSeconds", "Average connected time", "Of the answered calls.", talk, per: answered),
+            Metric(
+                "trunkSeconds", "Trunk time", "The answered time of all legs over trunks.",
+                Measure("sum_trunk", at: "began", milliseconds: "1000 * trunk_seconds")),
+        ]
+        let dimensions = [
+            ReportDimension("callType", "Call type", column: "type", choices: CallDetail.Kind.allCases.map(\.rawValue)),
+            ReportDimension(
+                "callResult", "Result", column: "result", choices: CallDetail.Result.allCases.map(\.rawValue)),
+            ReportDimension("trunk", "Trunk", references: "trunks"), .agent, .division,
+        ]
+        let source = FactSource(
+            "call_details", .moments(interaction: nil), columns: ["division", "agent", "type", "result", "trunk"])
+        ReportView.register(
+            ReportView(
+                "callDetails", "Call details",
+                "All phone calls by their start. A call counts for the user who placed it, or else answered it.",
+                parts: [(source, metrics)], dimensions: dimensions,
+                defaultColumns: [
+                    "calls", "answeredCalls", "voicemails", "missedCalls", "connectedSeconds", "trunkSeconds",
+                ]))
+    }
+
+    private static func store(_ detail: CallDetail, in transaction: Transaction) async throws {
+        let talk = detail.answeredAt.flatMap { detail.endedAt?.timeIntervalSince($0) } ?? 0
+        try await transaction.query(
+            """
+            INSERT INTO call_details VALUES (
+                DEFAULT, \(detail.id), \(try detail.json().encodedText), \(detail.division), \(detail.conversation), \(detail.users),
+                \([detail.origin, detail.destination, detail.answeredNumber].compactMap(\.self)), \(detail.originUser ?? detail.answeredBy ?? ""),
+                \(detail.type.rawValue), \(detail.result.rawValue), \(detail.trunk ?? ""), \(String(talk)), \(String(detail.trunkSeconds)),
+                \(detail.startedAt), \(detail.startedAt)) ON CONFLICT DO NOTHING
+            """)
+        guard let conversation = detail.conversation else { return }
+        do { try await ErasedConversations.refuse(conversation, in: transaction) } catch let problem as Problem
+            where problem.status == 409
+        {
+            try await anonymize(where: "id = \(detail.id)", in: transaction)
+        }
+    }
+
+    private static func list(_ call: Call, of user: String?, where access: SQL) async throws -> ItemList<CallDetail> {
+        let (type, number) = (call.query["type"], call.query["number"])
+        let rows = try await call.services.database.query(
+            """
+            SELECT id, number::text AS cursor, detail FROM call_details
+            WHERE \(sql: access) AND \(sql: try QueryPeriod(call, defaultDays: 30).condition(on: "began")) AND number < \(try call.descendingCursor())
+                AND (\(user)::text IS NULL OR users @> ARRAY[\(user)::text]) AND (\(type)::text IS NULL OR type = \(type))
+                AND (\(number)::text IS NULL OR numbers @> ARRAY[\(number)::text])
+            ORDER BY number DESC LIMIT \(call.limit + 1)
+            """)
+        let cursors: [String: String] = Dictionary(
+            uniqueKeysWithValues: try rows.map { (try $0.get("id"), try $0.get("cursor")) })
+        return ItemList(try rows.map { try $0.json("detail") }, limit: call.limit) { cursors[$0.id] ?? "" }
+    }
+}

@@ -1,0 +1,96 @@
+import AppCore
+import CallControl
+import Foundation
+
+/// One line of the call detail report. Every call has one, also without a conversation.
+struct CallDetail: APIModel, Equatable {
+    enum Kind: String, Choice {
+        case inbound, outbound, `internal`
+    }
+
+    enum Result: String, Choice {
+        case answered, selfService, voicemail, missed, busy, failed
+    }
+
+    static let rules = [
+        "destination": FieldRule(note: "The number that was dialled."),
+        "answeredBy": FieldRule(note: "The first user who answered."),
+        "answeredAt": FieldRule(note: "When two people were first connected."),
+        "users": FieldRule(note: "Everybody who took part, or whose phone or voicemail was called."),
+        "result": FieldRule(note: "With selfService, the caller neither waited for a person nor reached one."),
+        "trunkSeconds": FieldRule(note: "The answered time of all legs over trunks, which carriers charge for."),
+    ]
+
+    let id: String
+    var type: Kind
+    let startedAt: Date
+    var origin: String?
+    var originUser: String?
+    var destination: String?
+    var answeredBy: String?
+    var answeredNumber: String?
+    var answeredAt: Date?
+    var endedAt: Date?
+    var result = Result.selfService
+    var trunk: String?
+    var trunkSeconds = 0.0
+    var conversation: String?
+    var division = ""
+    var users: [String] = []
+}
+
+/// Builds a call's detail from its states.
+struct CallMeter: Codable, Equatable, Sendable {
+    var detail: CallDetail
+    /// When each trunk channel that is still up was answered.
+    private var legs: [String: Date] = [:]
+
+    init(_ call: CallState, now: Date) {
+        let isPlaced = [.outbound, .callback, .campaign].contains(call.direction)
+        let type: CallDetail.Kind = isPlaced ? .outbound : call.customer.user == nil ? .inbound : .internal
+        detail = CallDetail(id: call.id, type: type, startedAt: now)
+        if isPlaced {
+            (detail.destination, detail.result) = (call.customer.number, .missed)
+        } else {
+            (detail.origin, detail.originUser) = (call.customer.number, call.customer.user)
+        }
+    }
+
+    mutating func update(_ call: CallState, _ layout: CallLayout, division: String?, now: Date) {
+        let isPlaced = [.outbound, .callback, .campaign].contains(call.direction)
+        detail.conversation = call.conversation ?? detail.conversation
+        detail.division = division ?? detail.division
+        if isPlaced {
+            (detail.origin, detail.originUser) = (detail.origin ?? call.ownNumber, detail.originUser ?? layout.owner)
+        }
+        let people = call.parties.filter { seat, party in party.wasUp || call.conversation == nil || seat == .guest }
+        for user in (people.values.compactMap(\.user) + [call.guest?.hunt?.mailbox].compactMap(\.self)).sorted()
+        where !detail.users.contains(user) && detail.users.count < 100 && layout.listeners[user] == nil {
+            detail.users.append(user)
+        }
+        meterTrunks(of: call, now: now)
+        guard detail.answeredAt == nil else { return }
+        let called = isPlaced ? call.customer : layout.owner.flatMap { call.parties[.agent($0)] } ?? call.guest
+        if let called, called.isUp, call.customer.isLive {
+            (detail.answeredAt, detail.result, detail.answeredBy, detail.answeredNumber) = (
+                now, .answered, called.user, called.number
+            )
+        } else if detail.result != .voicemail, called != nil || layout.phase == .queue {
+            detail.result =
+                called?.failure == .busy
+                ? .busy : [.failed, .wrongNumber].contains(called?.failure) ? .failed : .missed
+        }
+    }
+
+    private mutating func meterTrunks(of call: CallState, now: Date) {
+        let outside = call.parties.values.filter { $0.trunk != nil }
+        let up = outside.filter(\.isUp)
+        detail.trunk = detail.trunk ?? (up.first ?? outside.first { !$0.isLive })?.trunk
+        for (channel, since) in legs where !up.contains(where: { $0.channel == channel }) {
+            (detail.trunkSeconds, legs[channel]) = (
+                detail.trunkSeconds + (now.timeIntervalSince(since) * 1_000).rounded() / 1_000, nil
+            )
+        }
+        for party in up { if let channel = party.channel, legs[channel] == nil { legs[channel] = party.since } }
+    }
+}
