@@ -10,6 +10,7 @@ from support.browser import People, chromium
 from support.calls import Calls, require_asterisk
 from support.capture import Capture
 from support.centre import Centre
+from support.colleagues import Colleagues
 from support.crm import Crm
 from support.dialer import Dialer
 from support.engagement import Engagement
@@ -18,6 +19,7 @@ from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
 from support.outbound import Outbound
 from support.performance import Performance
+from support.phone_systems import ScimPlatform
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
@@ -26,6 +28,7 @@ from support.receiver import Receiver
 from support.site import Site
 from support.speech_stand_in import SpeechStandIn
 from support.stack import Stack
+from support.telephony.pbx import Pbx
 from support.work import Work
 from support.workforce import Workforce
 
@@ -172,6 +175,25 @@ def calls(centre):
     """Needs `pytestmark = pytest.mark.voice` in the test's module, or a stack of its own with voice."""
     with Calls(centre) as calls:
         yield calls
+
+
+@pytest.fixture
+def colleagues(calls):
+    return Colleagues(calls)
+
+
+@pytest.fixture
+def platform(centre):
+    with ScimPlatform(centre) as platform:
+        yield platform
+
+
+@pytest.fixture
+def pbx(calls):
+    """Another phone system, with a trunk and a route towards it."""
+    other = Pbx(calls.stack.sip_port, calls.outside_number(), calls.outside_number())
+    calls.route(calls.trunk_to(other, "Head office", passesCallerId=True, maximumChannels=12), name="Head office")
+    return other
 
 
 @pytest.fixture

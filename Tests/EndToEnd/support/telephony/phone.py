@@ -134,6 +134,10 @@ class Phone(tones.Listener):
     def is_ringing(self):
         return any(call.is_ringing and call.status is None for call in self._calls)
 
+    def history(self):
+        """Returns the other number of each call so far, answered or not."""
+        return [call.number for call in self._calls]
+
     def pick_up(self):
         self.wait_ringing()
         self._command("accept")
