@@ -251,6 +251,8 @@ let package = Package(
             ["Alerts", "CPDFCanvas", "Cryptography", "CXlsxWriter", "Reporting", "TextFiles", hummingbird]),
         feature("FlowRuns", ["Alerts", "FlowEngine", "Flows"]),
         feature("WebChat", ["FlowEngine", "FlowRuns", "Messaging"]),
+        feature("CoBrowse", ["Reporting", "WebChat"]),
+        feature("Engagement", ["Desktop", "Reporting", "WebChat", nioPosix]),
         feature("AgentScripts", ["DataActions", "Desktop", "Expressions"]),
         feature("Assist", ["AgentScripts", "Bots"]),
         feature("ExternalRouting", ["Alerts", "Webhooks"]),
@@ -271,10 +273,13 @@ let package = Package(
         feature("MetaChannels", ["Social"]),
         library("Apps", "Asterisk", ["AppCore", "PhoneAudio", nio, nioPosix, nioHTTP1, nioWebSocket]),
         library("Apps", "CallControl"),
-        feature("Telephony", ["Asterisk", "Flows", hummingbird]),
+        feature("Telephony", ["Accounts", "Asterisk", "CallControl", "Flows", hummingbird]),
+        feature("PhoneSystems", ["Alerts", "PhoneNumbers"]),
         feature("Payments", ["Alerts", "FlowEngine"]),
         feature("Recordings", ["Asterisk", "Desktop", hummingbird]),
-        feature("Voice", ["CallControl", "FlowRuns", "Payments", "Recordings", "Telephony"]),
+        feature("Voice", ["FlowRuns", "Payments", "PhoneSystems", "Recordings", "Reporting", "Telephony", nioPosix]),
+        feature("Colleagues", ["Mail", "Voice"]),
+        feature("TeamChat", ["Messaging", "Telephony"]),
         library("Apps", "Pacing"),
         feature("Campaigns", ["Channels", "MailFormat", "PhoneNumbers", "Reporting", "TextFiles"]),
         feature("Dialer", ["Campaigns", "Pacing", "Voice"]),
@@ -286,9 +291,9 @@ let package = Package(
         program(
             "Apps", "tandem-apps",
             [
-                "Accounts", "Assist", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "WebChat",
-                "Dialer", "Performance", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
+                "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
+                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement",
+                "Dialer", "Performance", "TeamChat", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
 
         // Lets Scripts/build compile the programs in one parallel build.
@@ -323,8 +328,7 @@ let package = Package(
         test("NodeLogTests", ["NodeLog", "NodeIO", "CLZ4", "Primitives"]),
         test("RoutingTests", ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"]),
         test("ClusterTests", ["Cluster", "Primitives", "Consensus", "NodeLog", "NodeIO", "Routing", "ContactCentre"]),
-        test(
-            "DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments", "Primitives"], exclude: ["Cases"]),
+        test("DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments"], exclude: ["Cases"]),
         test("TidyTests", []),
         test("ValueParsingTests", ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"]),
         test("ExpressionTests", ["Expressions", "JSONDocuments", "Primitives"], exclude: ["Cases", "README.md"]),
@@ -352,7 +356,7 @@ let package = Package(
             "AppsTests",
             [
                 "Reporting", "ReportExports", "WhatIf", "TandemSDK", "AppCore", "Database", "CustomerSearch",
-                "Messaging", "SCIM", "JourneyAnalysis", "Supervision", "WebChat", "Webhooks", "DataActions",
+                "Messaging", "SCIM", "JourneyAnalysis", "Supervision", "Engagement", "Webhooks", "DataActions",
                 "JSONDocuments", "Primitives", logging,
             ]),
         test("BotTests", ["Bots", "Primitives"]),
@@ -364,9 +368,7 @@ let package = Package(
         .target(
             name: "ScenarioReference", dependencies: ["PhoneNumbers", "Scenarios", "Routing", "Primitives"],
             path: "Tests/ScenarioReference", swiftSettings: strict),
-        test(
-            "ScenarioTests", ["ScenarioReference", "Scenarios", "Routing", "JSONDocuments", "Primitives"],
-            exclude: ["Scenarios"]),
+        test("ScenarioTests", ["ScenarioReference", "JSONDocuments"], exclude: ["Scenarios"]),
         test("LabTests", ["History", "Linearizability", "TextFiles", yams]),
     ]
 )
