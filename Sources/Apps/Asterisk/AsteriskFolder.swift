@@ -34,7 +34,7 @@ package struct AsteriskFolder: Sendable {
         res_ari_bridges res_ari_playbacks res_ari_recordings res_ari_endpoints res_ari_asterisk res_ari_applications \
         chan_pjsip chan_rtp chan_websocket app_stasis bridge_simple bridge_softmix format_sln format_pcm pbx_config \
         codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence \
-        res_pjsip_header_funcs
+        res_pjsip_header_funcs chan_bridge_media
         """.split(separator: " ").map { "\($0).so" }
 
     package let settings: Settings.Voice

@@ -192,7 +192,7 @@ struct AgentRoutes: Sendable {
 
     @Sendable private func point(_ call: Call, _ user: Principal, _ pointer: CoBrowsePointer) async throws -> NoContent
     {
-        let session = try await own(call, user)
+        let session = try await own(call, user, checksConversation: false)
         try session.requireActive()
         try inputBySession.take(session.id, now: services.now)
         store.signalCustomer("pointer", of: session, pointer.details)
@@ -202,8 +202,11 @@ struct AgentRoutes: Sendable {
         return NoContent()
     }
 
-    private func own(_ call: Call, _ user: Principal) async throws -> CoBrowseSession {
-        guard let session = try await store.current(where: "id = \(call["id"]) AND agent = \(user.id)") else {
+    private func own(_ call: Call, _ user: Principal, checksConversation: Bool = true) async throws -> CoBrowseSession {
+        guard
+            let session = try await store.current(
+                where: "id = \(call["id"]) AND agent = \(user.id)", checksConversation: checksConversation)
+        else {
             throw Problem.notFound("co-browse session of yours with this id")
         }
         return session

@@ -11,12 +11,17 @@ enum CopyDocument {
         ) { call, deployment in
             guard let settings = deployment.coBrowse else { throw Problem.notFound("co-browse on this deployment") }
             // Of this server only the static files are allowed, because the agent's cookie is valid here.
-            let own = AllowedOrigin("http://\(call.request.head.authority ?? "")").map {
-                $0.serialized.trimmingPrefix("http://") + "/assets/"
+            let host = call.request.head.authority ?? ""
+            let own = ["http://\(host)", "https://\(host)", call.services.settings.baseURL].compactMap {
+                AllowedOrigin($0)
             }
-            let sources = (deployment.allowedOrigins + settings.assetOrigins)
-                .compactMap { $0 == AllowedOrigin.own ? own.map(String.init) : AllowedOrigin($0)?.serialized }
-                .joined(separator: " ")
+            let assets = AllowedOrigin("http://\(host)").map {
+                String($0.serialized.trimmingPrefix("http://")) + "/assets/"
+            }
+            let sources = (deployment.allowedOrigins + settings.assetOrigins).compactMap { text in
+                AllowedOrigin(text).flatMap { own.contains(where: $0.covers) ? nil : $0.serialized } ?? assets
+            }
+            .joined(separator: " ")
             var response = Response(200, Array("<!doctype html>".utf8), type: "text/html; charset=utf-8")
             response.headers[.contentSecurityPolicy] =
                 "sandbox allow-same-origin; default-src 'none'; form-action 'none'; style-src 'unsafe-inline' \(sources); "

@@ -84,7 +84,8 @@ struct CustomerRoutes: Sendable {
             Route(
                 .post, "/widget/deployments/{id}/cobrowse-keys", "Start co-browsing with the agent's key",
                 access: visitors.site, handler: join),
-            Route(.get, path, "Read the state of the sharing", access: sharing) { _, session in try await view(session)
+            Route(.get, path, "Read the state of the sharing", access: sharing) { _, session in
+                try await view(store.current(where: "id = \(session.id)") ?? session)
             },
             Route(
                 .put, path + "/control", "Give the agent control, or take it back", access: sharing, handler: control),
@@ -120,7 +121,7 @@ struct CustomerRoutes: Sendable {
                 "The co-browse token is missing, or was not issued by this server.")
         }
         try requestsBySession.take(token.session, now: services.now)
-        guard let session = try await store.current(where: "id = \(token.session)") else {
+        guard let session = try await store.current(where: "id = \(token.session)", checksConversation: false) else {
             throw Problem(410, "session-expired", "The session has expired", "The co-browse session was deleted.")
         }
         if session.state != .ended { _ = try await visitors.deployment(session.deployment ?? "", call) }

@@ -34,10 +34,11 @@ struct SessionStore: Sendable {
     }
 
     /// Returns the newest matching session, after ending it if it must not go on.
-    func current(where condition: SQL) async throws -> CoBrowseSession? {
+    /// - Parameter checksConversation: false spares the cluster, for a request that shows the agent nothing.
+    func current(where condition: SQL, checksConversation: Bool = true) async throws -> CoBrowseSession? {
         guard let session = try await Self.sessions(where: condition, in: services.database).first else { return nil }
         guard session.state != .ended else { return session }
-        let reason = try await reasonToEnd(session)
+        let reason = checksConversation ? try await reasonToEnd(session) : nil
         guard reason != nil || session.deadline.map({ $0 <= services.now }) == true else { return session }
         return try await change(session.id) { session, _ in
             if let reason { session.end(reason, now: services.now) }

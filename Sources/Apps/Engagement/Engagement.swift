@@ -3,11 +3,11 @@ import Database
 import WebChat
 
 /// Predictive engagement: tracking, segments, outcome scores and offers.
-package enum Engagement: ReferralSource {
+package enum Engagement: ReferralSource, AddressKeyedFeature {
     package static let name = "engagement"
     package static let permissions: [Permission] = [.readEngagement, .manageEngagement, .importVisits]
-    /// The cluster's backup may already have these events.
-    package static let transientTables = ["web_outbox"]
+    /// The cluster's backup may already have the events of the outbox.
+    package static let transientTables = ["web_outbox", "web_erasures"]
     /// A visit loses its `visitor` and `state` on expiry or erasure, and then only counts in reports.
     package static let migrations = [
         """
@@ -19,6 +19,8 @@ package enum Engagement: ReferralSource {
         CREATE INDEX ON web_visitors (record);
         CREATE INDEX ON web_visitors (customer) WHERE customer IS NOT NULL;
         CREATE INDEX ON web_visitors (expires_at);
+        CREATE INDEX ON web_visitors (email) WHERE email IS NOT NULL;
+        CREATE TABLE web_erasures (operation text PRIMARY KEY, time timestamptz NOT NULL);
         CREATE TABLE web_visits (
             id text PRIMARY KEY, visitor text, site text NOT NULL, division text NOT NULL, state text,
             number integer NOT NULL, is_imported boolean NOT NULL, device text NOT NULL, page_views integer NOT NULL,
@@ -41,7 +43,8 @@ package enum Engagement: ReferralSource {
             visit text, action_map text, site text NOT NULL, division text NOT NULL, device text NOT NULL,
             action text NOT NULL, is_control boolean NOT NULL, is_offered boolean NOT NULL, is_accepted boolean NOT NULL,
             is_declined boolean NOT NULL, is_engaged boolean NOT NULL, is_converted boolean NOT NULL,
-            began timestamptz NOT NULL, updated timestamptz NOT NULL, PRIMARY KEY (visit, action_map)
+            is_first boolean NOT NULL, began timestamptz NOT NULL, updated timestamptz NOT NULL,
+            PRIMARY KEY (visit, action_map)
         );
         CREATE TABLE web_visit_conversations (conversation text PRIMARY KEY, visit text NOT NULL);
         CREATE INDEX ON web_visit_conversations (visit);
@@ -62,6 +65,10 @@ package enum Engagement: ReferralSource {
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { VisitorData(services: services) }
+
+    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
+        try await VisitorData(services: services).erase(where: "email = ANY(\(identifiers))", in: transaction)
+    }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let catalogue = SiteCatalogue(services)

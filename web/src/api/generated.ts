@@ -6569,6 +6569,7 @@ export type TrackingSite = {
   eventsPerSecond?: number | null;
   id: string;
   idleSeconds?: number | null;
+  journeyLimit?: number | null;
   keepDays?: number | null;
   name: string;
   prefill?: boolean | null;
@@ -6585,6 +6586,7 @@ export type TrackingSiteInput = {
   eventsPerSecond?: number | null;
   id?: string | null;
   idleSeconds?: number | null;
+  journeyLimit?: number | null;
   keepDays?: number | null;
   name: string;
   prefill?: boolean | null;
@@ -9847,7 +9849,10 @@ export type Routes = {
     "/contact-lists/{id}/contacts/{contact}": { request: { path: { contact: string; id: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
-    "/customers/{id}": { request: { path: { id: string } }; response: Erasure };
+    "/customers/{id}": {
+      request: { path: { id: string }; query?: { merged?: "true" | "false" } };
+      response: Erasure;
+    };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: undefined };
     "/dashboards/{id}": { request: { path: { id: string } }; response: undefined };
     "/data-actions/{id}": { request: { path: { id: string } }; response: undefined };

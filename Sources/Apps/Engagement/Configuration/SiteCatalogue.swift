@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import Synchronization
 
 /// The segments, outcomes and action maps of one site.
 package struct SiteRules: Sendable {
@@ -32,8 +33,8 @@ struct SiteCatalogue: Sendable {
     let segments: ConfigurationStore<VisitorSegment>
     let outcomes: ConfigurationStore<SiteOutcome>
     let maps: ConfigurationStore<ActionMap>
-    private let settings = ExpiringCache<Bool, [String: TrackingSite]>(lifetime: 60, capacity: 4)
-    private let loaded = ExpiringCache<String, SiteRules>(lifetime: 60, capacity: 1_000)
+    private let settings = SharedCache<Bool, [String: TrackingSite]>()
+    private let loaded = SharedCache<String, SiteRules>()
     private let subscriptions: [Hub.Subscription]
 
     init(_ services: Services) {
@@ -73,7 +74,7 @@ struct SiteCatalogue: Sendable {
         return site
     }
 
-    private static func missing(_ id: String) -> Problem { .notFound("tracked site '\(id)'") }
+    static func missing(_ id: String) -> Problem { .notFound("tracked site '\(id)'") }
 
     private func rules(of site: String) async throws -> SiteRules {
         func parts<Kind>(_ store: ConfigurationStore<Kind>) async throws -> [String: Kind] {
@@ -88,5 +89,30 @@ struct SiteCatalogue: Sendable {
             rules.models[try row.get("outcome")] = try row.json("model", as: TrainedModel.self).model
         }
         return rules
+    }
+}
+
+/// A cache for a minute, whose concurrent readers share one load.
+private final class SharedCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
+    private struct Load: Hashable {
+        let key: Key
+        let generation: Int
+    }
+
+    private let cache = ExpiringCache<Key, Value>(lifetime: 60, capacity: 1_000)
+    private let loads = SharedWork<Load, Value>()
+    /// Keeps a reader from joining a load that began before a change.
+    private let generation = Atomic(0)
+
+    func value(for key: Key, now: Date, load: @escaping @Sendable () async throws -> Value) async throws -> Value {
+        try await cache.value(for: key, now: now) {
+            try await loads.value(
+                for: Load(key: key, generation: generation.load(ordering: .sequentiallyConsistent)), work: load)
+        }
+    }
+
+    func removeAll() {
+        generation.add(1, ordering: .sequentiallyConsistent)
+        cache.removeAll()
     }
 }

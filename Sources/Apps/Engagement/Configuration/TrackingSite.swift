@@ -32,6 +32,10 @@ struct TrackingSite: ConfigurationKind {
         "keepDays": FieldRule(.integer(1...400), title: "Keep visits for (days)", standard: 60),
         "eventsPerSecond": FieldRule(
             .integer(1...20_000), note: "More are refused. Each instance counts by itself.", standard: 1_500),
+        "journeyLimit": FieldRule(
+            .integer(0...10_000_000), title: "Visitors with a journey in the cluster",
+            note: "Each takes memory on the nodes. Further anonymous visitors are tracked without one.",
+            standard: 200_000),
         "division": FieldRule(.identifier),
     ]
 
@@ -46,6 +50,7 @@ struct TrackingSite: ConfigurationKind {
     let visitMinutes: Int
     let keepDays: Int
     let eventsPerSecond: Int
+    let journeyLimit: Int
     let division: String?
 
     func problems() -> [FieldProblem] {

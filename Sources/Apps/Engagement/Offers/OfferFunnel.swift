@@ -38,7 +38,8 @@ struct OfferFunnel: Sendable {
             "engaged": FieldRule(note: "A conversation began, the link led to a page, or the lead was sent."),
             "converted": FieldRule(
                 note: "Qualified visits that reached the goal afterwards, with or without an offer."),
-            "effect": FieldRule(note: "Absent without a goal or a control group."),
+            "effect": FieldRule(
+                note: "Over each visitor's first qualified visit. Absent without a goal or a control group."),
         ]
 
         let actionMap: String
@@ -71,7 +72,10 @@ struct OfferFunnel: Sendable {
             SELECT action_map, count(*) FILTER (WHERE NOT is_control) AS qualified, count(*) FILTER (WHERE is_offered) AS offered,
                 count(*) FILTER (WHERE is_accepted) AS accepted, count(*) FILTER (WHERE is_declined) AS declined,
                 count(*) FILTER (WHERE is_engaged) AS engaged, count(*) FILTER (WHERE is_converted AND NOT is_control) AS converted,
-                count(*) FILTER (WHERE is_control) AS control, count(*) FILTER (WHERE is_converted AND is_control) AS control_converted
+                count(*) FILTER (WHERE is_control) AS control, count(*) FILTER (WHERE is_converted AND is_control) AS control_converted,
+                count(*) FILTER (WHERE is_first AND NOT is_control) AS first, count(*) FILTER (WHERE is_first AND is_control) AS first_control,
+                count(*) FILTER (WHERE is_first AND is_converted AND NOT is_control) AS first_converted,
+                count(*) FILTER (WHERE is_first AND is_converted AND is_control) AS first_control_converted
             FROM web_offers WHERE site = \(site.id) AND \(sql: period.condition(on: "began")) GROUP BY 1
             """)
         let byMap: [String: Row] = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("action_map"), $0) })
@@ -79,8 +83,8 @@ struct OfferFunnel: Sendable {
             try site.rules.maps.sorted { ($0.value.name, $0.key) < ($1.value.name, $1.key) }.map { id, map in
                 func count(_ column: String) throws -> Int { try byMap[id]?.get(column) ?? 0 }
                 let effect = try OfferEffect(
-                    converted: count("converted"), of: count("qualified"), inControl: count("control_converted"),
-                    of: count("control"))
+                    converted: count("first_converted"), of: count("first"),
+                    inControl: count("first_control_converted"), of: count("first_control"))
                 return try ActionMapFunnel(
                     actionMap: id, name: map.name, action: map.action, enabled: map.enabled,
                     qualified: count("qualified"),

@@ -22,6 +22,8 @@ struct VisitToken: Codable, Sendable {
             site.deployment == deployment
         else { return nil }
         let state = try VisitBatch.visit(in: row)
+        // A messaging session can outlive its visit, and the visitor's consent.
+        guard services.now < state.updated + TimeInterval(site.visitMinutes * 60) else { return nil }
         var referral = Referral { conversation, transaction in
             try await link(
                 conversation, visitor: visitor.id, name: name, email: email, state, services, in: transaction)
@@ -29,8 +31,7 @@ struct VisitToken: Codable, Sendable {
         referral.attributes[.visitSegments] =
             state.segments.isEmpty ? nil : String(state.segments.sorted().joined(separator: ",").prefix(4_000))
         var score = state.scores.values.map(\.value).max()
-        // A messaging session can outlive its visit. Its later conversations take the usual route.
-        if let actionMap, services.now < state.updated + TimeInterval(site.visitMinutes * 60),
+        if let actionMap,
             let map = try await ConfigurationStore<ActionMap>(services).document(actionMap), map.opensChat
         {
             var customer: [String: String] = [:]

@@ -31,7 +31,9 @@ struct Training: Sendable {
     static let jobName = "engagement.train"
     private static let interval: TimeInterval = 6 * 3_600
     /// The newest visits and the first events of each that are read.
-    private static let (visitLimit, momentLimit, visitsPerQuery) = (20_000, 30, 1_000)
+    private static let (visitLimit, momentLimit, visitsPerQuery) = (20_000, 30, 100)
+    /// Of each visit. A later outcome is known only if it was defined at the time.
+    private static let eventLimit = 200
     /// Of visits that reach the outcome, and of those that do not.
     private static let fewestOfEach = 30
 
@@ -73,7 +75,7 @@ struct Training: Sendable {
 
     private func train(_ id: String, _ outcome: SiteOutcome) async throws -> OutcomeModelReport {
         let began = services.now
-        let examples = try await examples(of: outcome)
+        let examples = try await examples(of: outcome, id: id)
         let trained = try await NIOThreadPool.singleton.runIfActive { Self.learn(from: examples, now: began) }
         try await services.database.transaction { transaction in
             // The outcome may have changed meanwhile, or a later training may have finished first.
@@ -104,7 +106,7 @@ struct Training: Sendable {
         return TrainedModel(report: report, model: model)
     }
 
-    private func examples(of outcome: SiteOutcome) async throws -> [OutcomeModel.Example] {
+    private func examples(of outcome: SiteOutcome, id: String) async throws -> [OutcomeModel.Example] {
         let site = try await catalogue.site(outcome.site)
         let ids: [String] = try await services.database.query(
             """
@@ -118,9 +120,9 @@ struct Training: Sendable {
         for start in stride(from: 0, to: ids.count, by: Self.visitsPerQuery) {
             let rows = try await services.database.query(
                 """
-                SELECT number, state::json->'attributes' AS attributes, to_json(ARRAY(
+                SELECT number, \(id) = ANY(outcomes) AS reached, state::json->'attributes' AS attributes, to_json(ARRAY(
                     SELECT json_build_object('type', type, 'attributes', attributes) FROM web_events
-                    WHERE visit = web_visits.id ORDER BY id)) AS events
+                    WHERE visit = web_visits.id ORDER BY id LIMIT \(Self.eventLimit))) AS events
                 FROM web_visits WHERE id = ANY(\(Array(ids[start...].prefix(Self.visitsPerQuery)))) AND state IS NOT NULL
                 ORDER BY md5(id)
                 """)
@@ -133,12 +135,14 @@ struct Training: Sendable {
 
     private static func example(_ row: Row, _ outcome: SiteOutcome) throws -> OutcomeModel.Example? {
         var signs = VisitSigns(try row.json("attributes"), isReturning: try row.get("number", as: Int.self) > 1)
-        let events = try row.json("events", as: [VisitEvent].self).filter(\.isBehaviour)
+        let stored = try row.json("events", as: [VisitEvent].self)
+        let events = stored.filter(\.isBehaviour)
+        let isReachedLater = try stored.count == eventLimit && row.get("reached")
         let before = events.prefix { !outcome.isReached(by: $0) }
         let moments = before.prefix(momentLimit).map { event in
             signs.add(event)
             return signs.all
         }
-        return moments.isEmpty ? nil : .init(moments: moments, reached: before.count < events.count)
+        return moments.isEmpty ? nil : .init(moments: moments, reached: before.count < events.count || isReachedLater)
     }
 }

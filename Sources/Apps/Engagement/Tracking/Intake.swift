@@ -18,8 +18,8 @@ final class Intake: Sendable {
     struct Receipt: Sendable {
         let visit: Visit
         let visitor: TrackedVisitor
-        /// The events that the visit took. Empty after a repetition.
-        let taken: [VisitEvent]
+        /// The action map whose offer this request has reported as shown, if that was taken.
+        let shown: String?
     }
 
     private typealias Waiting = (request: Request, continuation: CheckedContinuation<Receipt, any Error>)
@@ -39,7 +39,13 @@ final class Intake: Sendable {
     func store(_ request: Request) async throws -> Receipt {
         try await withCheckedThrowingContinuation { continuation in
             waiting.withLock { list in
-                guard list?.count ?? .max < Self.waitingLimit else {
+                // The second half of the places is for sites with few requests.
+                let count = list?.count ?? .max
+                guard
+                    count < Self.waitingLimit / 2
+                        || count < Self.waitingLimit
+                            && list?.count(where: { $0.request.site.id == request.site.id }) ?? 0 < Self.batchLimit
+                else {
                     return continuation.resume(
                         throwing: Problem.unavailable("Too many events are waiting to be stored."))
                 }
@@ -58,7 +64,7 @@ final class Intake: Sendable {
             }
             guard !batch.isEmpty else { continue }
             do {
-                let receipts = try await services.database.transaction { try await store(batch.map(\.request), in: $0) }
+                let receipts = try await commit(batch.map(\.request))
                 for (item, receipt) in zip(batch, receipts) { item.continuation.resume(returning: receipt) }
             } catch {
                 for item in batch { item.continuation.resume(throwing: error) }
@@ -71,6 +77,15 @@ final class Intake: Sendable {
         }
         for item in waiting.withLock({ $0.take() }) ?? [] {
             item.continuation.resume(throwing: Problem.unavailable("The server is stopping."))
+        }
+    }
+
+    /// Tries twice, because an erasure locks visitors in another order and can cause a deadlock.
+    private func commit(_ requests: [Request]) async throws -> [Receipt] {
+        do { return try await services.database.transaction { try await store(requests, in: $0) } } catch
+            where Problem(error).status == 500
+        {
+            return try await services.database.transaction { try await store(requests, in: $0) }
         }
     }
 
@@ -91,7 +106,7 @@ final class Intake: Sendable {
             guard var visitor = visitors[request.key] else { throw Problem.unavailable("A visitor was not stored.") }
             let (site, latest) = (request.site, visits[visitor.id])
             if let latest, latest.requests.contains(request.id) {
-                receipts.append(Receipt(visit: latest, visitor: visitor, taken: []))
+                receipts.append(Receipt(visit: latest, visitor: visitor, shown: latest.shownByRequest[request.id]))
                 continue
             }
             var visit =
@@ -100,6 +115,10 @@ final class Intake: Sendable {
             visit.requests = visit.requests.suffix(Self.rememberedRequests - 1) + [request.id]
             let before = visit.offers
             let taken = batch.apply(request.events, to: &visit, of: visitor.id, on: site, now: now)
+            visit.shownByRequest = visit.shownByRequest.filter { [requests = visit.requests] in
+                requests.contains($0.key)
+            }
+            visit.shownByRequest[request.id] = taken.last { $0.standard == .offerShown }?.attributes["actionMap"]
             let details = request.events.last { $0.standard == .identify }?.attributes
             if let email = details?["email"] {
                 try await visitor.identify(email, name: details?["name"], services, in: transaction)
@@ -109,7 +128,7 @@ final class Intake: Sendable {
                 try await Leads.add(id, of: visitor, visit: visit.id, services, in: transaction)
             }
             (visits[visitor.id], visitors[request.key]) = (visit, visitor)
-            receipts.append(Receipt(visit: visit, visitor: visitor, taken: taken))
+            receipts.append(Receipt(visit: visit, visitor: visitor, shown: visit.shownByRequest[request.id]))
         }
         try await batch.write(forJourneys: true, in: transaction)
         try await services.jobs.schedule(JourneyWriter.jobName, key: "all", at: now, in: transaction)

@@ -13,8 +13,12 @@ struct JourneyWriter: Sendable {
 
     private let services: Services
     private let records: VisitorRecords
+    private let sites: ConfigurationStore<TrackingSite>
+    private let fullSites = ExpiringCache<String, Bool>(lifetime: 10, capacity: 1_000)
 
-    init(_ services: Services) { (self.services, records) = (services, VisitorRecords(services)) }
+    init(_ services: Services) {
+        (self.services, records, sites) = (services, VisitorRecords(services), ConfigurationStore(services))
+    }
 
     var job: JobKind {
         JobKind(Self.jobName, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 60) { _ in
@@ -43,7 +47,9 @@ struct JourneyWriter: Sendable {
             """)
         var missing: [String: String] = [:]
         for row in rows where try row.optional("record", as: String.self) == nil {
-            if let id: String = try row.optional("id") { missing[id] = try row.get("division") }
+            if let id: String = try row.optional("id"), try await !isFull(row.get("site")) {
+                missing[id] = try row.get("division")
+            }
         }
         let created = try await records.create(for: missing)
         let lines: [[UInt8]] = try rows.map { row in
@@ -63,11 +69,23 @@ struct JourneyWriter: Sendable {
         try await services.database.query("DELETE FROM web_outbox WHERE id = \(batch)")
     }
 
+    private func isFull(_ site: String) async throws -> Bool {
+        try await fullSites.value(for: site, now: services.now) {
+            let rows = try await services.database.query(
+                "SELECT count(*) FROM web_visitors WHERE site = \(site) AND record IS NOT NULL")
+            return try await rows[0].get("count") >= sites.document(site)?.journeyLimit ?? 0
+        }
+    }
+
     private func send(_ lines: [UInt8], key: String) async throws {
         let type = "application/x-ndjson"
         let response = try await records.cluster.send(
             "POST", TandemClient.basePath + "/journey-events/batch", body: lines,
             headers: [("Idempotency-Key", key), ("Content-Type", type), ("Accept", type)])
+        guard ![400, 413, 422].contains(response.status) else {
+            return services.failures.report(
+                "the cluster refused a batch of tracked events for good", TandemError(response))
+        }
         guard response.status == 200 else { throw TandemError(response) }
         // A line is refused for good if its customer is erased, or its type is kept for a shorter time.
         for line in response.body.split(separator: 10) {

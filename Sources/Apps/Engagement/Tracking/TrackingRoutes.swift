@@ -63,6 +63,11 @@ final class TrackingRoutes: Sendable {
     private let requestsByAddress = RateLimiter(1_200, per: 60, of: "tracking requests from this address")
     private let eventsByVisitor = RateLimiter(120, per: 60, of: "events of this visitor")
     private let eventsByAddress = RateLimiter(3_000, per: 60, of: "events from this address")
+    private let unknownByAddress = RateLimiter(60, per: 60, of: "requests for unknown sites")
+    private let newVisitorsByAddress = RateLimiter(300, per: 600, of: "new visitors from this address")
+    private let identitiesByAddress = RateLimiter(60, per: 3_600, of: "email addresses from this address")
+    private let erasuresByAddress = RateLimiter(20, per: 600, of: "erasures from this address")
+    private let recentVisitors = ExpiringCache<String, Bool>(lifetime: 3_600, capacity: 200_000)
     private let eventsBySite = Mutex<[String: (rate: Int, limiter: RateLimiter)]>([:])
 
     init(catalogue: SiteCatalogue, intake: Intake) {
@@ -71,8 +76,11 @@ final class TrackingRoutes: Sendable {
 
     var routes: [Route] {
         let access = Access(.widget(needsToken: false)) { [self] call in
-            try requestsByAddress.take("\(call["id"]) \(call.client)", now: call.services.now)
-            let site = try await catalogue.site(call["id"])
+            guard let site = try await catalogue.siteIfPresent(call["id"]) else {
+                try unknownByAddress.take(call.client, now: call.services.now)
+                throw SiteCatalogue.missing(call["id"])
+            }
+            try requestsByAddress.take("\(site.id) \(call.client)", now: call.services.now)
             try origins.require(call, among: site.settings.allowedOrigins, of: "the tracked site '\(site.id)'")
             return site
         }
@@ -90,7 +98,8 @@ final class TrackingRoutes: Sendable {
                 try await record(TrackedEvents(json: call.json(limit: Self.bodyLimit), schema: schema), on: site, call)
             },
             Route(.post, path + "/erasures", "Erase everything that was tracked in this browser", access: access) {
-                (call: Call, site: Site, input: ForgottenVisitor) in
+                [self] (call: Call, site: Site, input: ForgottenVisitor) in
+                try erasuresByAddress.take("\(site.id) \(call.client)", now: call.services.now)
                 _ = try await call.services.database.transaction { transaction in
                     try await VisitorData(services: call.services)
                         .erase(where: "key = \(Self.key(input.visitor, site))", in: transaction)
@@ -110,7 +119,12 @@ final class TrackingRoutes: Sendable {
                 403, "consent-required", "Consent is required", "This site tracks only after the visitor's consent.")
         }
         let (key, now, siteLimiter) = (Self.key(input.visitor, site), call.services.now, limiter(of: site))
-        for _ in input.events {
+        if recentVisitors.value(for: key, now: now) == nil {
+            try newVisitorsByAddress.take("\(site.id) \(call.client)", now: now)
+        }
+        recentVisitors.set(true, for: key, now: now)
+        for event in input.events {
+            if event.standard == .identify { try identitiesByAddress.take("\(site.id) \(call.client)", now: now) }
             try eventsByVisitor.take(key, now: now)
             try eventsByAddress.take("\(site.id) \(call.client)", now: now)
             try siteLimiter.take(site.id, now: now)
@@ -118,7 +132,7 @@ final class TrackingRoutes: Sendable {
         let origin = input.origin.attributes(userAgent: call.request.headers[.userAgent] ?? "")
         let receipt = try await intake.store(
             .init(site: site, key: key, id: input.requestId, origin: origin, events: input.events))
-        let shown = receipt.taken.last { $0.standard == .offerShown }?.attributes["actionMap"]
+        let shown = receipt.shown
         return TrackingReceipt(
             visit: try VisitToken(visit: receipt.visit.id, actionMap: nil).signed(call.services),
             offer: shown == nil

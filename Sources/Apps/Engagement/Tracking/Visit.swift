@@ -47,6 +47,9 @@ package struct Visit: Codable, Sendable {
     package private(set) var offers: [String: Offer] = [:]
     /// The ids of the last requests, so that a repetition has no effect.
     var requests: [String] = []
+    var shownByRequest: [String: String] = [:]
+    /// The action maps for which an earlier visit has qualified.
+    private(set) var qualifiedBefore: Set<String> = []
     private var progress: [String: Int] = [:]
     private var earlierValue = 0.0
     private var lastShown: [String: Date] = [:]
@@ -59,6 +62,7 @@ package struct Visit: Codable, Sendable {
         self.number = number ?? (previous?.number ?? 0) + 1
         signs = VisitSigns(attributes, isReturning: self.number > 1)
         guard let previous else { return }
+        qualifiedBefore = previous.qualifiedBefore.union(previous.offers.keys).filter { rules.maps[$0] != nil }
         progress = previous.progress.filter { rules.segments[$0.key]?.scope == .visitor }
         (earlierValue, lastShown) = (
             previous.earlierValue + previous.value, previous.lastShown.filter { rules.maps[$0.key] != nil }

@@ -42,7 +42,8 @@ struct VisitBatch {
                 "is_control": .flag(offer.isControl), "is_offered": .flag(offer.timesShown > 0),
                 "is_accepted": .flag(offer.isAccepted), "is_declined": .flag(offer.isDeclined),
                 "is_engaged": .flag(offer.isEngaged), "is_converted": .flag(offer.isConverted),
-                "began": Self.time(offer.qualifiedAt), "updated": Self.time(offer.qualifiedAt),
+                "is_first": .flag(!visit.qualifiedBefore.contains(id)), "began": Self.time(offer.qualifiedAt),
+                "updated": Self.time(offer.qualifiedAt),
             ]
         }
         return taken

@@ -47,6 +47,8 @@ struct VisitorRecords: Sendable {
     private static let createdAtOnce = 8
     /// Leaves half of the cluster's limit of merged records to people.
     private static let mergedLimit = 10
+    /// Leaves most of the cluster's pending erasures to people.
+    private static let erasureLimit = 1_000
 
     let cluster: TandemClient
     private let services: Services
@@ -91,13 +93,15 @@ struct VisitorRecords: Sendable {
     /// Returns the customer who alone has this address, and whether several have it.
     func customer(withEmail email: String) async throws -> (found: JSONValue?, isAmbiguous: Bool) {
         do {
-            let result = try await cluster.json("customers/resolve", posting: ["email": .text(email)])
-            return (result["customer"], result["match"] == "several")
-        } catch let error as TandemError where error.status == 422 {
+            // Unlike a resolution, this fails while the index is unavailable.
+            let holders = try await cluster.json("customers?email=\(FormEncoding.escape(email))")["items"]?.list ?? []
+            let primaries = Set(holders.compactMap { $0["mergedInto"]?.text ?? $0["id"]?.text })
+            guard primaries.count == 1, let id = primaries.first else { return (nil, primaries.count > 1) }
+            return (try await cluster.json("customers/\(id)"), false)
+        } catch let error as TandemError where error.status == 400 {
             return (nil, true)
         }
     }
-
     /// One slot, so that two devices with the same new address do not create two customers.
     var identifyJob: JobKind {
         JobKind(Self.identifyName, .atLeastOnce(attempts: 20), ownSlots: 1) { job in
@@ -107,17 +111,25 @@ struct VisitorRecords: Sendable {
             var record = visitor.record
             if record == nil { record = try await create(for: [visitor.id: visitor.division])[visitor.id] }
             guard !isAmbiguous, let record else { return .done }
-            var id = found?["mergedInto"]?.text ?? found?["id"]?.text
+            var id = found?["id"]?.text
             if id == nil {
                 let details = JSONValue.fields(["name": visitor.name.map { .text($0) }, "emails": [.text(email)]])
                 id = try await create(details, in: visitor.division, key: "customer-" + visitor.id)
             }
             guard let id else { return .done }
             // Stored first, so that an erasure of the customer also finds a visitor who is never merged.
-            try await services.database.query("UPDATE web_visitors SET customer = \(id) WHERE id = \(visitor.id)")
+            guard
+                try await !services.database.query(
+                    "UPDATE web_visitors SET customer = \(id) WHERE id = \(visitor.id) RETURNING id"
+                ).isEmpty
+            else { return .done }
             do {
                 let merged = try await cluster.json("customers/\(id)")["merged"]?.list ?? []
                 guard merged.count < Self.mergedLimit || merged.contains(.text(record)) else { return .done }
+                // A merge must not let the site's division see the customer.
+                let cleared = try await cluster.send(
+                    "PATCH", "\(TandemClient.basePath)/customers/\(record)", body: Array(#"{"divisions": []}"#.utf8))
+                guard cleared.status == 200 else { throw TandemError(cleared) }
                 _ = try await cluster.json("customers/\(id)/merge", posting: ["customer": .text(record)])
             } catch let error as TandemError where error.status == 409 || error.status == 404 {
                 return .done
@@ -135,6 +147,7 @@ struct VisitorRecords: Sendable {
                 permissions: []))
         return JobKind(Self.eraseName, .atLeastOnce(attempts: 1_000), ownSlots: 8) { job in
             let path = "customers/\(job.key)"
+            guard try await hasRoomForErasure(officer) else { return .again(at: services.now + 60) }
             do {
                 if try await officer.json(path + "/legal-hold")["active"] == true {
                     return .again(at: services.now + 86_400)
@@ -147,16 +160,38 @@ struct VisitorRecords: Sendable {
                 guard !isCustomer else { return .done }
                 if let primary = record["mergedInto"]?.text {
                     _ = try await officer.json("customers/\(primary)/unmerge", posting: ["customer": .text(job.key)])
-                    // An erasure covers all records that are merged with its own.
-                    guard try await officer.json(path)["mergedInto"] == nil else { return .again(at: services.now + 1) }
                 }
-                let response = try await officer.send("DELETE", "\(TandemClient.basePath)/\(path)")
-                guard response.status == 202 else { throw TandemError(response) }
+                // The cluster refuses this if a merge has come in between, or the split has not finished.
+                let response = try await officer.send("DELETE", "\(TandemClient.basePath)/\(path)?merged=false")
+                guard response.status == 202, let operation = try JSONParser.parse(response.body)["id"]?.text else {
+                    throw TandemError(response)
+                }
+                try await services.database.query(
+                    "INSERT INTO web_erasures VALUES (\(operation), \(services.now)) ON CONFLICT DO NOTHING")
             } catch let error as TandemError where error.status == 404 {
                 // It is already erased.
             }
             return .done
         }
+    }
+
+    private func hasRoomForErasure(_ officer: TandemClient) async throws -> Bool {
+        for row in try await services.database.query(
+            "SELECT operation FROM web_erasures ORDER BY time DESC OFFSET \(Self.erasureLimit) LIMIT 1")
+        {
+            let operation: String = try row.get("operation")
+            do {
+                guard
+                    try await !["erasing", "purging"].contains(
+                        officer.json("cluster/operations/\(operation)")["state"]?.text)
+                else { return false }
+            } catch let error as TandemError where error.status == 404 {
+                // The cluster lists only the newest finished ones.
+            }
+            try await services.database.query(
+                "DELETE FROM web_erasures WHERE time <= (SELECT time FROM web_erasures WHERE operation = \(operation))")
+        }
+        return true
     }
 
     private func create(_ customer: JSONValue, in division: String, key: String) async throws -> String {

@@ -95,6 +95,7 @@ extension CallSession {
         guard state.recorder ?? user == user else { throw Problem.conflict("Another party is recording this call.") }
         guard isWanted else { return state.recorder = nil }
         guard state.recorder == nil else { return }
+        guard state.holder == nil else { throw Problem.conflict("A call on hold cannot be recorded.") }
         try requireTalking(user)
         let sound = try await exchange.speaker.sound(
             of: "This call is now being recorded.", stored.speech, in: exchange.plans.latest)

@@ -20,6 +20,11 @@ extension CustomerRoutes {
     static let rights: [Route] = [
         Route(
             method: "DELETE", template: one, summary: "Forget a customer", roles: officers,
+            query: [
+                .init(
+                    name: "merged", schema: .choice(["true", "false"]),
+                    note: "False: refuse with 409 if other records are merged with this one.")
+            ],
             answers: [
                 .init(
                     status: 202, note: "It has begun; Location says how far it is. Who comes again is somebody new.",
@@ -36,6 +41,9 @@ extension CustomerRoutes {
         let group = try await group(request, services)
         guard try await CustomerAccess(request.principal, services).seesAll(of: group.members) else {
             throw Problem.forbidden("The customer also belongs to another division, and an erasure covers all of them")
+        }
+        guard request.query["merged"] != "false" || group.members.map(\.id.key) == [text] else {
+            throw Problem.conflict("Other records are merged with this one, and an erasure covers all of them")
         }
         if let hold = group.legalHold { throw Problem.conflict("The customer is under a legal hold: \(hold.reason)") }
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
