@@ -54,7 +54,7 @@ async function refusal(response: Response): Promise<ApiError> {
 
 /** The HTTP client for the routes under /api/v1/widget. Every failure is an `ApiError`. */
 export class Api {
-  constructor(private readonly base: string) {}
+  constructor(readonly base: string) {}
 
   get socketUrl(): string {
     return `${this.base.replace(/^http/, "ws")}/events`;

@@ -5,21 +5,23 @@ const silenceLimitMs = 25_000;
 /** A connection that is back within this time shows no notice. */
 const noticeDelayMs = 1500;
 
+type Frame = Record<string, unknown>;
+
 export interface SocketListener {
   token(): string;
-  /** Receives the type of each frame other than a ping. */
-  onFrame(type: string): void;
+  /** Receives each frame other than a ping. */
+  onFrame(type: string, frame: Frame): void;
   /** The server closed the socket with a code that stands for an HTTP refusal. */
   onRefused(): void;
   /** `isDown` has changed. */
   onChange(): void;
 }
 
-function frameType(data: unknown): string {
+function parseFrame(data: unknown): Frame {
   try {
-    return String(JSON.parse(String(data)).type);
+    return JSON.parse(String(data)) ?? {};
   } catch {
-    return "";
+    return {};
   }
 }
 
@@ -41,8 +43,8 @@ export class EventSocket {
     this.connect();
   }
 
-  send(type: "pong" | "typing"): void {
-    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify({ type }));
+  send(type: "pong" | "typing" | "pointer", fields: Frame = {}): void {
+    if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify({ type, ...fields }));
   }
 
   /** Skips the rest of the back-off, for when the network or the tab has come back. */
@@ -72,14 +74,15 @@ export class EventSocket {
     this.socket = socket;
     this.schedule(() => this.drop(), silenceLimitMs);
     socket.onopen = () => socket.send(JSON.stringify({ type: "hello", token: this.listener.token() }));
-    socket.onmessage = (event) => this.receive(frameType(event.data));
+    socket.onmessage = (event) => this.receive(parseFrame(event.data));
     socket.onclose = (event) => {
       this.drop();
       if (event.code >= 4400) this.listener.onRefused();
     };
   }
 
-  private receive(type: string): void {
+  private receive(frame: Frame): void {
+    const type = String(frame.type);
     this.schedule(() => this.drop(), silenceLimitMs);
     if (type === "ping") {
       // The back-off is reset here and not at `ready`, so a server that accepts and closes at once is not flooded.
@@ -93,7 +96,7 @@ export class EventSocket {
       this.noticeTimer = undefined;
       this.setDown(false);
     }
-    this.listener.onFrame(type);
+    this.listener.onFrame(type, frame);
   }
 
   private disconnect(): void {

@@ -12,6 +12,7 @@ export interface Settings {
   open: boolean;
   closedMessage: string;
   allowFiles: boolean;
+  coBrowse: boolean;
   maxMessageLength: number;
   maxFileBytes: number;
   fileExtensions: string[];

@@ -116,7 +116,7 @@ export class Session {
   }
 
   /** The current token. It is empty once the session has been replaced, so a late call cannot act on its successor. */
-  private get token(): string {
+  get token(): string {
     const { session } = this.saved;
     return session?.key === this.key ? session.token : "";
   }

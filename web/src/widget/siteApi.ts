@@ -17,6 +17,7 @@ export interface SiteApi {
   close(): void;
   setVisitor(visitor: Visitor): void;
   setAttributes(attributes: Record<string, string | number | boolean | null>): void;
+  coBrowse(): void;
   reset(): void;
   subscribe(listener: (state: WidgetState) => void): () => void;
 }

@@ -84,6 +84,8 @@ export const texts = {
   fileType: (extensions: string[]): string => `Allowed types are ${extensions.join(", ")}.`,
   tooManyFiles: (limit: number): string => `A message can have at most ${limit} files.`,
 
+  shareWithCode: "Share this page with a code",
+
   end: "End chat",
   endQuestion: "End this chat?",
   endWhileWaiting: "You will lose your place in the queue. To keep it, minimise the chat instead.",

@@ -32,6 +32,7 @@ export class Panel {
   constructor(
     private readonly chat: Chat,
     minimise: () => void,
+    footer: HTMLElement,
   ) {
     this.form = new StartForm(chat);
     this.thread = new ThreadView(chat, this.form.element, this.changeButton);
@@ -46,7 +47,7 @@ export class Panel {
       this.endButton,
     );
     const inputs = [this.composer.element, this.privateAnswer.element];
-    const parts = [header, this.notice, this.thread.element, ...inputs, this.ended];
+    const parts = [header, this.notice, this.thread.element, ...inputs, this.ended, footer];
     const layout = element("div", { class: "layout" }, ...parts);
     this.endDialog = new EndDialog(chat, layout, () => this.focus());
     this.element.append(layout, this.endDialog.element, this.dropHint);

@@ -1,0 +1,3 @@
+export * from "./format";
+export { Marks } from "./marks";
+export { throttled } from "./throttled";

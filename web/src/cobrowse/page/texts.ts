@@ -1,0 +1,35 @@
+/** Every text that the customer sees of co-browse. */
+export const texts = {
+  invitation: (agent: string): string => `${agent} asks to see this page`,
+  keyTitle: "Share this page with your agent",
+  facts: [
+    "The agent sees this website in this tab, and what you type on it.",
+    "Passwords, card numbers, your other tabs and your screen stay private.",
+    "The agent can point and draw, and has to ask before clicking or typing.",
+    "You can stop at any time.",
+  ],
+  key: "Code from your agent",
+  keyInvalid: "Enter the six digits that your agent gave you.",
+  accept: "Start sharing",
+  decline: "No, thanks",
+  cancel: "Cancel",
+
+  bar: "Page sharing",
+  readOnly: (agent: string): string => `${agent} can see this page`,
+  requested: (agent: string): string => `${agent} asks to click and type on this page`,
+  granted: (agent: string): string => `${agent} can click and type on this page`,
+  reconnecting: "Sharing is interrupted. Reconnecting…",
+  problems: {
+    tooLarge: "This page is too large to share. The agent cannot see it.",
+    invalidSelector: "This site is not set up correctly for sharing. The agent cannot see it.",
+    unreadable: "This page cannot be shared. The agent cannot see it.",
+  },
+  allow: "Allow control",
+  deny: "Deny",
+  takeBack: "Take back control",
+  stop: "Stop sharing",
+  move: "Move this bar to the other edge",
+  ended: "Sharing has ended",
+  endedIdle: "Sharing has ended because nothing happened for a while",
+  dismiss: "Dismiss",
+};
