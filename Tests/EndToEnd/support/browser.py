@@ -111,6 +111,10 @@ class People:
         page.goto(self._site.add_page(via or self._relay.url, deployment))
         return page
 
+    def site_page(self, deployment: str, body: str) -> str:
+        """Returns the URL of a new page of the test's site, which has the widget and this HTML."""
+        return self._site.add_page(self._relay.url, deployment, body)
+
     def save_screenshots(self, folder: Path) -> list[Path]:
         pages = [page for context in self._contexts for page in context.pages]
         paths = [folder / f"page-{number}.png" for number in range(1, len(pages) + 1)]
