@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { type Loaded, useLoad } from "./useLoad";
 
-/** Like `useLoad`, and loads again shortly after each load has ended. */
+/** Like `useLoad`, and loads again shortly after each load has ended. An infinite pause stops that. */
 export function usePolled<T>(
   load: (signal: AbortSignal) => Promise<T>,
   key: readonly unknown[],
@@ -11,6 +11,7 @@ export function usePolled<T>(
   const result = useLoad(load, key, options);
   const { loading, reload } = result;
   useEffect(() => {
+    if (!Number.isFinite(pauseMs)) return;
     const timer = setInterval(() => loading || document.hidden || reload(), pauseMs);
     return () => clearInterval(timer);
   }, [loading, reload, pauseMs]);

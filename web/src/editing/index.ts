@@ -5,7 +5,7 @@ export { DraftBanner, DraftStatus } from "./DraftStatus";
 export { chooseFile, chooseTextFile, saveTextFile } from "./files";
 export { FormContext, standingErrors, useValue, withValue } from "./form/context";
 export { BareForm, DivisionField, EditorForm, EditorPage } from "./form/EditorPage";
-export { type BoundProps, FlagField, Rows, SelectField, TextField, TimeZoneField } from "./form/fields";
+export { type BoundProps, FlagField, MomentField, Rows, SelectField, TextField, TimeZoneField } from "./form/fields";
 export { EditorLoader, type EditorProps, KindPage, type ListedKind } from "./form/KindPage";
 export { PhrasesField, WordsField } from "./form/phrases";
 export { LanguageField, ReferenceField, ReferencesField } from "./form/references";

@@ -18,6 +18,7 @@ export const t = defineTexts({
   optional: "Optional",
   notifications: "Notifications",
   checkFields: "Check the highlighted fields.",
+  nextSteps: "Next steps",
   noMatches: "Nothing matches. Try other words.",
   commandPalette: "Command palette",
   searchCommands: "Search commands",
@@ -64,4 +65,5 @@ export const t = defineTexts({
   applyDays: "Apply",
   week: "The regular week",
   timeZone: "Time zone",
+  copyFailed: "The browser did not allow copying. The text is selected: copy it with the keyboard.",
 } as const);

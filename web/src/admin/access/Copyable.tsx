@@ -1,8 +1,7 @@
 import copyIcon from "icons/clipboard.svg";
 import { useRef } from "react";
 import { api, useLoad } from "../../api";
-import { IconButton } from "../../ui";
-import { copyContent } from "../clipboard";
+import { copyContent, IconButton } from "../../ui";
 import { t } from "./texts";
 import "./Copyable.css";
 

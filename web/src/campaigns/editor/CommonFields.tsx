@@ -1,6 +1,7 @@
 import type { ContactList } from "../../api/generated";
 import {
   FlagField,
+  MomentField,
   ReferenceField,
   ReferencesField,
   Rows,
@@ -11,7 +12,7 @@ import {
 } from "../../editing";
 import { Section } from "../../ui";
 import type { References } from "../documents";
-import { ColumnField, columnsHint, MomentField, NumberField } from "./controls";
+import { ColumnField, columnsHint, NumberField } from "./controls";
 import { t } from "./texts";
 
 export function ComplianceFields({ isVoice, references }: { isVoice: boolean; references: References }) {

@@ -1,6 +1,6 @@
 import type { ContactColumn, ContactList } from "../../api/generated";
 import { type BoundProps, SelectField, TextField, useValue } from "../../editing";
-import { Field, Input, Select } from "../../ui";
+import { Field, Select } from "../../ui";
 import { t } from "./texts";
 
 export function NumberField(props: BoundProps & { step?: number }) {
@@ -52,24 +52,6 @@ export function AlternativeField({ label, usual, other }: AlternativeProps) {
         <option value={usual[0]}>{usual[1]}</option>
         <option value={other[0]}>{other[1]}</option>
       </Select>
-    </Field>
-  );
-}
-
-/** A moment, typed in the browser's time zone. */
-export function MomentField({ at, ...field }: Omit<BoundProps, "onChange">) {
-  const { value, error, readOnly, set } = useValue<string>(at);
-  const time = value ? new Date(value) : undefined;
-  const local = time && new Date(time.getTime() - 60_000 * time.getTimezoneOffset()).toISOString().slice(0, 16);
-  return (
-    <Field error={error} {...field}>
-      <Input
-        type="datetime-local"
-        max="9999-12-31T23:59"
-        value={local ?? ""}
-        readOnly={readOnly}
-        onChange={({ target }) => set(target.value ? new Date(target.value).toISOString() : undefined)}
-      />
     </Field>
   );
 }

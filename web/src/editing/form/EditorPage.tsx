@@ -78,10 +78,13 @@ export function BareForm({ editor: { error, errors, save }, children }: { editor
 /** The form, starting with the name, ID and division, and the fields in `general`. */
 export function EditorForm({
   editor,
+  owner,
   general,
   children,
 }: {
   editor: Editor;
+  /** Replaces the division, for a document that takes it from another. */
+  owner?: ReactNode;
   general?: ReactNode;
   children?: ReactNode;
 }) {
@@ -91,7 +94,7 @@ export function EditorForm({
         <div className="editing-row">
           <TextField at="/name" label={t("name")} hint={editor.isNew ? undefined : t("idIs", { id: editor.id })} />
           {editor.isNew && <TextField at="/id" label={t("id")} placeholder={editor.id} />}
-          <DivisionField divisions={editor.readOnly ? undefined : editor.divisions} />
+          {owner ?? <DivisionField divisions={editor.readOnly ? undefined : editor.divisions} />}
         </div>
         {general}
       </Section>

@@ -1,7 +1,7 @@
 import upIcon from "icons/arrow-up.svg";
 import addIcon from "icons/plus-lg.svg";
 import removeIcon from "icons/x-lg.svg";
-import type { ChangeEvent, ReactNode } from "react";
+import { type ChangeEvent, type ReactNode, useId } from "react";
 import { Button, Checkbox, Field, IconButton, Input, Select, TextArea, TimeZoneSelect } from "../../ui";
 import { t } from "../texts";
 import { useValue } from "./context";
@@ -25,9 +25,13 @@ interface TextProps extends BoundProps {
   placeholder?: string;
   /** The step of a number. */
   step?: number;
+  /** Values to offer while the user types. Others are allowed too. */
+  suggestions?: readonly string[];
 }
 
-export function TextField({ at, type, code, multiline, placeholder, step, onChange, ...field }: TextProps) {
+export function TextField(props: TextProps) {
+  const { at, type, code, multiline, placeholder, step, suggestions, onChange, ...field } = props;
+  const list = useId();
   const { value = "", error, readOnly, set } = useValue<string | number>(at);
   const control = {
     value,
@@ -43,7 +47,18 @@ export function TextField({ at, type, code, multiline, placeholder, step, onChan
   };
   return (
     <Field error={error} {...field}>
-      {multiline ? <TextArea {...control} /> : <Input type={type} step={step} {...control} />}
+      {multiline ? (
+        <TextArea {...control} />
+      ) : (
+        <Input type={type} step={step} list={suggestions && list} {...control} />
+      )}
+      {suggestions && (
+        <datalist id={list}>
+          {suggestions.map((each) => (
+            <option key={each} value={each} />
+          ))}
+        </datalist>
+      )}
     </Field>
   );
 }
@@ -87,6 +102,24 @@ export function TimeZoneField({ at, ...field }: Omit<BoundProps, "onChange">) {
   return (
     <Field error={error} {...field}>
       <TimeZoneSelect value={value} onChange={set} />
+    </Field>
+  );
+}
+
+/** A moment, typed in the browser's time zone. */
+export function MomentField({ at, ...field }: Omit<BoundProps, "onChange">) {
+  const { value, error, readOnly, set } = useValue<string>(at);
+  const time = value ? new Date(value) : undefined;
+  const local = time && new Date(time.getTime() - 60_000 * time.getTimezoneOffset()).toISOString().slice(0, 16);
+  return (
+    <Field error={error} {...field}>
+      <Input
+        type="datetime-local"
+        max="9999-12-31T23:59"
+        value={local ?? ""}
+        readOnly={readOnly}
+        onChange={({ target }) => set(target.value ? new Date(target.value).toISOString() : undefined)}
+      />
     </Field>
   );
 }

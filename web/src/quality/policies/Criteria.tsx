@@ -1,5 +1,5 @@
-import { ReferencesField, TextField, useValue } from "../../editing";
-import { Field, Input, mediumOf, Section } from "../../ui";
+import { MomentField, ReferencesField, TextField } from "../../editing";
+import { mediumOf, Section } from "../../ui";
 import type { References } from "./model";
 import { t } from "./texts";
 
@@ -20,27 +20,9 @@ export function Criteria({ references }: { references: References }) {
         ))}
         <TextField at="/criteria/minimumSeconds" label={t("minimumSeconds")} type="number" />
         <TextField at="/criteria/maximumSeconds" label={t("maximumSeconds")} type="number" />
-        <TimeField at="/criteria/from" label={t("from")} />
-        <TimeField at="/criteria/to" label={t("to")} />
+        <MomentField at="/criteria/from" label={t("from")} />
+        <MomentField at="/criteria/to" label={t("to")} />
       </div>
     </Section>
-  );
-}
-
-/** Edits an RFC 3339 time in the browser's time zone. */
-function TimeField({ at, label }: { at: string; label: string }) {
-  const { value, error, readOnly, set } = useValue<string>(at);
-  const time = value ? new Date(value) : undefined;
-  const local = time && new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-  return (
-    <Field label={label} error={error}>
-      <Input
-        type="datetime-local"
-        max="9999-12-30T23:59"
-        value={local ?? ""}
-        readOnly={readOnly}
-        onChange={({ target }) => set(target.value ? new Date(target.value).toISOString() : undefined)}
-      />
-    </Field>
   );
 }

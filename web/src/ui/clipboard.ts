@@ -1,4 +1,4 @@
-import { toast } from "../ui";
+import { toast } from "./Toast";
 import { t } from "./texts";
 
 /** Copies an element's text. Pages on plain HTTP have no clipboard, so there it selects the text. */
