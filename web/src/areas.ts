@@ -2,8 +2,10 @@ import { activityArea } from "./activity";
 import { adminArea } from "./admin";
 import { alertsArea } from "./alerts";
 import { automationArea } from "./automation";
+import { colleaguesArea } from "./colleagues";
 import { customersArea } from "./customers";
 import { desktopArea } from "./desktop";
+import { engagementArea } from "./engagement";
 import { journeysArea } from "./journeys";
 import { listeningArea } from "./listening";
 import { mailReviewArea } from "./mail";
@@ -13,6 +15,7 @@ import { qualityArea } from "./quality";
 import { reportsArea } from "./reports";
 import type { Area } from "./shell";
 import { liveArea } from "./supervision";
+import { teamArea } from "./team";
 import { whatIfArea } from "./whatif";
 import { tasksArea } from "./work";
 import { workforceArea } from "./workforce";
@@ -31,9 +34,12 @@ export const areas: readonly Area[] = [
   qualityArea,
   activityArea,
   journeysArea,
+  engagementArea,
   listeningArea,
   whatIfArea,
   automationArea,
   adminArea,
+  colleaguesArea,
+  teamArea,
   alertsArea,
 ];

@@ -5,6 +5,7 @@ import { formatDateTime, formatRelative, labelOf } from "../text";
 import { Icon, mediumOf } from "../ui";
 import type { Activity, Contact } from "./journey";
 import { t } from "./texts";
+import { describeVisitEvent } from "./visit/visitEvents";
 import "./JourneyList.css";
 
 type NameOf = (kind: "queues" | "agents" | "wrapUpCodes", id: string) => string;
@@ -43,6 +44,8 @@ export function JourneyList({ steps, nameOf, link }: JourneyListProps) {
 
 function describe(step: Contact | Activity, nameOf: NameOf): { icon: string; title: string; lines: string[] } {
   if (step.kind === "activity") {
+    const ofVisit = describeVisitEvent(step.type, step.attributes);
+    if (ofVisit) return ofVisit;
     const lines = [...step.attributes].map(([name, text]) => t("attribute", { name: labelOf(name), text }));
     return { icon: activityIcon, title: labelOf(step.type.replace(/Event$/, "")), lines };
   }

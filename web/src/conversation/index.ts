@@ -1,6 +1,7 @@
 export { Bubble, type BubbleProps } from "./Bubble";
 export { CallbackFields, useCallbackForm } from "./CallbackFields";
 export { CustomerFinder, customerName, SearchNotes } from "./CustomerFinder";
+export { StoredFile } from "./content/AttachmentContent";
 export { MailFrame } from "./content/MailFrame";
 export type { ShownHtml } from "./content/showHtml";
 export { TextContent } from "./content/TextContent";
@@ -15,3 +16,4 @@ export { ScriptSession } from "./script/ScriptSession";
 export { isSpoken, readSpoken } from "./spoken";
 export { furtherParts, type PlacedSummary, placeSummaries } from "./summaries/placement";
 export { SummaryCard, summaryOrigin } from "./summaries/SummaryCard";
+export { formatScore, ScoreReasons, VisitScores } from "./visit/Scores";

@@ -23,7 +23,7 @@ export const KindsContext = createContext<Kind[]>([]);
 /** The role that may write a kind of the cluster, beside administrators. */
 const otherWriters: Record<string, string> = { members: "supervisor", treatments: "rulesAuthor" };
 
-/** The kinds that have their editors under Automation, Outbound, Quality or Workforce. */
+/** The kinds that have their editors under Automation, Engagement, Outbound, Quality or Workforce. */
 export const kindsOfOtherAreas = [
   "rules-schemas",
   "decision-tables",
@@ -57,6 +57,10 @@ export const kindsOfOtherAreas = [
   "activity-codes",
   "time-off-limits",
   "time-off-plans",
+  "tracking-sites",
+  "visitor-segments",
+  "site-outcomes",
+  "action-maps",
 ];
 
 /** A node of an earlier release has no catalogue, and the applications can run without channels. */

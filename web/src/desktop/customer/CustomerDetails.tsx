@@ -18,6 +18,7 @@ import { t } from "../texts";
 import { CustomerCard } from "./CustomerCard";
 import { DetailSection } from "./DetailSection";
 import { Journey } from "./Journey";
+import { SiteVisit } from "./SiteVisit";
 import "./CustomerDetails.css";
 
 interface CustomerDetailsProps {
@@ -48,6 +49,7 @@ export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain 
           {treatment.agentMessage && <Banner icon={treatmentIcon}>{treatment.agentMessage}</Banner>}
         </DetailSection>
       )}
+      {textFields(data.conversation?.attributes).has("deployment") && <SiteVisit key={work.id} work={work} />}
       <DetailSection title={appearanceOf(data).label} action={why}>
         <Facts facts={conversationFacts(data, campaign, call?.attributes)} />
         {channel && Details && <Details conversation={data.id} channel={channel} />}
@@ -79,6 +81,9 @@ const shownElsewhere = [
   "crmMatches",
   "crmId",
   "voicemail",
+  "visitSegments",
+  "visitScore",
+  "visitActionMap",
 ];
 const channelAttributes = ["account", "to", "visibility", "startedBy"];
 const campaignAttributes = ["campaign", "campaignName", "campaignAttempt", "contactId", "notification", "tag"];

@@ -1,8 +1,16 @@
 import type { ReactNode } from "react";
 
-export function DetailSection({ title, action, children }: { title: string; action?: ReactNode; children: ReactNode }) {
+interface DetailSectionProps {
+  title: string;
+  action?: ReactNode;
+  /** Makes it a landmark, to which a screen reader can jump. */
+  isRegion?: boolean;
+  children: ReactNode;
+}
+
+export function DetailSection({ title, action, isRegion, children }: DetailSectionProps) {
   return (
-    <section className="details-section">
+    <section className="details-section" aria-label={isRegion ? title : undefined}>
       <div className="details-heading">
         <h3>{title}</h3>
         {action}

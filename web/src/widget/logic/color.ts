@@ -3,6 +3,9 @@ const minimumContrast = 4.5;
 /** The darkest neutral background of the widget. */
 const surface = "#f1f3f5";
 
+/** The colour of an offer on a site without a web deployment. */
+export const defaultColor = "#2f5bea";
+
 export interface Palette {
   brand: string;
   /** Text on `brand`. */
