@@ -4,7 +4,7 @@ import Database
 /// An enabled user, with the details that SCIM has provided.
 package struct StaffMember: Sendable {
     /// Signalled after changes of users.
-    package static let topic = Sessions.topic
+    package static let topic = "staff"
 
     package let id: String
     package let name: String
@@ -16,6 +16,11 @@ package struct StaffMember: Sendable {
 
     package init(id: String, name: String, roles: [String] = [], divisions: [String]) {
         (self.id, self.name, self.roles, self.divisions) = (id, name, roles, divisions)
+    }
+
+    /// Returns those of the ids that are users, also disabled ones.
+    package static func existing(_ ids: [String], in database: some SQLExecutor) async throws -> Set<String> {
+        Set(try await database.query("SELECT id FROM users WHERE id = ANY(\(ids))").map { try $0.get("id") })
     }
 
     /// - Parameter ids: nil for all.

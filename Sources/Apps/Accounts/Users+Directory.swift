@@ -17,7 +17,7 @@ extension Users {
             try await transaction.lock("users")
             return try await body(transaction)
         }
-        services.hub.publish(Signal("changed", on: Sessions.topic))
+        announceChange()
         return value
     }
 

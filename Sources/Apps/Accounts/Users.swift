@@ -56,7 +56,7 @@ struct Users: Sendable {
     ) async throws -> (old: StoredUser?, new: StoredUser?) {
         var hash: String?
         if let password = input?.password { hash = try await Passwords.hash(password) }
-        defer { services.hub.publish(Signal("changed", on: Sessions.topic)) }
+        defer { announceChange() }
         do {
             return try await services.database.transaction { transaction in
                 try await transaction.lock("users")
@@ -74,6 +74,10 @@ struct Users: Sendable {
         } catch let error as DatabaseError where error.isUniqueViolation {
             throw Problem.invalid("/username", "belongs to another user")
         }
+    }
+
+    func announceChange() {
+        for topic in [Sessions.topic, StaffMember.topic] { services.hub.publish(Signal("changed", on: topic)) }
     }
 
     func requireAdministrator(in transaction: Transaction) async throws {

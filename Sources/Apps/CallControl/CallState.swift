@@ -68,6 +68,8 @@ package struct Party: Codable, Equatable, Sendable {
     package var failure: Failure?
     /// Set while a guest stands for the phones that ring in its place.
     package var hunt: Hunt?
+    /// The number that was dialled, if a forward has led to this outside one.
+    package var dialled: String?
 
     package init(number: String? = nil, user: String? = nil, now: Date) {
         (self.number, self.user, since) = (number, user, now)
@@ -75,6 +77,8 @@ package struct Party: Codable, Equatable, Sendable {
 
     package var isUp: Bool { phase == .up }
     package var isLive: Bool { phase != .gone }
+    /// A number that a user forwards to is private.
+    package var shownNumber: String? { dialled ?? number }
 
     package mutating func enter(_ next: Phase, because failure: Failure? = nil, now: Date) {
         guard isLive else { return }

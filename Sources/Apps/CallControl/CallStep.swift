@@ -45,7 +45,10 @@ package enum CallStep: Equatable, Sendable {
         if guest.isLive { return nil }
         if let number = guest.hunt?.overflow { return .overflow(number) }
         if let user = guest.hunt?.mailbox { return .detach(.mailbox(user: user)) }
-        if guest.wasUp || call.direction == .direct { return .close(cause: guest.failure?.cause ?? normalClearing) }
+        // An outside caller who has been answered would take a silent end for a fault.
+        if guest.wasUp || (call.direction == .direct && (!call.customer.isUp || call.customer.user != nil)) {
+            return .close(cause: guest.failure?.cause ?? normalClearing)
+        }
         return .detach(.farewell(apology))
     }
 
@@ -60,7 +63,7 @@ package enum CallStep: Equatable, Sendable {
     private static func live(_ call: CallState, _ routing: RoutingState) -> CallStep? {
         if routing.isEnded {
             guard call.customer.isUp else { return .close(cause: normalClearing) }
-            if call.guest?.isLive == true, call.guestRole == .destination { return .detach(nil) }
+            if call.guest?.isLive == true, call.guestRole == .destination || isLeftRinging(call) { return .detach(nil) }
             if let number = routing.transferredTo { return .forward(number) }
             return routing.endReason == "flowOut" ? .flowOut(queue: routing.queue) : .detach(.farewell(nil))
         }
@@ -71,6 +74,14 @@ package enum CallStep: Equatable, Sendable {
         }
         if case .secureFlow(_, _, let agent, _) = call.task, agent != routing.owner { return .stopSecureFlow }
         return agents(call, routing) ?? guest(call, routing)
+    }
+
+    /// Whether the agent has hung up while a transfer, or a colleague's phone, rings.
+    private static func isLeftRinging(_ call: CallState) -> Bool {
+        guard let agent = call.inviter, call.parties[.agent(agent)]?.isLive != true, call.guest?.isUp == false else {
+            return false
+        }
+        return call.guestRole == .transfer || call.guest?.name != nil
     }
 
     private static func agents(_ call: CallState, _ routing: RoutingState) -> CallStep? {

@@ -56,7 +56,10 @@ extension CallState {
         }
         if let winner = seats.first(where: { parties[$0]?.isUp == true }) {
             var answered = parties.removeValue(forKey: winner)
-            if answered?.name == nil { answered?.name = guest.name }
+            if answered?.user == nil {
+                answered?.name = guest.name
+                answered?.dialled = guest.number
+            }
             parties[.guest] = answered
             return vacate(seats)
         }
@@ -92,7 +95,7 @@ extension CallState {
         if guestRole == .transfer, guest?.isUp == true, let seat = inviter.flatMap(seat(ofUser:)) {
             parties[seat]?.enter(.gone, now: now)
         }
-        let before = parties.keys.count
+        if let holder, parties[holder]?.isLive != true { self.holder = nil }
         var channels = vacate(members.filter { parties[$0]?.isLive == false })
         if !customer.isLive, let seat = members.first { channels += move(seat, to: .customer) }
         if guest?.isLive != true, let seat = members.last {
@@ -100,12 +103,13 @@ extension CallState {
             inviter = nil
         }
         if members.isEmpty || inviter.flatMap(seat(ofUser:)) == nil { (guestRole, inviter) = (.destination, nil) }
-        if parties.keys.count != before { holder = nil }
+
         return channels
     }
 
     private mutating func move(_ seat: Seat, to other: Seat) -> [String] {
         let channels = vacate([other])
+        if holder == seat { holder = other }
         parties[other] = parties.removeValue(forKey: seat)
         return channels
     }

@@ -15,10 +15,10 @@ package enum Colleagues: PersonalRecordingFeature, AddressKeyedFeature {
             id text PRIMARY KEY, number bigint GENERATED ALWAYS AS IDENTITY, user_id text NOT NULL, kind text NOT NULL,
             other_number text, other_name text, division text, language text NOT NULL, time timestamptz NOT NULL,
             samples bigint NOT NULL, channels integer NOT NULL, is_heard boolean NOT NULL, transcript text,
-            is_mailed boolean NOT NULL DEFAULT false
+            numbers text[] NOT NULL, is_mailed boolean NOT NULL DEFAULT false
         );
         CREATE INDEX ON personal_recordings (user_id, number);
-        CREATE INDEX ON personal_recordings (other_number);
+        CREATE INDEX ON personal_recordings USING gin (numbers);
         """
     ]
 
@@ -26,7 +26,7 @@ package enum Colleagues: PersonalRecordingFeature, AddressKeyedFeature {
         CallerRecordings(services: services)
     }
     package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
-        try await PersonalRecordings(services).delete(where: "other_number = ANY(\(identifiers))", in: transaction)
+        try await PersonalRecordings(services).delete(where: "numbers && \(identifiers)::text[]", in: transaction)
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
@@ -65,7 +65,7 @@ private struct CallerRecordings: PersonalData {
         return [
             "usersRecordings": """
             SELECT json_build_object('kind', kind, 'user', user_id, 'time', time, 'transcript', transcript) AS item
-            FROM personal_recordings WHERE other_number = ANY(\(numbers)) ORDER BY time LIMIT \(limit)
+            FROM personal_recordings WHERE numbers && \(numbers)::text[] ORDER BY time LIMIT \(limit)
             """
         ]
     }

@@ -1,3 +1,4 @@
+import Alerts
 import AppCore
 import Database
 import JSONDocuments
@@ -92,7 +93,7 @@ package struct PhoneSystem: ConfigurationKind {
             for table in ["external_users", "phone_system_syncs"] {
                 try await transaction.query("DELETE FROM \(raw: table) WHERE system = \(id)")
             }
-            return
+            return try await AlertInbox(services).reconcile([], under: "phone-systems/\(id)/", in: transaction)
         }
         guard new.platform == .other || new.clientSecret != nil else {
             throw Problem.invalid("/clientSecret", "is required for Teams and Zoom")

@@ -29,10 +29,16 @@ package enum RecordingOwner: Codable, Equatable, Sendable {
         package let user: String
         package let otherNumber: String?
         package let otherName: String?
+        /// Of all outside parties, for their erasure.
+        package let numbers: [String]
         package let division: String?
         package let language: String
 
-        package init(user: String, otherNumber: String?, otherName: String?, division: String?, language: String) {
+        package init(
+            user: String, otherNumber: String?, otherName: String?, numbers: [String], division: String?,
+            language: String
+        ) {
+            self.numbers = numbers
             (self.user, self.otherNumber, self.otherName, self.division, self.language) = (
                 user, otherNumber, otherName, division, language
             )

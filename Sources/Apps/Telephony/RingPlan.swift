@@ -4,14 +4,14 @@ import CallControl
 extension DialPlan {
     package func handling(of user: String) -> CallHandling { profiles[user]?.calls ?? CallHandling() }
 
-    /// Whether users of these divisions find this one in the directory. A user without divisions finds, and is found by, all.
+    /// Whether users of these divisions find this one in the directory. A user without divisions is found by all.
     package func lists(_ member: StaffMember, for divisions: [String]) -> Bool {
         Self.lists(member, profiles[member.id], for: divisions)
     }
 
     package static func lists(_ member: StaffMember, _ profile: StaffProfile?, for divisions: [String]) -> Bool {
         guard profile?.listing ?? .divisions == .divisions else { return profile?.listing == .everyone }
-        return [divisions, member.divisions].contains { $0.isEmpty || $0.contains("*") }
+        return member.divisions.isEmpty || (divisions + member.divisions).contains("*")
             || divisions.contains(where: member.divisions.contains)
     }
 

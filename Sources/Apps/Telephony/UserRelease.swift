@@ -18,12 +18,14 @@ struct UserRelease: Sendable {
             for field in ["members", "voicemailUser"] {
                 try await change(RingGroup.self, where: field, is: user) { group in
                     // A group needs a member. Calls skip the deleted one.
-                    let others = group.members.filter { $0 != user }
+                    let users = try await group.existingUsers(services).subtracting([user])
+                    let others = group.members.filter(users.contains)
                     return others.isEmpty
                         ? [:]
                         : [
                             "members": .list(others.map { .text($0) }),
-                            "voicemailUser": group.voicemailUser.flatMap { $0 == user ? nil : .text($0) } ?? .null,
+                            "voicemailUser": group.voicemailUser.flatMap { users.contains($0) ? .text($0) : nil }
+                                ?? .null,
                         ]
                 }
             }
@@ -33,12 +35,12 @@ struct UserRelease: Sendable {
 
     /// - Parameter patch: returns the fields to set; nil deletes the document.
     private func change<Kind: ConfigurationKind>(
-        _ kind: Kind.Type, where field: String, is user: String, patch: (Kind) -> JSONValue?
+        _ kind: Kind.Type, where field: String, is user: String, patch: (Kind) async throws -> JSONValue?
     ) async throws {
         let store = ConfigurationStore<Kind>(services)
-        for (id, document) in try await store.documents(where: field, in: [user], services.database)
-        where patch(document) != [:] {
-            try await store.set(patch(document), of: id, by: "apps:telephony", named: "Telephony", services)
+        for (id, document) in try await store.documents(where: field, in: [user], services.database) {
+            let fields = try await patch(document)
+            if fields != [:] { try await store.set(fields, of: id, by: "apps:telephony", named: "Telephony", services) }
         }
     }
 }

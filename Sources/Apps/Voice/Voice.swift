@@ -79,6 +79,7 @@ package enum Voice: AddressKeyedFeature, TimelineSource {
         installedRelay.withLock { $0 = relay }
         registry.routes += PhoneRoutes(relay: relay).routes + CallLog.routes + CallDetails.routes
         CallDetails.registerReport()
+        registry.jobs.append(CallDetails.expiryJob(services))
         if services.settings.servesDemo { registry.routes += DemoCallRoutes(relay: relay).routes }
         guard let exchange else { return }
         registry.backgroundTasks += [exchange.run, relay.serve]

@@ -35,5 +35,6 @@ struct GroupMapping: ConfigurationKind {
             throw Problem.conflict("There can be at most \(limit) group mappings. Delete one first.")
         }
         try await store.updateGrants(of: nil, by: .accounts, in: transaction)
+        try await services.hub.publish(Signal("changed", on: StaffMember.topic), onCommitOf: transaction)
     }
 }

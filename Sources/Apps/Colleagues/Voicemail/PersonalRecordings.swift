@@ -111,7 +111,8 @@ struct PersonalRecordings: Sendable {
                 """
                 INSERT INTO personal_recordings VALUES (
                     \(part.id), DEFAULT, \(owner.user), \(part.kind.rawValue), \(owner.otherNumber), \(owner.otherName), \(owner.division),
-                    \(owner.language), \(part.startedAt), \(samples), \(tracks.count), \(!isVoicemail)) ON CONFLICT DO NOTHING RETURNING id
+                    \(owner.language), \(part.startedAt), \(samples), \(tracks.count), \(!isVoicemail), NULL, \(owner.numbers))
+                ON CONFLICT DO NOTHING RETURNING id
                 """)
             guard !added.isEmpty else { return }
             try await services.jobs.schedule(

@@ -1,3 +1,4 @@
+import Accounts
 import AppCore
 import Database
 import JSONDocuments
@@ -29,10 +30,18 @@ package struct RingGroup: ConfigurationKind {
     let voicemailUser: String?
     package let division: String?
 
+    /// Calls skip a disabled user, who keeps the place.
+    func existingUsers(_ services: Services) async throws -> Set<String> {
+        try await StaffMember.existing(members + [voicemailUser ?? ""], in: services.database)
+    }
+
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         var checks = KindChecks(services, division: division)
-        for (index, member) in members.enumerated() { try await checks.expectUser(member, at: "/members/\(index)") }
-        try await checks.expectUser(voicemailUser, at: "/voicemailUser")
+        let users = try await existingUsers(services)
+        for (index, member) in members.enumerated() {
+            checks.expect(users.contains(member), "/members/\(index)", "names no user")
+        }
+        checks.expect(voicemailUser.map(users.contains) ?? true, "/voicemailUser", "names no user")
         checks.expectNumber(overflow, at: "/overflow")
         return checks.problems
     }

@@ -10,9 +10,9 @@ extension KindChecks {
             "must be ASCII, without spaces, semicolons or backslashes")
     }
 
-    mutating func expectUser(_ id: String?, at pointer: String = "/user") async throws {
+    mutating func expectUser(_ id: String?) async throws {
         guard let id else { return }
-        expect(try await services.sessions.currentPrincipal(id) != nil, pointer, "names no enabled user")
+        expect(try await services.sessions.currentPrincipal(id) != nil, "/user", "names no enabled user")
     }
 
     mutating func expectNumber(_ number: String?, at pointer: String) {

@@ -22,6 +22,8 @@ enum CallDetails {
         CREATE INDEX ON call_details USING gin (numbers);
         """
     private static let suffix = ".detail"
+    private static let expiryName = "callDetails.expire"
+    private static let retention: TimeInterval = 730 * 86_400
 
     static var routes: [Route] {
         let filters: [Schema.Field] = [
@@ -41,7 +43,7 @@ enum CallDetails {
             Route(
                 .get, "/phone/history", "List your own ended calls", access: .permission(.usePhone),
                 query: Route.paging + QueryPeriod.fields
-            ) { call, user in try await list(call, of: user.id, where: "true") },
+            ) { call, user in try await list(call, of: user.id, where: "true", isOwn: true) },
         ]
     }
 
@@ -52,10 +54,21 @@ enum CallDetails {
     static func storeSubmitted(from folder: AsteriskFolder, _ services: Services) async throws {
         for name in folder.names(in: .recordings) where name.hasSuffix(suffix) {
             if let detail = try? TandemJSON.decode(CallDetail.self, from: folder.read(.recordings, name) ?? []) {
-                try await services.database.transaction { try await store(detail, in: $0) }
+                try await services.database.transaction { transaction in
+                    try await store(detail, in: transaction)
+                    try await services.jobs.schedule(expiryName, key: "all", at: services.now + 86_400, in: transaction)
+                }
                 for user in detail.users { services.hub.publish(TabAudience(user: user).signal("callHistory")) }
             }
             folder.remove(.recordings, name)
+        }
+    }
+
+    static func expiryJob(_ services: Services) -> JobKind {
+        JobKind(expiryName, .atLeastOnce(attempts: 100)) { _ in
+            try await services.database.query("DELETE FROM call_details WHERE began < \(services.now - retention)")
+            return try await services.database.query("SELECT FROM call_details LIMIT 1").isEmpty
+                ? .done : .again(at: services.now + 86_400)
         }
     }
 
@@ -126,11 +139,14 @@ enum CallDetails {
         }
     }
 
-    private static func list(_ call: Call, of user: String?, where access: SQL) async throws -> ItemList<CallDetail> {
+    /// - Parameter isOwn: leaves out the number that answered, which can be a colleague's private one.
+    private static func list(
+        _ call: Call, of user: String?, where access: SQL, isOwn: Bool = false
+    ) async throws -> ItemList<CallDetail> {
         let (type, number) = (call.query["type"], call.query["number"])
         let rows = try await call.services.database.query(
             """
-            SELECT id, number::text AS cursor, detail FROM call_details
+            SELECT id, number::text AS cursor, detail - \(isOwn ? "answeredNumber" : "")::text AS detail FROM call_details
             WHERE \(sql: access) AND \(sql: try QueryPeriod(call, defaultDays: 30).condition(on: "began")) AND number < \(try call.descendingCursor())
                 AND (\(user)::text IS NULL OR users @> ARRAY[\(user)::text]) AND (\(type)::text IS NULL OR type = \(type))
                 AND (\(number)::text IS NULL OR numbers @> ARRAY[\(number)::text])

@@ -62,7 +62,7 @@ extension CallSession {
         await line.stopMusic()
         let part = RecordingPart(.voicemail, now: now)
         stored.message = StoredCall.Recording(part: part, owner: owner(user, other: state.customer))
-        stored.meter.detail.result = .voicemail
+
         save()
         for track in part.tracks { try await exchange.recordings.record(line.channel, as: track.name) }
         _ = try await line.keys(upTo: 1, seconds: Self.voicemailSeconds)
@@ -73,6 +73,7 @@ extension CallSession {
         guard let message = stored.message else { return }
         try await exchange.recordings.stop(message.part)
         try exchange.recordings.submit(message.part, for: message.owner)
+        if now > message.part.startedAt + 1 { stored.meter.detail.result = .voicemail }
         stored.message = nil
         exchange.request(.recordings)
     }
@@ -80,12 +81,14 @@ extension CallSession {
     func owner(_ user: String, other: Party?) -> RecordingOwner {
         .user(
             .init(
-                user: user, otherNumber: other?.number, otherName: other?.name, division: stored.speech.division,
+                user: user, otherNumber: other?.shownNumber, otherName: other?.name,
+                numbers: state.parties.values.filter { $0.isUp && $0.user == nil }.compactMap(\.number).sorted(),
+                division: stored.speech.division,
                 language: stored.speech.language))
     }
 
     private func people(for attendant: Attendant) async throws -> [String: Listed] {
-        let (plan, divisions) = (exchange.plans.latest, attendant.division.map { [$0] } ?? [])
+        let (plan, divisions) = (exchange.plans.latest, [attendant.division ?? "*"])
         let numbers = plan.shortestNumbers
         var people: [String: Listed] = [:]
         for member in plan.staff.values where plan.lists(member, for: divisions) {
@@ -97,7 +100,7 @@ extension CallSession {
         }
         guard attendant.includesPhoneSystems else { return people }
         // Callers still reach the centre's own users while the database is down.
-        for user in (try? await ExternalUsers(exchange.services).all(for: divisions)) ?? [] {
+        for user in (try? await ExternalUsers(exchange.services).all(for: [attendant.division ?? ""])) ?? [] {
             people["\(user.system)/\(user.id)"] = Listed(
                 names: [user.name], department: user.department, number: user.number)
         }

@@ -55,9 +55,11 @@ struct CallRecord: APIModel, Equatable {
     var authentication: [String: String] = [:]
 
     mutating func update(_ call: CallState, _ layout: CallLayout, _ known: [String: String], now: Date) {
-        (number, ownNumber, trunk, recording) = (
-            call.customer.number, call.ownNumber, call.customer.trunk, call.recording
-        )
+        // After a transfer, another party can take the customer's seat.
+        if call.conversation != nil || participants.isEmpty {
+            (number, trunk) = (call.customer.number, call.customer.trunk)
+        }
+        (ownNumber, recording) = (call.ownNumber, call.recording)
         authentication = known.merging(attributes) { $1 }.filter {
             Self.reportedAttributes.contains($0.key) && !$0.value.isEmpty
         }
@@ -70,8 +72,11 @@ struct CallRecord: APIModel, Equatable {
         }
         var present = call.parties.filter(\.value.isUp).map { seat, party in
             let own: CallParticipant.Role = layout.listeners[party.user ?? ""] == nil ? .agent : .supervisor
-            let role = seat == .customer ? .customer : seat == .agent(party.user ?? "") ? own : .guest
-            return CallParticipant(role: role, user: party.user, number: party.number, name: party.name, joinedAt: now)
+            let role =
+                seat == .customer && party.number == number
+                ? .customer : seat == .agent(party.user ?? "") ? own : .guest
+            return CallParticipant(
+                role: role, user: party.user, number: party.shownNumber, name: party.name, joinedAt: now)
         }
         for index in participants.indices where participants[index].leftAt == nil {
             let known = participants[index]

@@ -37,7 +37,7 @@ extension CallSession {
         let guest =
             isAgent || isInviter
             ? state.guest.map {
-                PhoneCall.PhoneGuest(number: $0.number, name: $0.name, role: state.guestRole, isAnswered: $0.isUp)
+                PhoneCall.PhoneGuest(number: $0.shownNumber, name: $0.name, role: state.guestRole, isAnswered: $0.isUp)
             } : nil
         let others =
             state.members.isEmpty
@@ -48,11 +48,11 @@ extension CallSession {
             isAgent && queueSettings?.transcriptionProvider != nil && [.on, .off].contains(state.recording)
         return PhoneCall(
             id: id, conversation: isAgent ? state.conversation : nil, state: phase, isDirect: state.conversation == nil,
-            number: other == nil ? state.ownNumber : other?.number,
+            number: other == nil ? state.ownNumber : other?.shownNumber,
             name: other?.name, since: own.since, isMuted: own.isMuted,
             recording: state.conversation != nil ? state.recording : state.recorder == nil ? .off : .on,
             isRecorder: state.recorder == user,
-            parties: others.compactMap { state.parties[$0] }.map { .init(number: $0.number, name: $0.name) },
+            parties: others.compactMap { state.parties[$0] }.map { .init(number: $0.shownNumber, name: $0.name) },
             transcription: transcribes ? (hasTranscriptionFailed ? .failed : .on) : .off, guest: guest,
             secureStage: phase == .secure ? secureStage : nil,
             hasSecureFlows: user == layout.owner && queueSettings?.secureFlows.isEmpty == false,
@@ -195,7 +195,9 @@ extension CallSession {
 
     /// Whether the guest is an outside number that the queue allows.
     func isRecordedAsTransfer(_ guest: Party) async throws -> Bool {
-        guard let number = guest.number, guest.user == nil, let queue = routing?.queue else { return false }
+        guard let number = guest.number, guest.user == nil, guest.dialled == nil, let queue = routing?.queue else {
+            return false
+        }
         let allowed = try await exchange.cluster.json("queues/\(queue)")["callback"]?["allowedNumbers"]?.list ?? []
         return allowed.compactMap(\.text).contains(where: number.hasPrefix)
     }

@@ -35,6 +35,15 @@ extension CallSession {
         return guest
     }
 
+    /// Looks up a caller from another phone system, without delaying the call.
+    func nameCaller() async {
+        guard let number = state.customer.number,
+            let name = await ExternalUsers(exchange.services).name(ofNumber: number, for: ["*"]),
+            state.customer.number == number
+        else { return }
+        state.parties[.customer]?.name = name
+    }
+
     /// Moves hunts on and fills empty seats. A user whose invited guest has failed is told why.
     func settleSeats() {
         leaving += state.advanceHunt(now: now)
@@ -85,9 +94,11 @@ extension CallSession {
             throw Problem.forbidden("Recording on demand needs the permission \(Permission.recordOnDemand.id).")
         }
         if state.conversation != nil {
-            guard isWanted, user == layout.owner, state.recording == .off, state.task == nil else {
+            guard isWanted, user == layout.owner, state.recording == .off, state.task == nil, layout.main.count == 2
+            else {
                 throw Problem.conflict(
-                    "The agent can start a recording only if there is none, and the caller has not refused it.")
+                    "The agent can start a recording only while alone with a caller who is not recorded and has not refused."
+                )
             }
             (state.recording, state.task) = (.on, .notice)
             return
@@ -97,9 +108,13 @@ extension CallSession {
         guard state.recorder == nil else { return }
         guard state.holder == nil else { throw Problem.conflict("A call on hold cannot be recorded.") }
         try requireTalking(user)
+        let parties = state.parties
         let sound = try await exchange.speaker.sound(
             of: "This call is now being recorded.", stored.speech, in: exchange.plans.latest)
         try await exchange.ari.send("POST", "bridges/\(id).main/play", ["media": "sound:\(sound)"])
+        guard state.parties == parties, state.recorder == nil else {
+            throw Problem.conflict("The call has changed. Start the recording again.")
+        }
         state.recorder = user
     }
 
@@ -114,6 +129,7 @@ extension CallSession {
             stored.record = CallRecord(
                 id: "\(id)-\(stored.serial)", direction: CallState.Direction.inbound.rawValue, startedAt: now)
         }
+        forgetConversation()
         (stored.recordedUnder, stored.speech, stored.flow, line) = ([], number.speech, nil, nil)
         (state.ownNumber, state.task, state.holder, state.recorder) = (number.number, .reception, nil, nil)
         (state.guestRole, state.inviter) = (.destination, nil)

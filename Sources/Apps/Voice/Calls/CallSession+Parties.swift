@@ -180,13 +180,7 @@ extension CallSession {
         guard let party = state.parties[seat], let number = party.number, let name = party.trunks.first else {
             return state.parties[seat]?.enter(.gone, because: .failed, now: now) ?? ()
         }
-        // A flow forwards many callers to one number, so it counts for each caller.
-        let caller =
-            seat == .guest && state.guestRole == .destination && state.customer.trunk != nil
-            ? state.customer.number : nil
-        if state.candidates.contains(seat) || caller != nil,
-            !exchange.mayForward(id, along: "\(caller ?? "") \(number)")
-        {
+        if isCalled(seat), state.customer.trunk != nil, !exchange.mayForward(state, to: number) {
             return state.parties[seat]?.enter(.gone, because: .busy, now: now) ?? ()
         }
         state.parties[seat]?.trunks.removeFirst()

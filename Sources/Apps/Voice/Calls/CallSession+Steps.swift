@@ -22,11 +22,12 @@ extension CallSession {
             (state.parties[.guest], state.guestRole) = (guest, .destination)
             detach(guest == nil ? .farewell(CallStep.apology) : nil)
         case .overflow(let number):
-            if let own = exchange.plans.latest.numbers[number] {
-                route(to: own)
-            } else {
-                detach(.farewell(CallStep.apology))
+            // An attendant's operator can overflow back to the attendant.
+            stored.overflows += 1
+            guard stored.overflows <= 2, let own = exchange.plans.latest.numbers[number] else {
+                return detach(state.guest?.hunt?.mailbox.map { .mailbox(user: $0) } ?? .farewell(CallStep.apology))
             }
+            route(to: own)
         case .abandon: try await report("\(path)/abandon")
         case .end: try await report("\(path)/end")
         case .reportAttempt(let outcome):
@@ -78,7 +79,7 @@ extension CallSession {
 
     func detach(_ task: CallState.CallerTask?) {
         if task != nil { remove(.guest) }
-        (state.conversation, state.task) = (nil, task)
+        (state.conversation, state.task, state.guestRole, state.inviter) = (nil, task, .destination, nil)
     }
 
     /// Returns false if the conversation has changed, so that the report no longer applies.

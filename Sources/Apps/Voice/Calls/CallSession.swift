@@ -99,6 +99,8 @@ actor CallSession {
         stored.recordedUnder = [id, conversation.division]
     }
 
+    func forgetConversation() { (conversation, routing) = (nil, nil) }
+
     /// Writes the call's file. It precedes every command whose repetition would do harm.
     func save() {
         guard stored != saved, !isOver else { return }

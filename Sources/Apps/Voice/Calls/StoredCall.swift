@@ -42,6 +42,7 @@ struct StoredCall: Codable, Equatable, Sendable {
     var directUsers: Set<String> = []
     /// Makes the names of channels and idempotency keys unique.
     var serial = 0
+    var overflows = 0
 
     init(_ state: CallState, now: Date) {
         self.state = state
@@ -100,6 +101,8 @@ struct StoredCall: Codable, Equatable, Sendable {
         media.bridges = Dictionary(actual.filter { media.bridges[$0.0] != nil }) { first, _ in first }
         // A call that has not left yet is checked again.
         if campaign?.progress.legs == 0 { campaign?.progress.isCleared = false }
+        // An outside party may have ended its hold meanwhile.
+        if state.holder.flatMap({ state.parties[$0]?.trunk }) != nil { state.holder = nil }
         // A secure flow keeps nothing that would let it continue.
         if case .secureFlow = state.task { state.task = .secureStop }
     }

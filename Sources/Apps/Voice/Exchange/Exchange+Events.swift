@@ -3,7 +3,7 @@ import Asterisk
 import CallControl
 import Foundation
 import JSONDocuments
-import PhoneSystems
+
 import TandemSDK
 import Telephony
 
@@ -151,9 +151,7 @@ extension Exchange {
         let transport: SIPTransport
         if let (id, trunk) = plan.trunk(ofEndpoint: arguments[1]) {
             (caller.trunk, transport) = (id, trunk.transport)
-            caller.name =
-                trunk.passesCallerId
-                ? await ExternalUsers(services).name(ofNumber: caller.number ?? "", for: ["*"]) : nil
+
         } else if let phone = plan.phones[arguments[1]],
             let user = try await principal(of: phone.user)
         {
@@ -168,9 +166,10 @@ extension Exchange {
         guard let stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
             throw divisions == nil ? Refusal.unassigned : .forbidden
         }
-        guard caller.trunk.map({ occupy($0, with: channel) }) != false, open(stored) != nil else {
+        guard caller.trunk.map({ occupy($0, with: channel) }) != false, let session = open(stored) else {
             throw Refusal.congested
         }
+        if plan.trunks[caller.trunk ?? ""]?.passesCallerId == true { Task { await session.nameCaller() } }
     }
 
     /// Ends a browser's connection. Its call waits briefly for a new one.

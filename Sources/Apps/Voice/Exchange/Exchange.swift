@@ -20,8 +20,8 @@ final class Exchange: Sendable {
         var trunks: [String: String] = [:]
         /// The numbers of the customers who are on the line, by call.
         var numbers: [String: String] = [:]
-        /// The calls that are forwarded along each path to an outside number.
-        var forwards: [String: Set<String>] = [:]
+        /// For each call, the caller's number with each outside number that it is forwarded to now.
+        var forwards: [String: Set<[String?]>] = [:]
         /// The incoming channels that have no call yet, and have not hung up.
         var arriving: Set<String> = []
     }
@@ -132,17 +132,12 @@ final class Exchange: Sendable {
         }
     }
 
-    /// Counts a call that is forwarded to an outside number. Returns false if two others take the same path, which ends a loop through another system.
-    func mayForward(_ call: String, along path: String) -> Bool {
-        directory.withLock { all in
-            let calls = all.calls
-            all.forwards = all.forwards.mapValues { $0.filter { calls[$0] != nil } }.filter { !$0.value.isEmpty }
-            guard all.forwards[path, default: []].subtracting([call]).count < 2 else { return false }
-            all.forwards[path, default: []].insert(call)
-            return true
+    /// Returns false if two other calls of this caller are forwarded to the number, which is a loop through another system.
+    func mayForward(_ call: CallState, to number: String) -> Bool {
+        directory.withLock {
+            $0.forwards.count { $0.key != call.id && $0.value.contains([call.customer.number, number]) } < 2
         }
     }
-
     func vacate(_ channel: String) { directory.withLock { $0.trunks[channel] = nil } }
 
     /// Returns a user's rights; nil if the user is disabled. While PostgreSQL is down, the last known ones apply.
@@ -186,6 +181,7 @@ extension Exchange.Directory {
                 conversations[conversation] = nil
             }
             numbers[old.id] = nil
+            forwards[old.id] = nil
         }
         guard let state else { return }
         for party in state.parties.values where party.isLive {
@@ -194,5 +190,7 @@ extension Exchange.Directory {
         }
         if let conversation = state.conversation { conversations[conversation] = state.id }
         numbers[state.id] = state.customer.isUp ? state.customer.number : nil
+        let outside = state.parties.filter { $0.key != .customer && $0.value.isLive && $0.value.trunk != nil }
+        if !outside.isEmpty { forwards[state.id] = Set(outside.values.map { [state.customer.number, $0.number] }) }
     }
 }
