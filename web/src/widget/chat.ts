@@ -1,6 +1,7 @@
 import { type Api, ApiError, reasonOf } from "./api";
 import { lengthRefusal, maxPageLength, outboxRefusal } from "./logic/limits";
 import { acknowledge, newEntry, nextToSend, notInThread, type Outgoing } from "./logic/outbox";
+import { randomId } from "./logic/randomId";
 import { newStatus, type Screen, screen } from "./logic/screen";
 import { type Row, rows, unread } from "./logic/thread";
 import type { Choice, Message, Settings, Status, Visitor } from "./protocol";
@@ -8,18 +9,14 @@ import { RetryingTask } from "./retryingTask";
 import type { Draft, SavedState } from "./savedState";
 import { Session } from "./session";
 
-/** Returns 128 random bits. `crypto.randomUUID` is missing on sites without HTTPS. */
-export function randomId(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
-
 /** The state of the widget and the visitor's actions on it. The views render it after each `onChange`. */
 export class Chat {
   session?: Session;
   /** Details for the next session, from the form or from the site. */
   visitor: Visitor = {};
   attributes: Record<string, string> = {};
+  /** The token of an accepted offer, which routes the next session in place of a topic. */
+  offer?: string;
   private hasExpired = false;
   private starting?: Promise<Session>;
   private readonly sender = new RetryingTask(
@@ -58,7 +55,23 @@ export class Chat {
       hasMessages: this.messages.length + this.saved.outbox.length > 0,
       isReconnecting: this.sender.isFailing || this.session?.isReconnecting === true,
       hasExpired: this.hasExpired,
+      hasOffer: this.offer !== undefined,
     });
+  }
+
+  /** Whether a new session would lose nothing. A messaging thread continues for as long as its session. */
+  get canTakeOffer(): boolean {
+    const { isAvailable, stage } = this.screen;
+    const isUnused = stage !== "loading" && this.status.state === "new" && this.rows.length === 0;
+    return isAvailable && (isUnused || stage === "ended");
+  }
+
+  takeOffer(visit: string, details: Visitor): void {
+    if (!this.canTakeOffer) return;
+    this.restart();
+    this.offer = visit;
+    this.visitor.name ??= details.name;
+    this.visitor.email ??= details.email;
   }
 
   /** The id of the flow's open question, if its answer must stay out of the transcript. */
@@ -128,6 +141,7 @@ export class Chat {
 
   /** Leaves the session. Text that was never sent returns to the draft. */
   restart(): void {
+    if (this.status.state !== "new") this.offer = undefined;
     const unsent = notInThread(this.saved.outbox, this.messages).filter((entry) => !entry.id);
     const text = [...unsent, this.draft].map((content) => content.text).filter(Boolean);
     this.saved.clear();
@@ -140,6 +154,7 @@ export class Chat {
     this.saved.clear();
     this.visitor = {};
     this.attributes = {};
+    this.offer = undefined;
     this.hasExpired = false;
     this.adoptSavedSession();
   }
@@ -191,7 +206,8 @@ export class Chat {
   private async createSession(): Promise<Session> {
     // The query and the fragment are left out because they often hold secrets.
     const page = (location.origin + location.pathname).slice(0, maxPageLength);
-    const json = { ...this.visitor, page, attributes: this.attributes };
+    const visit = this.offer ?? window.TandemTracking?.visitToken();
+    const json = { ...this.visitor, page, attributes: this.attributes, visit };
     const { token } = await this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, {
       method: "POST",
       json,

@@ -11,6 +11,8 @@ export interface Situation {
   hasMessages: boolean;
   isReconnecting: boolean;
   hasExpired: boolean;
+  /** Whether an accepted offer replaces the choice of a topic. */
+  hasOffer: boolean;
 }
 
 /** The parts of the panel that depend on the state of the chat. */
@@ -49,10 +51,11 @@ function statusLines(settings: Settings, status: Status): string[] {
   }
 }
 
-export function screen({ settings, session, status, hasMessages, isReconnecting, hasExpired }: Situation): Screen {
+export function screen(situation: Situation): Screen {
+  const { settings, session, status, hasMessages, isReconnecting, hasExpired, hasOffer } = situation;
   const isChat = settings.mode === "chat";
   const isInProgress = status.state !== "new" && status.state !== "ended";
-  const hasForm = settings.askName || settings.askEmail || settings.topics.length > 1;
+  const hasForm = settings.askName || settings.askEmail || (settings.topics.length > 1 && !hasOffer);
   const isAvailable = settings.open || !isChat || isInProgress;
 
   let stage: Screen["stage"] = "compose";

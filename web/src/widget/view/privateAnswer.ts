@@ -1,5 +1,6 @@
 import { reasonOf } from "../api";
-import { type Chat, randomId } from "../chat";
+import type { Chat } from "../chat";
+import { randomId } from "../logic/randomId";
 import { texts } from "../texts";
 import { element, iconButton, setText } from "./dom";
 

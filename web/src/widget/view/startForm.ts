@@ -81,7 +81,7 @@ export class StartForm {
     const { settings, visitor } = this.chat;
     this.name.element.hidden = !settings.askName;
     this.email.element.hidden = !settings.askEmail;
-    this.topic.element.hidden = settings.topics.length < 2;
+    this.topic.element.hidden = settings.topics.length < 2 || this.chat.offer !== undefined;
     if (JSON.stringify(settings.topics) !== this.shownTopics) {
       this.shownTopics = JSON.stringify(settings.topics);
       const chosen = this.topic.control.value;

@@ -1,0 +1,27 @@
+import type { VisitEvent } from "./protocol";
+
+const maxValueLength = 200;
+const maxAttributes = 15;
+
+export function isIdentifier(name: unknown): boolean {
+  return typeof name === "string" && /^(?!\.\.?$)[\w.-]{1,64}$/.test(name);
+}
+
+/** Returns text that the server accepts. Like the server, it counts Unicode scalars. */
+export function cut(value: unknown): string {
+  const text = String(value).slice(0, 2 * maxValueLength);
+  return [...text.replace(/[\p{Cc}\p{Cs}]/gu, " ")].slice(0, maxValueLength).join("");
+}
+
+/** The server's rule, which it applies to the address after `cut`. */
+export function isEmail(value: unknown): value is string {
+  return typeof value === "string" && /^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(value) && cut(value) === value;
+}
+
+/** Returns attributes within the server's limits, because one invalid event would lose its whole batch. */
+export function withinLimits(attributes: object): VisitEvent["attributes"] {
+  const valid = Object.entries(attributes).filter(
+    ([name, value]) => isIdentifier(name) && ["string", "number", "boolean"].includes(typeof value),
+  );
+  return Object.fromEntries(valid.slice(0, maxAttributes).map(([name, value]) => [name, cut(value)]));
+}
