@@ -305,6 +305,7 @@ webDeployments:
     title: Ask Fernway
     welcomeMessage: Hi! Our assistant answers at once. Write "agent" at any time to reach our team.
     color: "#1f6b4a"
+    coBrowse: {allowControl: true}
     askName: false
     askEmail: false
     topics:

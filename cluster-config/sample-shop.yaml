@@ -435,6 +435,7 @@ webDeployments:
     title: Chat with Fernway
     welcomeMessage: Hi! Ask us about an order, a return or the right gear for your next trip.
     color: "#1f6b4a"
+    coBrowse: {allowControl: true}
     topics:
       - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
       - {id: returns, label: Returns and repairs, serviceLine: shop-returns}
@@ -447,6 +448,7 @@ webDeployments:
     title: Message Fernway
     welcomeMessage: Leave us a message. You can close this page and come back for our reply.
     color: "#1f6b4a"
+    coBrowse: {allowControl: true}
     topics:
       - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
   - id: demo-tracking
@@ -457,6 +459,7 @@ webDeployments:
     title: Track your order
     welcomeMessage: Say hello, and our assistant will find your parcel.
     color: "#1f6b4a"
+    coBrowse: {allowControl: true}
     askName: false
     askEmail: false
     topics:

@@ -2,6 +2,7 @@
 
 import { microphoneProblem, openMicrophone } from "../phone/audio/microphone";
 import { openPeer } from "../phone/audio/peer";
+import { find } from "./find";
 
 const hotline = "+442079460000";
 const checkMs = 1000;
@@ -63,15 +64,10 @@ export async function offerCalls(): Promise<void> {
     (response) => response.json(),
     () => undefined,
   );
-  const find = (selector: string) => document.querySelector(selector) as HTMLElement;
-  const [button, panel, status, hangUp] = ["#call-us", "#call", "#call p", "#call .hang-up"].map(find) as [
-    HTMLElement,
-    HTMLElement,
-    HTMLElement,
-    HTMLElement,
-  ];
+  const [button, panel] = [find("#call-us"), find("#call")];
+  const [status, hangUp] = [find("p", panel), find(".hang-up", panel)];
   if (!phone?.isAvailable) return;
-  const keypad = find("#call fieldset") as HTMLFieldSetElement;
+  const keypad = find<HTMLFieldSetElement>("#call fieldset");
   const show = (text: string) => status.replaceChildren(text);
   let current: AbortController | undefined;
   let keys: Promise<unknown> = Promise.resolve();

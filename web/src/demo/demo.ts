@@ -1,7 +1,12 @@
 import type { SiteApi } from "../widget/siteApi";
 import { offerCalls } from "./call";
+import { openShop } from "./shop";
+import { askForConsent } from "./tracking";
 
-const deployment = new URLSearchParams(location.search).get("deployment") ?? "demo";
+const query = new URLSearchParams(location.search);
+const deployment = query.get("deployment") ?? "demo";
+/** The sample's tracked site has the deployment `demo`. */
+const site = query.get("site") ?? (deployment === "demo" ? "demo" : undefined);
 
 for (const link of document.querySelectorAll<HTMLElement>("[data-mode]")) {
   if (link.dataset.mode === deployment) link.setAttribute("aria-current", "page");
@@ -9,21 +14,33 @@ for (const link of document.querySelectorAll<HTMLElement>("[data-mode]")) {
 
 /** Connects the shop's buttons to the widget, as any site can through its JavaScript API. */
 function connectButtons(chat: SiteApi): void {
-  for (const button of document.querySelectorAll<HTMLButtonElement>("button:not(#call-us, #call *)")) {
-    button.disabled = false;
-    button.addEventListener("click", () => {
-      if ("reset" in button.dataset) chat.reset();
-      chat.setAttributes({ product: button.dataset.product ?? null });
-      chat.open();
-    });
-  }
+  for (const button of document.querySelectorAll<HTMLButtonElement>("[data-chat]")) button.disabled = false;
+  document.addEventListener("click", ({ target }) => {
+    const data = (target as Element).closest<HTMLElement>("[data-chat]")?.dataset;
+    if (!data) return;
+    if (data.chat === "share") return chat.coBrowse();
+    if (data.chat === "reset") {
+      chat.reset();
+      window.TandemTracking?.reset();
+    }
+    chat.setAttributes({ product: data.product ?? null });
+    chat.open();
+  });
+}
+
+/** A real site writes these tags into its HTML. The demo creates them because its address chooses their keys. */
+function addScript(src: string, data: Record<string, string>): void {
+  const script = document.createElement("script");
+  script.src = src;
+  Object.assign(script.dataset, data);
+  document.head.append(script);
 }
 
 window.tandemChatReady = [connectButtons];
+openShop();
 void offerCalls();
-
-// A real site writes this tag into its HTML. The demo creates it because the address chooses the deployment.
-const script = document.createElement("script");
-script.src = "/widget.js";
-script.dataset.deployment = deployment;
-document.head.append(script);
+addScript("/widget.js", { deployment });
+if (site) {
+  askForConsent();
+  addScript("/tracking.js", { site });
+}

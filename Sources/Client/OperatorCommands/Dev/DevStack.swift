@@ -133,6 +133,7 @@ struct DevStack: Sendable {
             try await waitUntilReady(apps, at: url)
             try await applications.apply(sample.shop)
             try await applications.importArticles(sample.articles)
+            try await applications.createTrackedSite(of: sample, now: Date())
             try await applications.apply(sample.backOffice)
             for (point, csv) in sample.tasks { try await applications.capture(csv, at: point, now: Date()) }
         } else {

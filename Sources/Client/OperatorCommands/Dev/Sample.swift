@@ -33,6 +33,16 @@ package struct Sample: Sendable {
         package let attributes: [String: String]
     }
 
+    /// Past visits to the shop that took the same steps.
+    struct Visits: Decodable, Sendable {
+        let visits: Int
+        /// How many of them ended with a purchase.
+        let purchases: Int
+        let source: String?
+        /// Paths of pages, and types of other events.
+        let steps: [String]
+    }
+
     static let centreFile = "sample-centre.yaml"
     static let shopFile = "sample-shop.yaml"
     static let helpFile = "sample-shop-help.yaml"
@@ -41,6 +51,8 @@ package struct Sample: Sendable {
     static let outboundFile = "sample-shop-outbound.yaml"
     static let qualityFile = "sample-shop-quality.yaml"
     static let workforceFile = "sample-shop-workforce.yaml"
+    static let websiteFile = "sample-shop-website.yaml"
+    static let visitsFile = "sample-shop-visits.yaml"
     static let volumesFile = "sample-shop-volumes.csv"
     static let contactsFile = "sample-shop-contacts.csv"
     static let doNotContactFile = "sample-shop-do-not-contact.csv"
@@ -55,6 +67,8 @@ package struct Sample: Sendable {
     let outbound: CentreFile
     let quality: CentreFile
     let workforce: CentreFile
+    let website: CentreFile
+    let visits: [Visits]
     /// The CSV of a typical week, which starts on 2024-01-01.
     let volumes: String
     /// The CSV of the shop's contact list, and that of its do-not-contact list.
@@ -73,6 +87,7 @@ package struct Sample: Sendable {
         outbound = try CentreFile(paths: ["\(directory)/\(Self.outboundFile)"]).checked()
         quality = try CentreFile(paths: ["\(directory)/\(Self.qualityFile)"]).checked()
         workforce = try CentreFile(paths: ["\(directory)/\(Self.workforceFile)"]).checked()
+        website = try CentreFile(paths: ["\(directory)/\(Self.websiteFile)"]).checked()
         volumes = try String(contentsOfFile: "\(directory)/\(Self.volumesFile)", encoding: .utf8)
         contacts = try String(contentsOfFile: "\(directory)/\(Self.contactsFile)", encoding: .utf8)
         doNotContact = try String(contentsOfFile: "\(directory)/\(Self.doNotContactFile)", encoding: .utf8)
@@ -80,9 +95,13 @@ package struct Sample: Sendable {
         tasks = try ["refunds", "repairs"].map {
             ($0, try String(contentsOfFile: "\(directory)/sample-tasks/\($0).csv", encoding: .utf8))
         }
-        let path = "\(directory)/\(Self.peopleFile)"
+        people = try Self.decode("\(directory)/\(Self.peopleFile)")
+        visits = try Self.decode("\(directory)/\(Self.visitsFile)")
+    }
+
+    private static func decode<Value: Decodable>(_ path: String) throws -> Value {
         do {
-            people = try YAMLDecoder().decode(People.self, from: try String(contentsOfFile: path, encoding: .utf8))
+            return try YAMLDecoder().decode(Value.self, from: try String(contentsOfFile: path, encoding: .utf8))
         } catch {
             throw CommandFailure(.failed, "\(path) cannot be read: \(error)")
         }
