@@ -12,6 +12,7 @@ import httpx
 
 from support.api import Api, Json
 from support.centre import Centre
+from support.waiting import until_equal
 
 IMPORT_LIMIT = 500
 
@@ -142,6 +143,11 @@ class Engagement:
         defaults = {"action": action, "title": name, "trigger": {"events": [on("pageView", path="/cart")]}}
         routing = {"queue": self.queue} if action in ("chat", "bot") else {}
         return self._part("action-maps", name, defaults | routing | fields)
+
+    def wait_until_staffed(self, queue: str | None = None) -> None:
+        """Waits until the router expects an agent at once, which the offer of a chat needs."""
+        path = f"/queues/{queue or self.queue}/ewt"
+        until_equal(lambda: (self.centre.admin.get(path, mediaType="chat").get("ewt") or {}).get("seconds"), 0)
 
     def visitor(self, secret: str | None = None, **fields: Json) -> TrackedVisitor:
         return TrackedVisitor(self.centre, self.site, secret, **fields)
