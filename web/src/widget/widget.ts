@@ -1,6 +1,7 @@
 import type { Api } from "./api";
 import { BrowserStorage } from "./browserStorage";
 import { Chat } from "./chat";
+import { CoBrowseLoader } from "./coBrowseLoader";
 import { palette } from "./logic/color";
 import type { Settings } from "./protocol";
 import { SavedState } from "./savedState";
@@ -10,6 +11,7 @@ import cardStyles from "./styles/cards.css";
 import inputStyles from "./styles/inputs.css";
 import panelStyles from "./styles/panel.css";
 import threadStyles from "./styles/thread.css";
+import { type ChatLink, chatLink, chatOpenEvent, publishChatLink } from "./trackingLink";
 import { element } from "./view/dom";
 import { Launcher } from "./view/launcher";
 import { Panel } from "./view/panel";
@@ -29,6 +31,7 @@ export class Widget {
   private readonly root = element("div", { class: "widget", lang: "en" });
   private readonly launcher: Launcher;
   private readonly panel: Panel;
+  private readonly coBrowse: CoBrowseLoader;
   private readonly tabStorage: BrowserStorage;
   private readonly subscribers = new Set<(state: WidgetState) => void>();
   /** Some sites replace the whole body when they navigate. */
@@ -46,8 +49,9 @@ export class Widget {
     this.chat = new Chat(settings, deploymentPath, api, new SavedState(storage), () => this.queueRender());
     storage.watch(() => this.chat.adoptSavedSession());
 
+    this.coBrowse = new CoBrowseLoader(this.chat, api, deploymentPath, this.tabStorage);
     this.launcher = new Launcher(this.chat, () => this.setOpen(!this.panel.isOpen));
-    this.panel = new Panel(this.chat, () => this.setOpen(false));
+    this.panel = new Panel(this.chat, () => this.setOpen(false), this.coBrowse.button);
     this.root.append(this.launcher.element, this.panel.element);
     // The site would see these as coming from a plain element, and might take typing for its shortcuts.
     for (const type of ["keydown", "keypress", "keyup", "paste"]) {
@@ -81,7 +85,9 @@ export class Widget {
       setAttributes: (attributes) => {
         chat.attributes = withAttributes(chat.attributes, attributes);
       },
+      coBrowse: () => this.coBrowse.askForKey(),
       reset: () => {
+        this.coBrowse.stop();
         chat.forget();
         this.setOpen(false);
       },
@@ -109,6 +115,18 @@ export class Widget {
     this.host.remove();
   }
 
+  private get link(): ChatLink {
+    return {
+      canChat: () => this.host.isConnected && !this.panel.isOpen && this.chat.canTakeOffer,
+      isOpen: () => this.panel.isOpen,
+      position: () => this.chat.settings.position,
+      openOffer: (visit, details) => {
+        this.chat.takeOffer(visit, details);
+        this.setOpen(true);
+      },
+    };
+  }
+
   private get state(): WidgetState {
     return { isAvailable: this.chat.screen.isAvailable, isOpen: this.panel.isOpen, unread: this.chat.unread.length };
   }
@@ -123,6 +141,7 @@ export class Widget {
     if (isOpen) {
       this.panel.focus();
       this.options.onOpen();
+      window.dispatchEvent(new Event(chatOpenEvent));
     } else if (hadFocus) {
       this.launcher.focus();
     }
@@ -138,8 +157,10 @@ export class Widget {
   }
 
   private render(): void {
+    this.coBrowse.render();
     this.panel.render();
     this.launcher.render(this.panel.isOpen);
+    if (!chatLink() && this.chat.screen.stage !== "loading") publishChatLink(this.link);
     const { state } = this;
     if (JSON.stringify(state) === this.publishedState) return;
     this.publishedState = JSON.stringify(state);
