@@ -11,6 +11,7 @@
 | `tones`     | `Tone`; tones, speech and noise; `Listener`, the assertions on audio that every party has  |
 | `phone`     | `Phone`: a desk phone, or a carrier that needs TLS or SRTP                                 |
 | `carrier`   | `Carrier`, which places and receives any number of calls, and `Call`                       |
+| `pbx`       | `Pbx`: another phone system, with a user, a menu and a carrier                             |
 | `peers`     | `SilentPeer`, which never responds, and `Registrar`                                        |
 | `malformed` | `send_malformed`                                                                           |
 | `webrtc`    | `chromium_with_microphone`, and `PageAudio` for the audio that a page plays                |
