@@ -13,8 +13,11 @@ import screenshots_campaigns
 import screenshots_capture
 import screenshots_case_system
 import screenshots_channels
+import screenshots_cobrowse
+import screenshots_colleagues
 import screenshots_contacts
 import screenshots_customers
+import screenshots_engagement
 import screenshots_filtered_mail
 import screenshots_flows
 import screenshots_forecasts
@@ -30,6 +33,7 @@ import screenshots_schedules
 import screenshots_scripts
 import screenshots_tables
 import screenshots_tasks
+import screenshots_team
 import screenshots_telephony
 import screenshots_triggers
 import screenshots_what_if
@@ -129,7 +133,9 @@ def main() -> None:
         screenshots_bots.capture(people.signed_in(stack.sample_user("admin"), "/automation", **SCREEN), save)
         screenshots_scripts.capture(browser, site, save, SCREEN)
         screenshots_assist.capture(browser, site, save, SCREEN)
+        screenshots_cobrowse.capture(browser, site, save, SCREEN)
         screenshots_phone.capture(browser, site, save, SCREEN)
+        screenshots_colleagues.capture(browser, site, save, SCREEN)
         screenshots_campaigns.capture(browser, site, save, SCREEN)
         screenshots_quality.capture(browser, site, save, SCREEN)
         screenshots_quality_search.capture(browser, site, save, SCREEN)
@@ -148,8 +154,10 @@ def main() -> None:
         screenshots_channels.capture(browser, site, save, SCREEN)
         screenshots_contacts.capture(browser, site, save, SCREEN)
         screenshots_customers.capture(browser, site, save, SCREEN)
+        screenshots_engagement.capture(browser, site, save, SCREEN)
         screenshots_tables.capture(browser, site, save, SCREEN)
         screenshots_tasks.capture(browser, site, save, SCREEN)
+        screenshots_team.capture(browser, site, save, SCREEN)
         screenshots_telephony.capture(browser, site, save, SCREEN)
         screenshots_triggers.capture(browser, site, save, SCREEN)
         screenshots_reports.play(browser, site, SCREEN, save)
