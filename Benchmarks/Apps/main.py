@@ -22,6 +22,7 @@ PARTS = [
     "rules",
     "search",
     "speech",
+    "tracking",
     "voice",
     "wfm",
     "whatif",
