@@ -81,6 +81,28 @@ export const t = defineTexts({
   reconnecting: "The audio was interrupted. Reconnecting…",
   noPhoneInCall: "You have no phone, so you cannot hear this call.",
 
+  // Direct calls
+  back: "Back",
+  transfer: "Transfer",
+  "transfer.hint": "The other party is on hold until the number answers, and returns to you if it does not.",
+  "transfer.now": "Transfer now",
+  "transfer.ringing": "Transferring to {name}. {waiting} is on hold.",
+  "transfer.cancel": "Cancel transfer",
+  "transfer.complete": "Complete transfer",
+  consult: "Consult",
+  "consult.hint": "Talk in private first. Then transfer the call, start a conference, or return.",
+  "consult.now": "Consult now",
+  "consult.ringing": "Calling {name}. {waiting} is on hold.",
+  "consult.talking": "You are talking with {name}. {waiting} is on hold.",
+  "consult.cancel": "Cancel consult",
+  "consult.end": "End consult",
+  conference: "Conference",
+  inConference: "In a conference with {names}.",
+  remove: "Remove {name}",
+  record: "Record",
+  stopRecording: "Stop recording",
+  recording: "Recording",
+
   // Quality
   quality: "Call quality",
   qualityIs: "Call quality: {grade}",

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { useSession } from "../../api";
 import type { Suggestion } from "../../api/generated";
 import { useStore } from "../../state";
-import { useRunOnce } from "../conversation/useRunOnce";
+import { useRunOnce } from "../../ui";
 import { fillPlaceholders, placeholderValues } from "../model/placeholders";
 import { canUseScript, type Work } from "../model/work";
 import { useDesktop } from "../state/context";

@@ -1,10 +1,11 @@
 import pauseIcon from "icons/pause-fill.svg";
+import startIcon from "icons/record-circle.svg";
 import recordIcon from "icons/record-fill.svg";
+import { useSession } from "../../api";
 import type { PhoneCall } from "../../api/generated";
 import { CallBar, useCall, useCallOnScreen, useSoftphone } from "../../phone";
 import { Recordings } from "../../recordings";
-import { Badge, Banner, Button, Tooltip, useCommands } from "../../ui";
-import { useRunOnce } from "../conversation/useRunOnce";
+import { Badge, Banner, Button, Tooltip, useCommands, useRunOnce } from "../../ui";
 import { hasVoicemail } from "../model/identity";
 import type { Work } from "../model/work";
 import { t as desktopText } from "../texts";
@@ -18,12 +19,16 @@ export function CallSection({ work }: { work: Work }) {
   const call = useCall(work.id);
   useCallOnScreen(call?.id);
   const isOwner = work.segment?.role === "owner";
+  const mayRecord = useSession().permissions.includes("phone.record");
   const canHold = isOwner && (work.state === "active" || work.state === "held") && !call?.guest;
   return (
     <>
       {call && (
         <CallBar call={call} canHold={canHold}>
           <RecordingControl call={call} canChange={isOwner} />
+          {isOwner && mayRecord && call.recording === "off" && call.state === "connected" && (
+            <RecordButton call={call.id} />
+          )}
           {call.hasSecureFlows && call.state === "connected" && canHold && <PaymentButton call={call.id} />}
         </CallBar>
       )}
@@ -40,6 +45,20 @@ export function CallSection({ work }: { work: Work }) {
         </div>
       )}
     </>
+  );
+}
+
+/** Starts recording a call that its number or queue does not record. */
+function RecordButton({ call }: { call: string }) {
+  const softphone = useSoftphone();
+  const runOnce = useRunOnce();
+  const label = t("startRecording");
+  const run = () => runOnce(label, () => softphone.command(call, { action: "startRecording" }));
+  useCommands([{ id: "desktop.record", label, group: desktopText("conversation"), icon: startIcon, run }]);
+  return (
+    <Button icon={startIcon} aria-label={label} title={label} onClick={run}>
+      <span className="call-bar-label">{label}</span>
+    </Button>
   );
 }
 

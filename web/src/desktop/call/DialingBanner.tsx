@@ -1,9 +1,8 @@
 import callIcon from "icons/telephone-outbound.svg";
 import { useState } from "react";
 import { PhoneWarning, useCall, usePhone, useSoftphone } from "../../phone";
-import { Banner, Button, Menu, MenuItem, toastError } from "../../ui";
+import { Banner, Button, Menu, MenuItem, StepsBanner, toastError } from "../../ui";
 import { commandsFor } from "../conversation/commands";
-import { StepsBanner } from "../conversation/StepsBanner";
 import { hasVoicemail } from "../model/identity";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";

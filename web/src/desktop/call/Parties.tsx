@@ -3,18 +3,18 @@ import transferIcon from "icons/telephone-forward.svg";
 import type { CallCommand, PhoneCall, PhoneGuest } from "../../api/generated";
 import { useSoftphone } from "../../phone";
 import { formatList } from "../../text";
+import { StepsBanner } from "../../ui";
 import { commandsFor } from "../conversation/commands";
-import { StepsBanner } from "../conversation/StepsBanner";
 import { nameOf } from "../model/conversationData";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
 import { t as desktopText } from "../texts";
 import { t } from "./texts";
 
-/** The outside number or extension that the agent has called in. */
+/** The colleague or number that the agent has called in. */
 export function GuestBanner({ call, guest }: { call: PhoneCall; guest: PhoneGuest }) {
   const softphone = useSoftphone();
-  const number = guest.number ?? desktopText("colleague");
+  const name = guest.name ?? guest.number ?? desktopText("colleague");
   const step = (label: string, action: CallCommand["action"]) => ({
     label,
     command: () => softphone.command(call.id, { action }),
@@ -22,8 +22,8 @@ export function GuestBanner({ call, guest }: { call: PhoneCall; guest: PhoneGues
   const complete = step(desktopText("completeConsult"), "completeTransfer");
   if (guest.role === "conference") {
     return (
-      <StepsBanner icon={conferenceIcon} steps={{ cancel: step(t("remove", { name: number }), "dropGuest"), complete }}>
-        {t("inConference", { names: number })}
+      <StepsBanner icon={conferenceIcon} steps={{ cancel: step(t("remove", { name }), "dropGuest"), complete }}>
+        {t("inConference", { names: name })}
       </StepsBanner>
     );
   }
@@ -32,20 +32,20 @@ export function GuestBanner({ call, guest }: { call: PhoneCall; guest: PhoneGues
     const cancel = step(isConsult ? desktopText("cancelConsult") : t("cancelTransfer"), "dropGuest");
     return (
       <StepsBanner icon={transferIcon} steps={{ cancel }}>
-        {t(isConsult ? "calling" : "transferring", { number })}
+        {t(isConsult ? "calling" : "transferring", { name })}
       </StepsBanner>
     );
   }
   const isHeld = call.state === "held";
   const steps = {
-    swap: isHeld ? step(desktopText("swapToCustomer"), "resume") : step(t("swapToNumber", { number }), "hold"),
+    swap: isHeld ? step(desktopText("swapToCustomer"), "resume") : step(t("swapToGuest", { name }), "hold"),
     conference: step(t("conference"), "conference"),
     cancel: step(desktopText("endConsult"), "dropGuest"),
     complete,
   };
   return (
     <StepsBanner icon={conferenceIcon} steps={steps}>
-      {desktopText(isHeld ? "consult.talking" : "consult.held", { agent: number })}
+      {desktopText(isHeld ? "consult.talking" : "consult.held", { agent: name })}
     </StepsBanner>
   );
 }

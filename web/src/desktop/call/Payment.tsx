@@ -5,8 +5,7 @@ import { api, useLoad } from "../../api";
 import type { PhoneCall } from "../../api/generated";
 import { useSoftphone } from "../../phone";
 import { labelOf } from "../../text";
-import { Banner, Button, Field, FormDialog, Input, Select, useCommands, WhenLoaded } from "../../ui";
-import { StepsBanner } from "../conversation/StepsBanner";
+import { Banner, Button, Field, FormDialog, Input, Select, StepsBanner, useCommands, WhenLoaded } from "../../ui";
 import { t as desktopText } from "../texts";
 import { t } from "./texts";
 

@@ -1,11 +1,10 @@
 import callIcon from "icons/telephone-outbound.svg";
 import type { ConversationCampaign } from "../../api/generated";
 import { PhoneWarning, useSoftphone } from "../../phone";
-import { Banner } from "../../ui";
+import { Banner, StepsBanner } from "../../ui";
 import { Countdown } from "../Countdown";
 import { t as callText } from "../call/texts";
 import { commandsFor } from "../conversation/commands";
-import { StepsBanner } from "../conversation/StepsBanner";
 import type { Work } from "../model/work";
 import { closeAndMoveOn } from "../paths";
 import { useDesktop } from "../state/context";

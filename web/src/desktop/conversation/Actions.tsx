@@ -11,7 +11,7 @@ import resumeIcon from "icons/play-circle.svg";
 import { useEffect, useState } from "react";
 import type { PhoneCall } from "../../api/generated";
 import { useCall } from "../../phone";
-import { Button, ConfirmDialog, Tooltip, toast, toastError, useCommands } from "../../ui";
+import { Button, ConfirmDialog, Tooltip, toast, toastError, useCommands, useRunOnce } from "../../ui";
 import { CompleteDialog } from "../../workitem";
 import { t as channelText } from "../channel/texts";
 import { recoverFocus } from "../composer/useTextField";
@@ -24,7 +24,6 @@ import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { HandOverDialog } from "./HandOverDialog";
-import { useRunOnce } from "./useRunOnce";
 
 const looks: Record<TaskAction, { icon: string; shortcut: string }> = {
   hold: { icon: holdIcon, shortcut: shortcuts.hold },

@@ -1,8 +1,8 @@
 import queueIcon from "icons/collection.svg";
-import numberIcon from "icons/telephone.svg";
 import { useEffect, useRef, useState } from "react";
 import { api, useLoad } from "../../api";
 import type { TransferTargets } from "../../api/generated";
+import { CallPicker } from "../../directory";
 import { dialable } from "../../phone";
 import { useDebounced } from "../../state";
 import { Avatar, Badge, Banner, ErrorState, Icon, type PickItem, PickList, Skeleton } from "../../ui";
@@ -23,7 +23,7 @@ interface DirectoryProps {
   conversation: string;
   /** A consult needs an agent with free capacity now; a transfer can wait for one. */
   needsRoom: boolean;
-  /** Also offers a typed phone number or extension. */
+  /** Also offers the company's directory, and a typed phone number or extension. */
   takesNumbers: boolean;
   onPick: (item: DirectoryItem) => void;
 }
@@ -52,31 +52,38 @@ export function Directory({ conversation, needsRoom, takesNumbers, onPick }: Dir
   // Until the results for this query arrive, narrow the previous ones, so that Enter never picks a stale row.
   const isCurrent = data?.q === query.trim();
   const items = data ? listItems(data, needsRoom).filter(({ label }) => isCurrent || matchesQuery(query, label)) : [];
-  const number = takesNumbers ? dialable(query) : undefined;
   const pending = error === undefined ? <Skeleton lines={3} /> : <ErrorState error={error} onRetry={reload} />;
-  return (
-    <div ref={root} className="stack directory">
-      <PickList
-        label={takesNumbers ? callText("searchDirectory") : t("searchDirectory")}
-        query={query}
-        onQueryChange={setQuery}
-        items={number ? [numberItem(number), ...items] : items}
-        onPick={(item) => (item.isReachable ? onPick(item) : setUnreachable(item.label))}
-        empty={isCurrent ? t("noTargets") : pending}
-      />
+  const list = {
+    items,
+    onPick: (item: DirectoryItem) => (item.isReachable ? onPick(item) : setUnreachable(item.label)),
+    empty: isCurrent ? t("noTargets") : pending,
+  };
+  const footer = (
+    <>
       {data?.more && <p className="muted">{t("moreTargets")}</p>}
       {unreachable && <Banner tone="warning">{t("unreachable", { name: unreachable })}</Banner>}
+    </>
+  );
+  if (takesNumbers) {
+    // An agent who takes no offers may still answer their own number.
+    const users = items.flatMap(({ target, isReachable }) => (isReachable && "agent" in target ? [target.agent] : []));
+    const title = callText("agentsAndQueues");
+    return (
+      <CallPicker
+        query={query}
+        onQueryChange={setQuery}
+        typedNumber={dialable(query)}
+        own={{ ...list, title, searchLabel: callText("searchDirectory"), users, footer }}
+        onPick={({ number, ...item }) => onPick({ ...item, target: { number }, isReachable: true })}
+      />
+    );
+  }
+  return (
+    <div ref={root} className="stack directory">
+      <PickList label={t("searchDirectory")} query={query} onQueryChange={setQuery} {...list} />
+      {footer}
     </div>
   );
-}
-
-function numberItem(number: string): DirectoryItem {
-  const leading = (
-    <span className="directory-queue">
-      <Icon icon={numberIcon} size={12} />
-    </span>
-  );
-  return { id: "number", label: number, group: callText("numbers"), leading, target: { number }, isReachable: true };
 }
 
 /** Agents who take offers come first, then queues, then the other agents. */

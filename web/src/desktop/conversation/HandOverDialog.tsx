@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { api, errorMessage, randomId, useAction } from "../../api";
+import { PickedItem } from "../../directory";
 import { useCall, useSoftphone } from "../../phone";
 import { Banner, Button, Dialog, Field, Form, TextArea, toast } from "../../ui";
 import { t as callText } from "../call/texts";
@@ -65,11 +66,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
     <Dialog title={text(`command.${kind}`)} description={description} footer={footer} onClose={onClose}>
       {chosen ? (
         <Form id={formId} error={isNumber ? undefined : submit.error} onSubmit={() => submit.run(chosen)}>
-          <div className="hand-over-target">
-            {chosen.leading}
-            <strong className="truncate">{chosen.label}</strong>
-            {chosen.trailing}
-          </div>
+          <PickedItem item={chosen} />
           {isNumber ? (
             submit.error !== undefined && (
               <Banner tone="danger">{submit.fieldErrors["/number"] ?? errorMessage(submit.error)}</Banner>

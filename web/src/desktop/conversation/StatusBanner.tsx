@@ -2,7 +2,7 @@ import parkIcon from "icons/archive.svg";
 import holdIcon from "icons/pause-circle.svg";
 import consultIcon from "icons/people.svg";
 import { useCall } from "../../phone";
-import { Banner } from "../../ui";
+import { Banner, StepsBanner } from "../../ui";
 import { DialingBanner } from "../call/DialingBanner";
 import { ConferenceBanner, GuestBanner } from "../call/Parties";
 import { t as callText } from "../call/texts";
@@ -12,7 +12,6 @@ import { useDesktop } from "../state/context";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
-import { StepsBanner } from "./StepsBanner";
 
 /** Explains a state other than the ordinary one, and offers the next steps that belong to it. */
 export function StatusBanner({ work }: { work: Work }) {

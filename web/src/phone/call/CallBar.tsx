@@ -6,16 +6,17 @@ import resumeIcon from "icons/play-circle.svg";
 import phoneIcon from "icons/telephone-fill.svg";
 import hangUpIcon from "icons/telephone-x-fill.svg";
 import type { ReactNode } from "react";
-import { hasStatus, useServerNow } from "../../api";
+import { useServerNow } from "../../api";
 import type { CallCommand, PhoneCall } from "../../api/generated";
 import { formatDuration } from "../../text";
-import { Banner, Button, Icon, Popover, Tooltip, toastError, useCommands } from "../../ui";
-import { usePhone, useSoftphone } from "../context";
+import { Banner, Button, Icon, Popover, Tooltip, useCommands } from "../../ui";
+import { usePhone } from "../context";
 import { ToneKeypad } from "../Keypad";
 import { PhoneWarning } from "../PhoneWarning";
 import { shortcuts } from "../shortcuts";
 import { t } from "../texts";
 import { CallQuality } from "./CallQuality";
+import { useCallCommand } from "./useCallCommand";
 import "./CallBar.css";
 
 const tones = {
@@ -49,14 +50,11 @@ interface CallBarProps {
 
 /** The state, time and controls of a call. */
 export function CallBar({ call, title, canHold, children }: CallBarProps) {
-  const softphone = useSoftphone();
   const { status, connection, deskPhone, hasPhone } = usePhone();
   const { id, state } = call;
   const isEstablished = state !== "incoming" && state !== "connecting" && state !== "ringing";
   const controls = controlsOf(call, canHold);
-  // A call that has just ended needs no message.
-  const run = (action: Control["action"]) =>
-    softphone.command(id, { action }).catch((error: unknown) => hasStatus(error, 404) || toastError(error));
+  const run = useCallCommand(id);
   useCommands(
     controls.map(({ action, label, command = label, icon, shortcut }) => ({
       id: `phone.${id}.${action}`,

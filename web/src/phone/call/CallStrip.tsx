@@ -7,6 +7,7 @@ import { ringNotes } from "../audio/speaker";
 import { usePhone, useSoftphone } from "../context";
 import { t } from "../texts";
 import { CallBar } from "./CallBar";
+import { DirectCall, RecordingBadge } from "./DirectCall";
 
 const ringIntervalMs = 2500;
 
@@ -21,15 +22,20 @@ export function CallStrip() {
       {incoming && status === "on" && <Ringing key={incoming.id} id={incoming.id} caller={partyOf(incoming)} />}
       {calls
         .filter(({ id }) => id !== onScreen)
-        .map((call) => (
-          <CallBar key={call.id} call={call} title={partyOf(call)} canHold={!call.conversation}>
-            {call.conversation && hasDesktop && call.state !== "listening" && (
-              <LinkButton variant="ghost" to={`/desktop/${encodeURIComponent(call.conversation)}`}>
-                {t("openConversation")}
-              </LinkButton>
-            )}
-          </CallBar>
-        ))}
+        .map((call) =>
+          call.isDirect ? (
+            <DirectCall key={call.id} call={call} title={partyOf(call)} />
+          ) : (
+            <CallBar key={call.id} call={call} title={partyOf(call)} canHold={false}>
+              <RecordingBadge call={call} />
+              {call.conversation && hasDesktop && call.state !== "listening" && (
+                <LinkButton variant="ghost" to={`/desktop/${encodeURIComponent(call.conversation)}`}>
+                  {t("openConversation")}
+                </LinkButton>
+              )}
+            </CallBar>
+          ),
+        )}
     </>
   );
 }

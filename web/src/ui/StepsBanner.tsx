@@ -1,7 +1,10 @@
-import type { ReactNode } from "react";
-import { Banner, Button, useCommands } from "../../ui";
-import { t } from "../texts";
+import { type ReactNode, useId } from "react";
+import { Banner } from "./Banner";
+import { Button } from "./Button";
+import { useCommands } from "./commands";
+import { t } from "./texts";
 import { useRunOnce } from "./useRunOnce";
+import "./StepsBanner.css";
 
 interface StepsBannerProps {
   icon: string;
@@ -10,8 +13,9 @@ interface StepsBannerProps {
   children: ReactNode;
 }
 
-/** A state of the conversation with its next steps, as buttons and in the command palette. */
+/** A state of a conversation or a call with its next steps, as buttons and in the command palette. */
 export function StepsBanner({ icon, steps, children }: StepsBannerProps) {
+  const id = useId();
   const runOnce = useRunOnce();
   const listed = Object.entries(steps).map(([name, { label, command }]) => ({
     name,
@@ -20,8 +24,8 @@ export function StepsBanner({ icon, steps, children }: StepsBannerProps) {
   }));
   useCommands(
     listed.map(({ name, ...step }) => ({
-      id: `desktop.step.${name}`,
-      group: t("conversation"),
+      id: id + name,
+      group: t("nextSteps"),
       icon,
       keywords: name,
       ...step,
@@ -33,7 +37,7 @@ export function StepsBanner({ icon, steps, children }: StepsBannerProps) {
     </Button>
   ));
   return (
-    <Banner flush icon={icon} action={<div className="conversation-steps">{buttons}</div>}>
+    <Banner flush icon={icon} action={<div className="ui-steps">{buttons}</div>}>
       {children}
     </Banner>
   );

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { toastError } from "../../ui";
+import { toastError } from "./Toast";
 
 /**
  * Returns a function that runs a named command and reports its failure. It ignores a repetition while the command
