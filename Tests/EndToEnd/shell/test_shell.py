@@ -50,7 +50,7 @@ def test_users_see_only_the_areas_that_their_roles_allow(centre, people):
     page = people.signed_in(centre.agent("Ann Lee"), "/admin/users", viewport=PHONE)
     expect(page.get_by_role("heading", name="You do not have access to this page")).to_be_visible()
     expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
-        ["Desktop", "Tasks", "Reports", "Quality", "Activity", "Alerts"]
+        ["Desktop", "Tasks", "Reports", "Quality", "Activity", "Colleagues", "Team", "Alerts"]
     )
     assert_accessible(page)
 

@@ -14,9 +14,22 @@ export interface CloudEvent {
 
 /** A frame from the server. After `ready` and `reset`, load everything again; treat the others as hints. */
 export type ServerEvent =
-  | { type: "ready" | "reset" | "offline" | "alerts" | "phone" }
+  | {
+      type:
+        | "ready"
+        | "reset"
+        | "offline"
+        | "alerts"
+        | "teamChat"
+        | "teamMeeting"
+        | "phone"
+        | "callHistory"
+        | "voicemail";
+    }
   | { type: "event"; event: CloudEvent }
   | { type: "watching"; conversations: string[] }
+  | { type: "cobrowse" | "cobrowseFrames"; conversation: string }
+  | { type: "cobrowsePointer"; conversation: string; x: string; y: string }
   | { type: "typing"; conversation: string; from: "customer" | "agent"; agent?: string }
   | { type: "read" | "note" | "guidance" | "channel" | "assist" | "spoken" | "recording"; conversation: string };
 

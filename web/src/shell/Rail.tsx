@@ -1,8 +1,8 @@
 import commandIcon from "icons/command.svg";
 import { PhoneButton } from "../phone";
-import { isWithin, Link, usePath } from "../router";
+import { Link, usePath } from "../router";
 import { Icon, openCommandPalette, paletteShortcut, Tooltip, useCurrentInView } from "../ui";
-import type { Area } from "./area";
+import { type Area, owns } from "./area";
 import { Logo } from "./Logo";
 import { RailButton } from "./RailButton";
 import { t } from "./texts";
@@ -18,7 +18,7 @@ export function Rail({ areas }: { areas: readonly Area[] }) {
       key={area.path}
       to={area.path}
       className="shell-rail-item"
-      aria-current={isWithin(area.path, path) ? "page" : undefined}
+      aria-current={owns(area, path) ? "page" : undefined}
     >
       <span className="shell-rail-icon">
         <Icon icon={area.icon} />

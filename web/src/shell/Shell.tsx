@@ -2,9 +2,9 @@ import { type ReactNode, useEffect } from "react";
 import { useSession } from "../api";
 import { GalleryPage } from "../gallery/GalleryPage";
 import { CallStrip, PhoneProvider } from "../phone";
-import { isWithin, navigate, Redirect, usePath } from "../router";
+import { navigate, Redirect, usePath } from "../router";
 import { CommandPalette, useCommands } from "../ui";
-import type { Area } from "./area";
+import { type Area, owns } from "./area";
 import { ConnectionBanner } from "./ConnectionBanner";
 import { CrashBoundary } from "./CrashBoundary";
 import { NoAccessPage, NoAreasPage, NotFoundPage } from "./MessagePages";
@@ -71,7 +71,7 @@ function CurrentPage({ areas, allAreas }: ShellProps) {
     areas.find(({ isAtFoot }) => !isAtFoot);
   if (path === "/") return start ? <Redirect to={start.path} /> : <NoAreasPage />;
   if (path === "/gallery") return <GalleryPage />;
-  const area = allAreas.find((each) => isWithin(each.path, path));
+  const area = allAreas.find((each) => owns(each, path));
   if (!area) return <NotFoundPage />;
   if (!areas.includes(area)) return <NoAccessPage />;
   return (
