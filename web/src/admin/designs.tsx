@@ -12,6 +12,7 @@ import { WidgetSnippet } from "./kinds/WidgetSnippet";
 import { ModelTest } from "./ModelTest";
 import { memberListDesign, queueDesign } from "./queues/queueDesign";
 import { roleDesign } from "./roles/roleDesign";
+import { colleagueDesigns } from "./telephony/colleagueDesigns";
 import { telephonyDesigns } from "./telephony/designs";
 import { Deliveries } from "./webhooks/Deliveries";
 
@@ -24,6 +25,7 @@ export const designs: Record<string, Design> = {
   schedules: scheduleDesign,
   roles: roleDesign,
   ...telephonyDesigns,
+  ...colleagueDesigns,
   "case-systems": caseSystemDesign,
   "embedded-desktops": { Preface: ({ form: { id, stored } }) => (stored ? <EmbedAddress id={id} /> : null) },
   "group-mappings": { ListFooter: ProvisionedGroups },

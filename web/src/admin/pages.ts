@@ -20,7 +20,16 @@ import { TelephonyPage } from "./telephony/TelephonyPage";
 import { t as telephonyText } from "./telephony/texts";
 
 /** The groups of the navigation, in order. The first has no heading. */
-export const groups = ["start", "routing", "people", "channels", "telephony", "access", "system"] as const;
+export const groups = [
+  "start",
+  "routing",
+  "people",
+  "channels",
+  "telephony",
+  "colleagues",
+  "access",
+  "system",
+] as const;
 export type Group = (typeof groups)[number];
 
 /** A page at `/admin/{id}` that is not the list of a configuration kind. */

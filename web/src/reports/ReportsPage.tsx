@@ -21,6 +21,7 @@ import priorityIcon from "icons/sort-numeric-up.svg";
 import levelIcon from "icons/speedometer2.svg";
 import durationIcon from "icons/stopwatch.svg";
 import codesIcon from "icons/tag.svg";
+import callsIcon from "icons/telephone.svg";
 import campaignIcon from "icons/telephone-outbound.svg";
 import { api, useLoad, useSession } from "../api";
 import { matchPath, navigate, Redirect, usePath, useSearch } from "../router";
@@ -57,6 +58,7 @@ const viewIcons: Record<string, string> = {
   queuePriorities: priorityIcon,
   queueDurations: durationIcon,
   taskDetail: tasksIcon,
+  callDetails: callsIcon,
   campaignCalls: campaignIcon,
   notifications: notificationIcon,
 };

@@ -1,11 +1,13 @@
 import numberPlansIcon from "icons/123.svg";
 import eventTypesIcon from "icons/activity.svg";
+import phoneSystemsIcon from "icons/arrow-left-right.svg";
 import escalationIcon from "icons/arrow-up-right-circle.svg";
 import thresholdsIcon from "icons/bell.svg";
 import identityProvidersIcon from "icons/box-arrow-in-right.svg";
 import caseSystemsIcon from "icons/briefcase.svg";
 import organizationIcon from "icons/building.svg";
 import schedulesIcon from "icons/calendar-week.svg";
+import relayServersIcon from "icons/camera-video.svg";
 import standardResponsesIcon from "icons/chat-quote.svg";
 import groupsIcon from "icons/collection.svg";
 import modelProvidersIcon from "icons/cpu.svg";
@@ -20,9 +22,12 @@ import trunksIcon from "icons/hdd-network.svg";
 import agentsIcon from "icons/headset.svg";
 import queuesIcon from "icons/inboxes.svg";
 import oauthClientsIcon from "icons/key.svg";
+import attendantsIcon from "icons/mic.svg";
 import skillsIcon from "icons/mortarboard.svg";
 import voiceQueuesIcon from "icons/music-note-beamed.svg";
 import usersIcon from "icons/people.svg";
+import ringGroupsIcon from "icons/people-fill.svg";
+import staffProfilesIcon from "icons/person-badge.svg";
 import membersIcon from "icons/person-lines-fill.svg";
 import deskPhonesIcon from "icons/phone.svg";
 import webhooksIcon from "icons/send.svg";
@@ -34,6 +39,7 @@ import treatmentsIcon from "icons/stars.svg";
 import wrapUpCodesIcon from "icons/tags.svg";
 import phoneNumbersIcon from "icons/telephone-inbound.svg";
 import outboundRoutesIcon from "icons/telephone-outbound.svg";
+import voicemailIcon from "icons/voicemail.svg";
 import webDeploymentsIcon from "icons/window.svg";
 import screenPopsIcon from "icons/window-plus.svg";
 import embeddedIcon from "icons/window-sidebar.svg";
@@ -88,6 +94,12 @@ const appearances: Record<string, Appearance> = {
   "voice-queues": { group: "telephony", icon: voiceQueuesIcon },
   "voice-prompts": { group: "telephony", icon: promptsIcon },
   "payment-applications": { group: "telephony", icon: paymentsIcon },
+  "staff-profiles": { group: "colleagues", icon: staffProfilesIcon },
+  "ring-groups": { group: "colleagues", icon: ringGroupsIcon },
+  attendants: { group: "colleagues", icon: attendantsIcon },
+  "voicemail-policies": { group: "colleagues", icon: voicemailIcon },
+  "phone-systems": { group: "colleagues", icon: phoneSystemsIcon },
+  "relay-servers": { group: "colleagues", icon: relayServersIcon },
   users: { group: "access", icon: usersIcon, title: t("users"), description: t("usersAbout") },
   roles: { group: "access", icon: rolesIcon },
   "identity-providers": { group: "access", icon: identityProvidersIcon },

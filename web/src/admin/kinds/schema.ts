@@ -63,6 +63,7 @@ export function withHints({ properties = {} }: Schema, hints: Record<string, Sch
     ...field,
     ...hint,
     items: field.items && refine(field.items, hint.items),
+    properties: field.properties && withHints(field, hint.properties),
   });
   return Object.fromEntries(Object.entries(properties).map(([name, field]) => [name, refine(field, hints[name])]));
 }

@@ -19,6 +19,8 @@ async function describeRoute(dialled: string, division: string): Promise<Finding
       return { tone: "warning", text: result.reason ?? "" };
     case "routed":
       return { tone: "success", text: t("dial.routed", { number }) };
+    case "group":
+      return { tone: "success", text: t("dial.group", { number }) };
     case "user":
       return {
         tone: "success",

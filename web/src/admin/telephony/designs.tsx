@@ -30,7 +30,7 @@ const trunks: Design = {
       title: t("security"),
       fields: ["transport", "srtp", "authentication", "username", "password", "registers", "addresses"],
     },
-    { title: t("trunkCalls"), fields: ["maximumChannels", "codecs", "callerId", "plusPrefix"] },
+    { title: t("trunkCalls"), fields: ["maximumChannels", "codecs", "callerId", "passesCallerId", "plusPrefix"] },
   ],
 };
 
@@ -52,14 +52,16 @@ const deskPhones: Design = {
 const recordingLabels = { off: t("recording.off"), announce: t("recording.announce"), ask: t("recording.ask") };
 
 const phoneNumbers: Design = {
-  readForList: namesOf("users", "queues", "service-lines", "flows"),
+  readForList: namesOf("users", "ring-groups", "attendants", "queues", "service-lines", "flows"),
   columns: (snapshot) => [
     { header: t("number"), cell: ({ number }) => String(number) },
     {
       header: t("destination"),
       secondary: true,
-      cell: ({ user, queue, serviceLine }) =>
+      cell: ({ user, ringGroup, attendant, queue, serviceLine }) =>
         namesIn(snapshot, "users", user)[0] ??
+        namesIn(snapshot, "ring-groups", ringGroup)[0] ??
+        namesIn(snapshot, "attendants", attendant)[0] ??
         namesIn(snapshot, "queues", queue)[0] ??
         namesIn(snapshot, "service-lines", serviceLine)[0] ?? <Badge tone="warning">{t("unassigned")}</Badge>,
     },
@@ -67,14 +69,19 @@ const phoneNumbers: Design = {
     {
       header: t("recording"),
       secondary: true,
-      cell: ({ user, recording }) =>
-        user ? "–" : recordingLabels[(recording as AssignedNumber["recording"]) ?? "off"],
+      cell: ({ user, ringGroup, recording }) =>
+        user || ringGroup ? "–" : recordingLabels[(recording as AssignedNumber["recording"]) ?? "off"],
     },
   ],
   hints: { recording: { labels: recordingLabels, description: t("recordingHint") } },
   sections: [
     { title: adminText("general"), fields: ["name", "number", "division"] },
-    { title: t("destination"), description: t("destinationAbout"), fields: ["queue", "serviceLine", "user", "flow"] },
+    {
+      title: t("destination"),
+      description: t("destinationAbout"),
+      fields: ["queue", "serviceLine", "flow", "user", "ringGroup", "attendant"],
+    },
+    { title: t("whileUnassigned"), fields: ["unassignedForward", "unassignedMessage"] },
     {
       title: t("callers"),
       fields: ["greeting", "closedGreeting", "emergencyGreeting", "recording", "language", "provider"],

@@ -22,6 +22,7 @@ export const builtIn = [
   "agent",
   "supervisor",
   "admin",
+  "businessUser",
   "analyst",
   "qualityAdmin",
   "qualityEvaluator",

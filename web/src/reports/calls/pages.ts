@@ -1,11 +1,20 @@
 import paymentsIcon from "icons/credit-card.svg";
 import authenticationIcon from "icons/shield-lock.svg";
+import detailsIcon from "icons/telephone.svg";
 import { AuthenticationReport } from "./AuthenticationReport";
+import { CallDetailReport } from "./CallDetailReport";
 import { PaymentReport } from "./PaymentReport";
 import { t } from "./texts";
 
 /** The reports on calls, which are no views of the reporting store. */
 export const callReports = [
+  {
+    to: "/reports/call-details",
+    title: t("detail.title"),
+    icon: detailsIcon,
+    permission: "calls.read",
+    Page: CallDetailReport,
+  },
   {
     to: "/reports/authentication",
     title: t("authentication"),
