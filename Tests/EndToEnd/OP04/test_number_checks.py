@@ -108,9 +108,9 @@ def test_users_call_each_other_without_routing_or_recording(calls, centre):
     assert ann.phone.heard_tones() == {Tone.COLLEAGUE}
 
 
-def test_a_user_who_rejects_a_direct_call_is_busy(calls, centre):
-    bob = calls.desk_phone(centre.agent("Bob"), Tone.PHONE)
-    call = calls.call(calls.number(user=bob.id))
+def test_a_user_without_voicemail_who_rejects_a_direct_call_is_busy(calls, colleagues):
+    bob = colleagues.user("Bob", calls={"voicemail": False})
+    call = calls.call(bob.number)
 
     bob.phone.reject()
 

@@ -51,6 +51,7 @@ def test_a_wrong_refused_or_busy_number_is_explained(calls, ann):
 def test_users_call_each_other(calls, centre, people, ann):
     sue = PhonePage(people, centre.user("Sue", ["supervisor"]), "/reports").turn_on()
     extension = calls.extension(sue)
+    sue.user.api.put("/phone/settings", {"voicemail": False, "ringSeconds": 120})
 
     ann.dial(extension)
     sue.expect_call("Incoming call")
