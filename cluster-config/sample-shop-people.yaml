@@ -7,6 +7,9 @@ users:
   - {id: alex, name: Alex Rivera, roles: [agent], divisions: [shop]}
   - {id: sam, name: Sam Okafor, roles: [agent, qualityEvaluator], divisions: [shop]}
   - {id: noor, name: Noor Haddad, roles: [agent], divisions: [shop]}
+  - {id: dana, name: Dana Whitlock, roles: [businessUser], divisions: [shop]}
+  - {id: ivan, name: Ivan Petrov, roles: [businessUser], divisions: [shop]}
+  - {id: mei, name: Mei Tanaka, roles: [businessUser], divisions: [shop]}
 
 # `hoursAgo` counts back from the time of loading.
 customers:

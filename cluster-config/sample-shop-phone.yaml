@@ -84,3 +84,29 @@ phoneNumbers:
   - {id: supervisor, name: Jordan Blake, division: shop, number: "1000", user: supervisor}
   - {id: alex, name: Alex Rivera, division: shop, number: "1001", user: alex}
   - {id: sam, name: Sam Okafor, division: shop, number: "1002", user: sam}
+  - {id: shop-finance, name: Finance, division: shop, number: "2000", ringGroup: shop-finance}
+  - {id: dana, name: Dana Whitlock, division: shop, number: "2001", user: dana, unassignedForward: "2000"}
+  - {id: ivan, name: Ivan Petrov, division: shop, number: "2002", user: ivan, unassignedForward: "2000"}
+  - {id: mei, name: Mei Tanaka, division: shop, number: "2003", user: mei}
+  # Callers type an extension. With a `provider` that transcribes, they can also say a name.
+  - {id: shop-attendant, name: Head office, division: shop, number: "2999", attendant: shop-attendant}
+
+staffProfiles:
+  - {id: dana, user: dana, department: Finance, title: Tax adviser, expertise: [Tax, Customs, VAT refunds]}
+  - id: ivan
+    user: ivan
+    department: Finance
+    title: Accountant
+    expertise: [Invoices, Chargebacks]
+    calls: {forwarding: unanswered, numbers: [{number: "2001"}]}
+  - {id: mei, user: mei, department: Product, title: Product engineer, expertise: [Tents, Waterproofing, Repairs]}
+
+ringGroups:
+  - {id: shop-finance, name: Finance, division: shop, members: [dana, ivan], voicemailUser: dana}
+
+attendants:
+  - id: shop-attendant
+    name: Head office
+    division: shop
+    question: Please enter the extension, followed by the hash key.
+    operatorNumber: "+442079460000"
