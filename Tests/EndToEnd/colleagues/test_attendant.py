@@ -2,6 +2,7 @@
 
 import pytest
 
+from support.colleagues import new_extension
 from support.flow_runs import step
 from support.telephony.tones import Tone
 
@@ -49,6 +50,19 @@ def test_hidden_users_and_those_of_another_division_are_not_found(other_centre, 
     caller.say("Cleo Diaz").expect("Sorry, I could not find that person.", QUESTION).press(hidden.extension)
 
     caller.expect("Connecting you to the operator.").queued("Operators")
+
+
+def test_a_group_that_overflows_to_its_own_attendant_ends_in_voicemail(colleagues, ivr):
+    ivr.speech.durations[QUESTION] = 30
+    absent, group = colleagues.user("Bob", None), new_extension()
+    attendant = colleagues.attendant(group, ivr.provider, question=QUESTION)
+    caller = ivr.call(colleagues.ring_group(absent, number=group, overflow=attendant, voicemailUser=absent.id))
+
+    for _ in range(2):
+        caller.expect(QUESTION).press("0#").expect("Connecting you to the operator.")
+
+    colleagues.wait_greeted(caller.call)
+    assert caller.heard().count(QUESTION) == 2
 
 
 def test_a_flow_forwards_to_an_attendant_and_gets_the_caller_back_if_nobody_answers(centre, colleagues, ivr, number):

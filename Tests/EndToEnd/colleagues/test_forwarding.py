@@ -75,11 +75,12 @@ def test_a_loop_through_another_phone_system_ends(calls, colleagues):
     bob = colleagues.user("Bob", None, calls=forwards("always", calls.outside_number()))
     calls.call(bob.number)
 
-    for _ in range(2):
+    # From the second hop on, the caller is Bob's own number.
+    for _ in range(3):
         returned = outside.call(outside.wait_call().caller, bob.number)
 
     colleagues.wait_greeted(returned)
-    assert len(outside.received) == 2
+    assert len(outside.received) == 3
 
 
 def test_a_forward_that_cannot_work_is_refused_when_it_is_saved(calls, centre, other_centre, colleagues):

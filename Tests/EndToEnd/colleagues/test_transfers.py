@@ -119,6 +119,25 @@ def test_a_caller_whose_user_has_hung_up_reaches_the_voicemail_of_a_colleague_wh
     assert bob.recordings(1)[0]["number"] == call.caller
 
 
+@pytest.mark.parametrize(("action", "answers"), [("consult", True), ("transfer", False)])
+def test_an_agent_who_hangs_up_while_a_colleague_rings_hands_the_caller_over(calls, colleagues, bob, action, answers):
+    queue = calls.queue()
+    ann = calls.agent("Ann", queue)
+    call, conversation = calls.connect(calls.number(queue=queue), ann)
+    ann.command(action, number=bob.extension)
+    bob.phone.wait_ringing()
+
+    ann.phone.hang_up()
+
+    calls.centre.wait_for_state(conversation, "ended")
+    if answers:
+        bob.phone.answer()
+        wait_together(call, bob)
+    else:
+        bob.phone.reject()
+        colleagues.wait_greeted(call)
+
+
 def test_a_user_transfers_the_other_party_to_a_queue(calls, centre, either_call, ann):
     (call, number), queue = either_call, calls.queue()
     agent = calls.agent("Cleo", queue, tone=Tone.PHONE)

@@ -35,5 +35,7 @@ def test_a_message_becomes_a_callback_of_the_hotline(stack, calls):
 
 
 def test_the_users_have_extensions(stack):
-    numbers = [stack.sample_user(name).api.get("/phone")["number"] for name in ("supervisor", "alex", "sam")]
-    assert numbers == ["1000", "1001", "1002"]
+    numbers = [stack.sample_user(name).api.get("/phone")["number"] for name in ("supervisor", "alex", "sam", "mei")]
+    assert numbers == ["1000", "1001", "1002", "2003"]
+    found = stack.sample_user("alex").api.get("/directory", q="finance")["items"]
+    assert [entry["number"] for entry in found] == ["2000", "2001", "2002"]
