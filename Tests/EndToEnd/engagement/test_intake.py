@@ -96,3 +96,15 @@ def test_a_visitors_erasure_leaves_the_customer_and_their_other_browser(engageme
     assert records.pages(customer) == ["/own"] and records.journey(customer)[0]["type"] == "order.placed"
     assert [centre.admin.get(f"/customers/{customer}")[key] for key in ("name", "emails")] == ["Maria Rossi", [email]]
     assert [visit["page"] for visit in engagement.visits()] == ["/own"]
+
+
+@pytest.mark.slow
+def test_an_erasure_can_be_limited_to_a_record_that_is_not_merged(centre, records):
+    customer, duplicate, single = map(centre.customer, ["Maria", "M. Rossi", "Omar"])
+    centre.admin.post(f"/customers/{customer}/merge", {"customer": duplicate})
+
+    for merged in (customer, duplicate):
+        refused(centre.admin.request("DELETE", f"/customers/{merged}?merged=false"), 409)
+    centre.admin.delete(f"/customers/{single}?merged=false")
+
+    until_equal(lambda: list(map(records.exists, (customer, duplicate, single))), [True, True, False])

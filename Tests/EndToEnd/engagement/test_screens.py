@@ -99,7 +99,9 @@ def test_the_funnel_says_whether_an_effect_can_be_told_from_chance(people, engag
     second = visit(70, offers_help=True)
     page.reload()
     expect(card).to_contain_text(re.compile(r"Raises it by about [\d.]+ percentage points.*between \+\d.* and \+\d"))
-    expect(card).to_contain_text(f"({second['converted']} of {second['qualified']})")
+    expect(card).to_contain_text(
+        re.compile(rf"Qualified visits{int(100 * second['effect']['rate'] + 0.05)}(\.\d)?% reached it")
+    )
     assert_accessible(page)
     page.get_by_role("link", name="Open report").click()
     expect(page.get_by_role("row").filter(has_text="Help")).to_contain_text(str(second["qualified"]))

@@ -26,6 +26,7 @@ const blank: Draft = {
   visitMinutes: 30,
   keepDays: 60,
   eventsPerSecond: 1500,
+  journeyLimit: 200_000,
 };
 
 const columns = (): Column<TrackingSite>[] => [
@@ -70,6 +71,7 @@ function SiteEditor({ initial, references }: EditorProps<Draft, References>) {
               <TextField at="/visitMinutes" label={t("visitMinutes")} type="number" />
               <TextField at="/eventsPerSecond" label={t("eventsPerSecond")} type="number" />
             </div>
+            <TextField at="/journeyLimit" label={t("journeyLimit")} hint={t("journeyLimitHint")} type="number" />
           </Section>
         </EditorForm>
       </div>

@@ -22,6 +22,8 @@ export const t = defineTexts({
   idleSeconds: "Idle after (seconds)",
   visitMinutes: "Visit ends after (idle minutes)",
   eventsPerSecond: "Most events a second",
+  journeyLimit: "Most visitors with a journey",
+  journeyLimitHint: "Each takes memory on the nodes. Further anonymous visitors are tracked without one.",
   condition: "Condition",
   field: "Field",
   comparison: "Comparison",

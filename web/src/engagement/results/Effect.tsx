@@ -1,4 +1,4 @@
-import type { ActionMapFunnel, OfferEffect } from "../../api/generated";
+import type { OfferEffect } from "../../api/generated";
 import { Facts } from "../../conversation";
 import { formatPercent } from "../../text";
 import { t } from "./texts";
@@ -13,8 +13,7 @@ function verdict({ difference, low, high }: OfferEffect) {
 }
 
 /** Compares the qualified visits with the control group. `goal` is absent if the action map measures nothing. */
-export function Effect({ funnel, goal }: { funnel: ActionMapFunnel; goal?: string }) {
-  const { effect, converted, qualified, controlConverted, control } = funnel;
+export function Effect({ effect, goal }: { effect?: OfferEffect | null; goal?: string }) {
   const title = <h3>{goal ? t("effect", { goal }) : t("effectUnmeasured")}</h3>;
   if (!goal || !effect)
     return (
@@ -24,8 +23,7 @@ export function Effect({ funnel, goal }: { funnel: ActionMapFunnel; goal?: strin
       </div>
     );
   const { tone, text } = verdict(effect);
-  const share = (rate: number, part: number, whole: number) =>
-    t("share", { rate: formatPercent(100 * rate), part, whole });
+  const share = (rate: number) => t("share", { rate: formatPercent(100 * rate) });
   return (
     <div className="engagement-effect" data-tone={tone}>
       {title}
@@ -33,10 +31,11 @@ export function Effect({ funnel, goal }: { funnel: ActionMapFunnel; goal?: strin
       <p>{t("interval", { low: signed.format(100 * effect.low), high: signed.format(100 * effect.high) })}</p>
       <Facts
         facts={[
-          [t("treated"), share(effect.rate, converted, qualified)],
-          [t("control"), share(effect.controlRate, controlConverted, control)],
+          [t("treated"), share(effect.rate)],
+          [t("control"), share(effect.controlRate)],
         ]}
       />
+      <p className="muted">{t("firstVisits")}</p>
     </div>
   );
 }

@@ -51,7 +51,7 @@ function Funnels({ id }: { id: string }) {
         </div>
         <ReportColumns>
           <Funnel {...funnel} />
-          {map && <Effect funnel={funnel} goal={isMeasured ? nameOf(goals, map.goal) : undefined} />}
+          {map && <Effect effect={funnel.effect} goal={isMeasured ? nameOf(goals, map.goal) : undefined} />}
         </ReportColumns>
       </section>
     );

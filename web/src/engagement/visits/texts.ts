@@ -37,7 +37,7 @@ export const t = defineTexts({
   "stage.accepted": "Accepted",
   otherVisits: "Other visits",
   otherVisitsAbout: "Of this browser, and of others with the same customer.",
-  email: "Email (not verified)",
+  email: "Email given",
   reached: "Reached",
   device: "Device",
   landingPage: "Landing page",
