@@ -63,6 +63,12 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "scripts": 1,
         "webSessions": 1,
         "unsentUploads": 1,
+        "teamMessages": 1,
+        "siteVisits": 1,
+        "visitsBeforeChats": 0,
+        "usersRecordings": 0,
+        "coBrowseSessions": 0,
+        "callDetails": 0,
     }
     assert [each["values"]["name"] for each in lists.pop("campaignContacts")] == [marker]
     assert [each["address"] for each in lists.pop("campaignAttempts")] == [centre.email(marker)] * 3
@@ -72,7 +78,7 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     ]
     assert [each["sheet"]["comment"] for each in lists.pop("evaluations")] == [marker]
     assert [each["answers"]["remarks"] for each in lists.pop("surveys")] == [marker]
-    assert marker in lists.pop("searchIndex")[0]["text"]
+    assert any(marker in each["text"] for each in lists.pop("searchIndex"))
     assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "bot", "agent"]]
     [bot], [summary] = lists.pop("botSessions"), lists.pop("summaries")
     assert bot["tasks"][0]["slots"] == {"note": marker} and marker in bot["summary"] and marker in summary["text"]

@@ -35,6 +35,7 @@ ROLES_BY_PERMISSION = {
     "channels.manage": {"admin"},
     "channels.use": {"admin", "supervisor", "agent", "integration"},
     "coaching.schedule": {"admin", "supervisor"},
+    "cobrowse.use": {"agent"},
     "consents.manage": {"admin"},
     "contacts.change": {"admin", "integration"},
     "contacts.read": {"admin", "supervisor", "integration", "compliance"},
@@ -47,7 +48,10 @@ ROLES_BY_PERMISSION = {
     "dataActions.read": {"admin", "supervisor", "rulesAuthor"},
     "deployments.manage": {"admin"},
     "desktop.use": {"agent"},
+    "directory.read": {"admin", "supervisor", "agent"},
     "doNotContact.change": {"admin", "integration", "compliance"},
+    "engagement.manage": {"admin"},
+    "engagement.read": {"admin", "supervisor"},
     "evaluations.assign": {"admin", "supervisor"},
     "evaluations.own": {"agent"},
     "evaluations.score": {"admin", "supervisor"},
@@ -64,6 +68,7 @@ ROLES_BY_PERMISSION = {
     "knowledge.reports": {"admin", "rulesAuthor", "supervisor", "reporting"},
     "learning.assign": {"admin", "supervisor"},
     "learning.manage": {"admin", "supervisor"},
+    "relayServers.manage": {"admin"},
     "reports.read": {"admin", "supervisor", "reporting", "agent"},
     "reports.rebuild": {"admin"},
     "live.read": {"admin", "supervisor", "reporting"},
@@ -79,6 +84,7 @@ ROLES_BY_PERMISSION = {
     "performance.read": {"admin", "supervisor"},
     "performance.reset": {"admin", "supervisor"},
     "phone.use": {"admin", "supervisor", "agent"},
+    "phoneSystems.manage": {"admin"},
     "quality.manage": {"admin"},
     "quality.review": {"admin", "supervisor", "compliance"},
     "recordings.audit": {"admin", "compliance"},
@@ -101,22 +107,25 @@ ROLES_BY_PERMISSION = {
     "timeOff.administer": {"admin", "supervisor"},
     "trades.own": {"agent"},
     "trades.review": {"admin", "supervisor"},
+    "teamChat.use": {"admin", "supervisor", "agent"},
     "triggers.manage": {"admin"},
     "triggers.read": {"admin", "supervisor"},
     "users.manage": {"admin"},
+    "visits.import": {"admin", "integration"},
     "webhooks.manage": {"admin"},
     "whatIf.run": {"admin", "supervisor", "reporting"},
     "workforce.manage": {"admin"},
     "workforce.read": {"admin", "supervisor"},
 }
 EVALUATOR = {"evaluations.score", "quality.review", "recordings.play"}
-# Built-in roles that the document does not list. They have these permissions, and those of `reporting`.
+# Built-in roles that the document does not list. All but `businessUser` also have the permissions of `reporting`.
 PERMISSIONS_BY_EXTRA_ROLE = {
     "qualityEvaluator": EVALUATOR,
     "qualityAdmin": EVALUATOR
     | {"channels.list", "modelProviders.read"}
     | {"evaluations.assign", "quality.manage", "recordings.audit", "recordings.download", "recordings.protect"}
     | {"activity.view", "coaching.schedule", "learning.assign", "learning.manage", "performance.read", "schedules.own"},
+    "businessUser": {"directory.read", "phone.use", "teamChat.use"},
     "planner": {"schedules.edit", "timeOff.administer", "timeOff.edit", "trades.review"}
     | {"workforce.manage", "workforce.read"},
 }
@@ -137,9 +146,14 @@ OPEN_ROUTES = {
     "GET /setup",
     "GET /sign-in-options",
     "GET /widget/deployments/{id}",
+    "GET /widget/sites/{id}",
+    "GET /widget/deployments/{id}/cobrowse-frame",
     "POST /session",
     "POST /setup",
+    "POST /widget/deployments/{id}/cobrowse-keys",
     "POST /widget/deployments/{id}/sessions",
+    "POST /widget/sites/{id}/erasures",
+    "POST /widget/sites/{id}/events",
 }
 
 
@@ -242,8 +256,8 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
         if role in ("integration", "compliance") and operation.path == "/contact-erasures":
             refused(user.api.request(**examples.request(operation)), 403)  # It needs access to all divisions.
             continue
-        if role == "supervisor" and str(operation) == "GET /desk-phones/{id}":
-            refused(user.api.request(**examples.request(operation)), 404)  # A desk phone is in no division.
+        if role == "supervisor" and str(operation) in ("GET /desk-phones/{id}", "GET /staff-profiles/{id}"):
+            refused(user.api.request(**examples.request(operation)), 404)  # These are in no division.
             continue
         response = user.api.request(**examples.request(operation, user if role in operation.spec["x-roles"] else None))
         if role in operation.spec["x-roles"]:
@@ -256,7 +270,8 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
 @pytest.mark.parametrize(("role", "permissions"), PERMISSIONS_BY_EXTRA_ROLE.items())
 def test_each_extra_role_has_exactly_its_permissions(document, user_operations, examples, role, permissions):
     user = examples.centre.user(role, [role])
-    permissions = permissions | set(examples.centre.user("Rita", ["reporting"]).api.get("/session")["permissions"])
+    if role != "businessUser":
+        permissions = permissions | set(examples.centre.user("Rita", ["reporting"]).api.get("/session")["permissions"])
     assert set(user.api.get("/session")["permissions"]) == permissions
 
     for operation in filter(lambda operation: "x-permission" in operation.spec, user_operations):

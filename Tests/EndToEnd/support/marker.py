@@ -8,6 +8,8 @@ from pathlib import Path
 
 from support.api import Api
 from support.centre import Centre, Chat
+from support.crm import Crm
+from support.engagement import Engagement, view
 from support.exports import download, start
 from support.feed import postgres_client
 from support.flow_runs import Customer, publish_flow, step
@@ -20,6 +22,7 @@ from support.quality import YES, Quality, path_of, sheet
 from support.quality_examples import record_screen
 from support.scripts import create_script, page
 from support.stack import Stack
+from support.team import TeamChat, colleagues
 from support.waiting import until
 
 # The places of a marker before its erasure.
@@ -27,8 +30,10 @@ STORED = sorted(
     ["assist_examples", "assist_summaries", "bot_sessions", "bot_turns", "captured_tasks", "customer_index"]
     + ["campaign_attempts", "campaign_contacts", "channel_threads", "contacts", "do_not_contact"]
     + ["evaluations", "quality_interactions", "quality_transcripts", "surveys"]
-    + ["file content"] * 3
+    + ["file content"] * 4
     + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
+    + ["team_files", "team_messages"]
+    + ["web_events", "web_leads", "web_visitors", "web_visits"]
 )
 
 
@@ -59,7 +64,8 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     unnamed = {"customer": {"email": centre.email(marker)}}
     centre.integration.post(f"/capture-points/{point}/batch?waitSeconds=50", [unnamed])
     details = {"name": marker, "email": centre.email(marker), "page": f"{centre.origin}/{marker}"}
-    visitor = centre.visitor(deployment, attributes={"order": marker}, **details)
+    visit = browse(centre, name, deployment, customer, marker)
+    visitor = centre.visitor(deployment, attributes={"order": marker}, visit=visit, **details)
     visitor.api.post("/widget/messages", {"clientId": marker, "text": marker})
     run = Customer(centre, visitor.status()["conversation"])
     run.answer(marker, marker, "Note", marker)
@@ -69,6 +75,8 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     visitor.store(f"unsent-{marker}.txt", marker.encode())
     assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success
     chat.add_note(marker)
+    team = TeamChat(agent, *colleagues(centre, f"Expert of {name}"))
+    team.send(agent, marker, conversation=chat.id, files=[team.upload(agent, f"{marker}.txt", marker.encode())])
     coaching = {"title": "Openings", "agent": agent.id, "date": str(today()), "conversations": [chat.id]}
     centre.admin.post("/coaching-appointments", coaching)
     create_script(centre, page("start", {"type": "field", "name": "said", "label": "Said"}), name=name, queues=[queue])
@@ -95,6 +103,21 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     until(lambda: agent.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the chat to be reported")
     assert chat.id.encode() in download(agent.api, start(agent.api, columns=["conversation"]))
     return chat, marker, f"/customers/{customer}"
+
+
+def browse(centre: Centre, name: str, deployment: str, customer: str, marker: str) -> str:
+    """Visits a tracked site, becomes a lead there, and returns the visit's token."""
+    engagement = Engagement(centre)
+    engagement.track(name, deployment=deployment)
+    with Crm(centre) as crm:
+        inputs = [{"input": "contactId", "source": "email"}, {"input": "subject", "source": "name"}]
+        lead = engagement.action_map(name, "lead", dataAction=crm.case_action(), inputs=inputs)
+        visitor = engagement.visitor(origin={"utmCampaign": marker})
+        visitor.send(view("/cart", marker))
+        token = visitor.identify(centre.email(marker), marker)["visit"]
+        until(lambda: engagement.funnel(lead)["engaged"], "the lead to be sent")
+    until(lambda: "webIdentify" in str(centre.admin.get(f"/customers/{customer}/journey")), "the journeys to join")
+    return str(token)
 
 
 def review(quality: Quality, chat: Chat, mail: Mail, marker: str) -> None:

@@ -5,6 +5,8 @@ import uuid
 from dataclasses import replace
 
 from support.case_system import CaseSystem
+from support.engagement_examples import EngagementExamples
+from support.cobrowse import CoBrowseExamples
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
 from support.knowledge import ARTICLES, Knowledge
@@ -16,14 +18,15 @@ from support.telephony import tones
 from support.triggers import call_trigger, item_flow, runs
 from support.users import PASSWORD
 from support.visitor import message
+from support.team import TeamExamples
 from support.waiting import until
 from support.work import Work
 from support.workforce_examples import WorkforceExamples
 
 # These need a mail. The tests in the folder `mail` call them with the right roles, and from other divisions.
 MAIL_ROUTES = re.compile(r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|\{fileId\}/mail)")
-# These need a call. The tests in the folder `voice` call them, also as other users.
-CALL_ROUTES = re.compile(r"/phone/|/conversations/\{id\}/recordings/")
+# These need a call. The tests in the folders `voice` and `colleagues` call them, also as other users.
+CALL_ROUTES = re.compile(r"/phone/(calls|connections|recordings/)|/conversations/\{id\}/recordings/")
 # These need a reply to a campaign. `outbound/test_notification_replies.py` calls them, also as other users.
 CAMPAIGN_ROUTES = re.compile(r"/conversations/\{id\}/campaign")
 # These are about a chat that has ended in a queue with a copilot.
@@ -54,6 +57,7 @@ class Examples:
         visitor.say("Hello")
         self.chat = replace(self.assisted, id=centre.accept(self.assisted.agent), visitor=visitor)
         self.file = self.chat.send_file("receipt.txt", b"paid")
+        self.cobrowse = CoBrowseExamples(centre, self.chat)
         self.account = account.connect(self.chat.queue)
         self.consent = {"channel": account.channel, "address": account.new_customer(), "state": "optedIn"}
         self.start = {"clientId": "example", "to": self.consent["address"]}
@@ -83,6 +87,8 @@ class Examples:
         self.quality = QualityExamples(centre, self.chat, self.assisted.id)
         self.workforce = WorkforceExamples(centre, self.chat.agent)
         self.performance = PerformanceExamples(centre, self.chat.agent)
+        self.engagement = EngagementExamples(centre)
+        self.team = TeamExamples(centre)
         self.documents = {
             account.kind: account.settings() | named | {"routing": {"queue": unstaffed}},
             "social-escalation-rules": named | {"keywords": ["refund"], "queue": unstaffed},
@@ -121,12 +127,15 @@ class Examples:
             "users": {"name": "Example", "username": centre.id("example"), "roles": ["agent"]},
             "web-deployments": {"name": "Example", "allowedOrigins": ["self"], "topics": topics, "division": division},
             "webhooks": receiver.document(),
+            "phone-systems": named | {"platform": "other", "scimUrl": receiver.url, "scimToken": "example"},
             "payment-applications": named | {"url": receiver.url, "secretKey": "sk_test", "currency": "EUR"},
             **self._telephony_documents(named, unstaffed),
             **self.outbound.documents,
             **self.quality.documents,
             **self.workforce.documents,
             **self.performance.documents,
+            **self.engagement.documents,
+            **self.team.documents,
         }
 
     def _telephony_documents(self, named, queue):
@@ -134,6 +143,7 @@ class Examples:
         trunk = {"name": "Example", "host": "127.0.0.1", "authentication": "address", "addresses": ["127.0.0.1"]}
         plan = centre.create("number-plans", "Routed", pattern=re.escape(new_phone()))
         return {
+            "attendants": named | {"operatorNumber": number},
             "desk-phones": {"name": "Example", "user": self.chat.agent.id, "password": uuid.uuid4().hex},
             "number-plans": {"name": "Example", "pattern": re.escape(number)},
             "outbound-routes": {
@@ -142,14 +152,17 @@ class Examples:
                 "trunks": [centre.create("trunks", **trunk | {"name": "Routed"})],
             },
             "phone-numbers": named | {"number": number, "queue": queue},
+            "ring-groups": named | {"members": [self.chat.agent.id]},
+            "staff-profiles": {"user": self.chat.agent.id},
             "trunks": trunk,
             "voice-prompts": named,
             "voice-queues": named | {"queue": queue},
+            "voicemail-policies": named,
         }
 
     def _assisted_chat(self):
         """Returns an ended chat that has a summary, and the id of a suggestion in it."""
-        centre, chat = self.centre, self.centre.chat("What is the baggage allowance?")
+        centre, chat = self.centre, self.centre.chat("What is the baggage allowance?", coBrowse={})
         centre.create("copilots", "Copilot", division=centre.division, queues=[chat.queue], knowledgeBases=[self.base])
         [suggestion] = chat.agent.api.post(f"{chat.path}/suggestions", {})["items"]
         chat.agent.api.post(f"{chat.path}/end")
@@ -168,6 +181,8 @@ class Examples:
         if operation.path.startswith("/case-systems/{id}/"):
             return self.case_system.example(operation.method, operation.path, prepares=owner is not None)
         types = operation.spec.get("requestBody", {}).get("content", {})
+        if self.cobrowse.covers(operation.path):
+            return self.cobrowse.request(operation.method, operation.path, bool(types))
         if self.outbound.covers(operation.path):
             return self.outbound.request(operation.method, operation.path, types)
         if self.quality.covers(operation.path):
@@ -176,6 +191,10 @@ class Examples:
             return self.workforce.request(operation.method, operation.path, types)
         if self.performance.covers(operation.path):
             return self.performance.request(operation.method, operation.path, types, owner)
+        if self.engagement.covers(operation.path):
+            return self.engagement.request(operation.method, operation.path)
+        if kind == "team-chats":
+            return self.team.request(operation.method, operation.path, owner)
         id = self.chat.id
         if kind in ("dashboards", "listening-views", "saved-views", "task-views"):
             id = self.centre.id(uuid.uuid4().hex)
@@ -293,6 +312,7 @@ class Examples:
             "/conversations/{id}/summary": {"text": "Example", "reason": "", "resolution": ""},
             "/dashboards/{id}": {"name": "Example", "widgets": []},
             "/data-actions/{id}/test": {},
+            "/directory/status": {"status": "away"},
             "/flow-checks": {"document": self.documents["flows"]},
             "/flow-runs/{id}/input": {"id": "1", "text": "Hello"},
             "/flows/{id}/runs": {"mediaType": "voice", "queue": self.centre.id("Unstaffed")},
@@ -304,6 +324,8 @@ class Examples:
             "/phone/calls": {"to": "1001"},
             "/phone/calls/{id}/commands": {"action": "mute"},
             "/phone/connections": {"sdp": "v=0"},
+            "/phone/recordings/{id}/heard": {"isHeard": True},
+            "/phone/settings": {},
             "/report-exports": export_request(),
             "/report-schedules": export_request() | {"recurrence": DAILY, "isPaused": True},
             "/report-schedules/{id}": export_request() | {"recurrence": DAILY, "isPaused": True},

@@ -193,6 +193,20 @@ phoneNumbers:
   - {id: hotline, name: Hotline, number: +4721234567, queue: east}
 deskPhones:
   - {id: anna, name: Anna, user: cleo}
+phoneSystems:
+  - id: head-office
+    name: Head office
+    platform: other
+    scimUrl: http://127.0.0.1:9/scim/v2
+    presenceMapping: [{status: Off, presence: offline}]
+staffProfiles:
+  - {id: cleo, user: cleo, expertise: [Tax], calls: {forwarding: unanswered, numbers: [{number: +4721234567}]}}
+ringGroups:
+  - {id: accounts, name: Accounts, members: [cleo, quinn], overflow: +4721234567, voicemailUser: cleo}
+attendants:
+  - {id: main, name: Main, operatorNumber: 1000}
+voicemailPolicies:
+  - {id: standard, name: Standard, keepDays: 30}
 voicePrompts:
   - {id: welcome, name: Welcome}
 voiceQueues:
@@ -300,3 +314,24 @@ learningModules:
     content: [{title: 1, text: "# Refunds\n\nBe kind.\n"}]
     questions: [{text: "Refund?", options: [Yes, No], correct: 0}]
     rule: {include: {groups: [reserve]}}
+trackingSites:
+  - {id: shop, name: Shop, allowedOrigins: [self], deployment: site, searchParameters: [q, n]}
+visitorSegments:
+  - id: full-cart
+    name: Full cart
+    site: shop
+    pattern: [{event: addToCart, conditions: [{field: total, comparison: atLeast, value: 99.50}]}]
+siteOutcomes:
+  - {id: purchase, name: Purchase, site: shop, reachedBy: [{event: purchase}], valueAttribute: total}
+actionMaps:
+  - id: help
+    name: Help
+    site: shop
+    trigger: {segments: [full-cart], outcome: purchase, scoreDrop: 0.2}
+    action: chat
+    queue: east
+    button: Yes
+    goal: purchase
+    controlPercent: 10
+relayServers:
+  - {id: office, name: Office, url: "stun:127.0.0.1:9"}
