@@ -22,7 +22,8 @@ def test_a_token_has_only_an_agents_rights_and_expires(stack, centre):
     session = first.get("/session")
     assert session["clusterRoles"] == ["agent"]
     expected = {"desktop.use", "channels.use", "conversations.notes", "responses.read", "phone.use", "recordings.pause"}
-    expected |= {"activity.view", "schedules.own", "timeOff.request", "trades.own"}
+    expected |= {"activity.view", "cobrowse.use", "schedules.own", "timeOff.request", "trades.own"}
+    expected |= {"directory.read", "phone.record", "teamChat.use"}
     assert set(session["permissions"]) == expected
     for path in ["/users", "/queues", "/report-exports"]:
         refused(first.request("GET", path), 403)
