@@ -25,12 +25,9 @@ def test_CE27_check_1_the_agents_view_equals_the_customers_page(centre, people):
 def test_CE27_check_6_a_masked_value_is_nowhere_in_the_network_traffic(centre, people):
     fields = """<p class="account">Account SecretAccount</p><label>Voucher <input data-tandem-mask></label>
     <label>Password <input type="password"></label><label>Card <input autocomplete="cc-number"></label>"""
-    pair = connect(centre, people, CHECKOUT + fields, rules={"maskedElements": [".account"]})
+    traffic = Traffic()
+    pair = connect(centre, people, CHECKOUT + fields, rules={"maskedElements": [".account"]}, traffic=traffic)
     page, copy = pair.customer.page, pair.agent.copy
-    traffic = Traffic(page, pair.agent.page)
-    # The sockets are recorded from their start.
-    page.reload()
-    pair.agent.page.reload()
     page.get_by_label("Voucher").fill("SecretVoucher")
     pair.share()
 

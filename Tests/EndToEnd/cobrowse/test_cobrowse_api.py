@@ -8,7 +8,7 @@ from support.api import Api, count_until_limited, refused
 from support.cobrowse import CLIENT_ID, SharingCustomer, agent_in_call, page_of, session_of, share
 from support.feed import postgres_client
 from support.instance import Instance
-from support.report_api import wait_for_totals
+from support.report_api import report, wait_for_totals
 from support.sockets import EventSocket
 from support.waiting import until, until_equal
 
@@ -105,12 +105,12 @@ def test_the_report_counts_requests_sessions_and_control(centre, other_centre):
 
     counts = {"requested": 3, "sessions": 2, "declined": 1, "withControl": 1, "finished": 1}
     wait_for_totals(centre.user("Sue", ["supervisor"]).api, "coBrowse", **counts)
-    wait_for_totals(other_centre.user("Olga", ["supervisor"]).api, "coBrowse", requested=0)
+    assert report(other_centre.user("Olga", ["supervisor"]).api, "coBrowse")["rows"] == []
 
 
 def test_an_administrator_turns_co_browse_on_and_off(centre, people):
     path = f"/web-deployments/{centre.deployment(centre.queue())}"
-    page = people.signed_in(centre.user("Ada", ["admin"], divisions=[]), f"/admin{path}")
+    page = people.signed_in(centre.user("Ada", ["admin"]), f"/admin{path}")
     switch = page.get_by_role("switch", name="Co-browse")
     expect(switch).not_to_be_checked()
 

@@ -104,10 +104,7 @@ def test_both_sides_see_pointers_and_marks_and_are_accessible(centre, people):
     expect(customer.highlight).to_be_visible()
     expect(customer.root.locator(".pointer")).to_have_text("Ann Lee")
     agent.press("Draw")
-    agent.page.mouse.move(800, 300)
-    agent.page.mouse.down()
-    agent.page.mouse.move(900, 400, steps=3)
-    agent.page.mouse.up()
+    agent.drag((800, 300), (900, 400))
     expect(customer.root.locator("polyline")).to_have_attribute(
         "points", agent.pane.locator("polyline").get_attribute("points")
     )

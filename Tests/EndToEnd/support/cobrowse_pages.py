@@ -8,7 +8,6 @@ from playwright.sync_api import Locator, Page, Response, WebSocket, expect
 
 from support.api import Json
 from support.browser import People
-from support.browser_chat import go_on_queue
 from support.centre import Centre
 from support.cobrowse import session_of
 from support.desktop_page import DesktopPage
@@ -70,6 +69,12 @@ class AgentSide:
         assert box
         self.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
 
+    def drag(self, start: tuple[int, int], end: tuple[int, int]) -> None:
+        """Playwright's own drag waits for a timer in every frame, and the copy runs none."""
+        browser = self.page.context.new_cdp_session(self.page)
+        for kind, (x, y) in [("mousePressed", start), ("mouseMoved", end), ("mouseReleased", end)]:
+            browser.send("Input.dispatchMouseEvent", {"type": kind, "x": x, "y": y, "button": "left", "clickCount": 1})
+
     def type(self, target: Locator, text: str) -> None:
         self.click(target)
         self.page.keyboard.type(text)
@@ -128,44 +133,61 @@ class Pair:
         expect(self.agent.copy.locator("h1")).to_have_attribute("title", mark)
 
 
-def open_shop(people: People, deployment: str, body: str = CHECKOUT, query: str = "", **options: Json) -> Page:
-    page = people.anonymous(**options)
+class Traffic:
+    """Records HTTP requests and responses, and the frames of sockets that open later. Navigation loses responses."""
+
+    def __init__(self, *pages: Page) -> None:
+        self._socket_frames: list[str] = []
+        self._texts: list[str] = []
+        self._responses: list[Response] = []
+        for page in pages:
+            self.record(page)
+
+    def record(self, page: Page) -> None:
+        page.on("request", lambda request: self._texts.append(f"{request.url} {request.post_data}"))
+        page.on("requestfinished", lambda request: self._responses.extend(filter(None, [request.response()])))
+        page.on("websocket", self._follow)
+
+    def _follow(self, socket: WebSocket) -> None:
+        socket.on("framesent", lambda frame: self._socket_frames.append(str(frame)))
+        socket.on("framereceived", lambda frame: self._socket_frames.append(str(frame)))
+
+    def text(self) -> str:
+        """Returns all of it, except the scripts and the site's own pages."""
+        responses = [each for each in list(self._responses) if "/api/" in each.url and each.status != 204]
+        bodies = [f"{each.request.headers} {each.headers} {each.text()}" for each in responses]
+        return "\n".join([*self._texts, *bodies, *self._socket_frames])
+
+
+def open_shop(
+    people: People, deployment: str, body: str = CHECKOUT, query: str = "", traffic: Traffic | None = None
+) -> Page:
+    page = people.anonymous()
+    if traffic:
+        traffic.record(page)
     page.goto(people.site_page(deployment, body) + query)
     page.evaluate(RECORDER)
     return page
 
 
 def connect(
-    centre: Centre, people: People, body: str = CHECKOUT, query: str = "", rules: Json = None, **deployment: Json
+    centre: Centre,
+    people: People,
+    body: str = CHECKOUT,
+    query: str = "",
+    rules: Json = None,
+    traffic: Traffic | None = None,
+    **deployment: Json,
 ) -> Pair:
     """Connects a chat on a page with `body`. `rules` are the deployment's co-browse settings."""
     queue = centre.queue()
     id = centre.deployment(queue, coBrowse=rules or {}, **deployment)
     user = centre.agent("Ann Lee", queue)
-    desktop = go_on_queue(people, user)
-    page = open_shop(people, id, body, query)
+    desktop = DesktopPage(people.signed_in(user, "about:blank"))
+    if traffic:
+        traffic.record(desktop.page)
+    desktop.page.goto("/desktop")
+    desktop.go_on_queue()
+    page = open_shop(people, id, body, query, traffic)
     WidgetPage(page).start().send("I am stuck at the checkout")
     return Pair(desktop.accept_offer(), user, desktop, AgentSide(desktop.page), CustomerSide(page), id)
-
-
-class Traffic:
-    """Records the HTTP requests and responses of pages, and the frames of the sockets that they open from now on."""
-
-    def __init__(self, *pages: Page) -> None:
-        self.socket_frames: list[str] = []
-        self._texts: list[str] = []
-        self._responses: list[Response] = []
-        for page in pages:
-            page.on("request", lambda request: self._texts.append(f"{request.url} {request.post_data}"))
-            page.on("requestfinished", lambda request: self._responses.extend(filter(None, [request.response()])))
-            page.on("websocket", self._follow)
-
-    def _follow(self, socket: WebSocket) -> None:
-        socket.on("framesent", lambda frame: self.socket_frames.append(str(frame)))
-        socket.on("framereceived", lambda frame: self.socket_frames.append(str(frame)))
-
-    def text(self) -> str:
-        """Returns all of it, except the scripts and the site's own pages."""
-        responses = [each for each in list(self._responses) if "/api/" in each.url and each.status != 204]
-        bodies = [f"{each.request.headers} {each.headers} {each.text()}" for each in responses]
-        return "\n".join([*self._texts, *bodies, *self.socket_frames])

@@ -15,7 +15,7 @@ export function withoutDigits(text: string): string {
 /** Hides the numbers that pass the Luhn check, also if other digits, such as an expiry date, follow them. */
 export function withoutCardNumbers(text: string): string {
   return text.replace(possibleNumber, (run) => {
-    const ends = [...run.matchAll(/\d+/g)].map((group) => (group.index ?? 0) + group[0].length);
+    const ends = [...run.matchAll(/\d+/g)].map(({ index = 0, 0: group = "" }) => index + group.length);
     const candidates = ends.map((end) => run.slice(0, end).replace(/\D/g, ""));
     return candidates.some((digits) => digits.length >= 13 && hasCheckDigit(digits)) ? withoutDigits(run) : run;
   });

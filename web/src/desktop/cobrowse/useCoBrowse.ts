@@ -2,6 +2,7 @@ import { useEffect, useState } from "react";
 import { type Action, api, events, useAction, useLoad, useSession } from "../../api";
 import type { CoBrowseStatus } from "../../api/generated";
 import { toastError } from "../../ui";
+import { isFromWeb } from "../model/identity";
 import type { Work } from "../model/work";
 
 /** The server sends no hint when the customer leaves the site. */
@@ -18,16 +19,16 @@ export interface CoBrowse {
   reload: () => void;
 }
 
-export function useCoBrowse({ id, data: { conversation }, segment }: Work): CoBrowse {
-  const hasPage =
-    conversation?.attributes.channel === "web" || ["voice", "callback"].includes(conversation?.mediaType ?? "");
+export function useCoBrowse(work: Work): CoBrowse {
+  const { id, segment } = work;
+  const hasPage = isFromWeb(work.data) || ["voice", "callback"].includes(work.data.conversation?.mediaType ?? "");
   const isPossible = useSession().permissions.includes("cobrowse.use") && hasPage && segment?.role === "owner";
   const { data, loading, reload } = useLoad(
     async (signal) => (isPossible ? api.get("/conversations/{id}/cobrowse", { path: { id }, signal }) : undefined),
     [id, isPossible],
   );
   const [shownId, setShownId] = useState<string>();
-  const session = data?.session;
+  const session = data?.session ?? undefined;
   const isOpen = !!session && session.state !== "ended";
   if (isOpen && shownId !== session.id) setShownId(session.id);
 

@@ -63,7 +63,7 @@ export function hasVoicemail({ conversation }: ConversationData): boolean {
   return conversation?.mediaType === "callback" && textFields(conversation.attributes).has("voicemail");
 }
 
-function isFromWeb({ conversation }: ConversationData): boolean {
+export function isFromWeb({ conversation }: ConversationData): boolean {
   return textFields(conversation?.attributes).get("channel") === "web";
 }
 
