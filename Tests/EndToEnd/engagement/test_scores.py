@@ -87,7 +87,7 @@ def test_the_score_is_calibrated_on_fresh_visits(learned):
 def test_the_reasons_point_the_way_of_the_rule(learned):
     odds = {reason["text"]: reason["oddsFactor"] for reason in learned[0]["reasons"]}
 
-    assert odds["Came from the source newsletter"] > 1.5 and odds["Event: addToCart"] > 1.5
+    assert odds["Came from the source newsletter"] > 1.5 and odds["Had the event addToCart"] > 1.5
     assert odds["Viewed /returns"] < 0.5
 
 
