@@ -63,7 +63,9 @@ package enum CallStep: Equatable, Sendable {
     private static func live(_ call: CallState, _ routing: RoutingState) -> CallStep? {
         if routing.isEnded {
             guard call.customer.isUp else { return .close(cause: normalClearing) }
-            if call.guest?.isLive == true, call.guestRole == .destination || isLeftRinging(call) { return .detach(nil) }
+            if (call.guest?.isLive == true && call.guestRole == .destination) || isLeftRinging(call) {
+                return .detach(nil)
+            }
             if let number = routing.transferredTo { return .forward(number) }
             return routing.endReason == "flowOut" ? .flowOut(queue: routing.queue) : .detach(.farewell(nil))
         }
@@ -76,9 +78,9 @@ package enum CallStep: Equatable, Sendable {
         return agents(call, routing) ?? guest(call, routing)
     }
 
-    /// Whether the agent has hung up while a transfer, or a colleague's phone, rings.
+    /// Whether the agent has hung up before a transfer, or a colleague's phone, was answered.
     private static func isLeftRinging(_ call: CallState) -> Bool {
-        guard let agent = call.inviter, call.parties[.agent(agent)]?.isLive != true, call.guest?.isUp == false else {
+        guard let agent = call.inviter, call.parties[.agent(agent)]?.isLive != true, call.guest?.wasUp == false else {
             return false
         }
         return call.guestRole == .transfer || call.guest?.name != nil

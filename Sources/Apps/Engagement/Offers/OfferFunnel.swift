@@ -1,10 +1,15 @@
 import AppCore
 import Database
 import Foundation
+import JSONDocuments
 
 /// What an offer adds: the share of qualified visits that reach the goal, less that share in the control group.
 package struct OfferEffect: APIModel {
-    package static let rules = ["low": FieldRule(note: "With `high`, the 95 % confidence interval of the difference.")]
+    private static let range = Schema.number(-2...2, step: nil)
+    package static let rules = [
+        "difference": FieldRule(range), "high": FieldRule(range),
+        "low": FieldRule(range, note: "With `high`, the 95 % confidence interval of the difference."),
+    ]
 
     package let rate: Double
     package let controlRate: Double

@@ -1,5 +1,6 @@
 import AppCore
 import Foundation
+import JSONDocuments
 
 struct ScoreReason: APIModel {
     static let rules = ["oddsFactor": FieldRule(note: "Multiplies the odds of the outcome: above 1 raises them.")]
@@ -117,7 +118,9 @@ package struct ScoreAccuracy: APIModel {
     package static let rules = [
         "bands": FieldRule(note: "The moments of the visits by tenths of the score, without empty ones."),
         "calibrationError": FieldRule(note: "The mean distance between the predicted and the observed share."),
-        "skill": FieldRule(note: "The share of the squared error of a constant guess that the score removes."),
+        "skill": FieldRule(
+            .number(-1e15...1, step: nil),
+            note: "The share of the squared error of a constant guess that the score removes."),
     ]
 
     package let visits: Int

@@ -45,7 +45,7 @@ package struct VisitSigns: Codable, Sendable {
         case "form": return "Submitted the form \(value)"
         case "latest":
             return value.hasPrefix("page:") ? "Is on \(value.dropFirst(5))" : "Last event: \(value.dropFirst(6))"
-        default: return "Event: \(value)"
+        default: return "Had the event \(value)"
         }
     }
 }
