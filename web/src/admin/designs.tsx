@@ -39,6 +39,7 @@ export const designs: Record<string, Design> = {
     Preface: ({ form: { id, stored } }) => (stored ? <DomainRecord id={id} domain={stored} /> : null),
   },
   "web-deployments": {
+    hints: { coBrowse: { switchable: true } },
     Preface: ({ form: { id, stored } }) => (stored ? <WidgetSnippet id={id} origins={stored.allowedOrigins} /> : null),
   },
   webhooks: {

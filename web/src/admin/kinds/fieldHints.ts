@@ -209,9 +209,5 @@ export const fieldHints: Record<string, Schema> = {
   acknowledgement: text("Acknowledgement", "Replaces that message for emails and text messages.", multiline),
   messageFormat: text("Message format", undefined, { labels: { html: "HTML" } }),
   agentMessage: text("Note for the agent", "Shown with the offer.", multiline),
-  "web-deployments.coBrowse": text("Co-browse", "Lets visitors share the page with their agent.", { switchable: true }),
-  "maskedElements.item": text("Masked element"),
-  "blockedControls.item": text("Blocked control"),
-  "assetOrigins.item": text("Asset origin"),
   keepDays: text("Retention (days)", "Leave empty to retain the events as long as the journey."),
 };
