@@ -1,6 +1,7 @@
 import backIcon from "icons/chevron-left.svg";
 import suggestionsIcon from "icons/lightbulb.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
+import type { ReactNode } from "react";
 import { navigate } from "../../router";
 import { Avatar, Icon, IconButton, mediumOf } from "../../ui";
 import { t as assistText } from "../assist/texts";
@@ -22,9 +23,11 @@ interface HeaderProps {
   onShowDetails?: () => void;
   /** Given on such a screen if the queue has a copilot. */
   onShowSuggestions?: () => void;
+  /** Further buttons, before the actions. */
+  children?: ReactNode;
 }
 
-export function ConversationHeader({ work, isPreview, onShowDetails, onShowSuggestions }: HeaderProps) {
+export function ConversationHeader({ work, isPreview, onShowDetails, onShowSuggestions, children }: HeaderProps) {
   const { data, state, segment } = work;
   const { icon, label } = appearanceOf(data);
   const about = data.channel ? [label, topicOf(data), addressBesideName(data)] : [topicOf(data) ?? label];
@@ -51,6 +54,7 @@ export function ConversationHeader({ work, isPreview, onShowDetails, onShowSugge
           {facts.join(" · ")}
         </p>
       </div>
+      {children}
       {segment && !isPreview && <Actions work={work} />}
       {onShowSuggestions && (
         <IconButton icon={suggestionsIcon} label={assistText("suggestions")} onClick={onShowSuggestions} />
