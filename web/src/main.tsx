@@ -7,12 +7,13 @@ import { channelExtensions } from "./channelExtensions";
 import { installedExtensions } from "./channels";
 import { EmbeddedApp, prepareEmbedding, signInPages } from "./desktop/embed";
 import { App } from "./shell/App";
-import { restoreTheme } from "./ui";
+import { prepareInstallation, restoreTheme } from "./ui";
 
 installedExtensions.push(...channelExtensions);
 const embedded = prepareEmbedding();
 // A browser that blocks third-party cookies also refuses a frame its local storage.
 if (!embedded) restoreTheme();
+if (!embedded) prepareInstallation();
 const root = document.getElementById("root");
 if (root)
   createRoot(root).render(

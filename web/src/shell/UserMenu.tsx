@@ -1,5 +1,6 @@
 import signOutIcon from "icons/box-arrow-right.svg";
 import systemIcon from "icons/circle-half.svg";
+import installIcon from "icons/download.svg";
 import keyIcon from "icons/key.svg";
 import darkIcon from "icons/moon.svg";
 import lightIcon from "icons/sun.svg";
@@ -7,7 +8,20 @@ import { useState } from "react";
 import { signOut, useSession } from "../api";
 import { navigate } from "../router";
 import { useStore } from "../state";
-import { Avatar, chooseTheme, Menu, MenuGroup, MenuItem, theme, themes, toastError, useCommands } from "../ui";
+import {
+  Avatar,
+  chooseTheme,
+  installPrompt,
+  isInstalled,
+  Menu,
+  MenuGroup,
+  MenuItem,
+  theme,
+  themes,
+  toastError,
+  useCommands,
+} from "../ui";
+import { InstallDialog } from "./InstallDialog";
 import { PasswordDialog } from "./PasswordDialog";
 import { RailButton } from "./RailButton";
 import { t } from "./texts";
@@ -23,9 +37,12 @@ export function UserMenu() {
   const { user, provider } = useSession();
   const currentTheme = useStore(theme);
   const [isChangingPassword, setChangingPassword] = useState(false);
+  const [showsInstallSteps, setShowsInstallSteps] = useState(false);
+  const install = useStore(installPrompt) ?? (() => setShowsInstallSteps(true));
   const group = t("accountGroup");
   const accountCommands = [
     { id: "shell.password", label: t("changePassword"), group, icon: keyIcon, run: () => setChangingPassword(true) },
+    ...(isInstalled() ? [] : [{ id: "shell.install", label: t("install"), group, icon: installIcon, run: install }]),
     { id: "shell.signOut", label: t("signOut"), group, icon: signOutIcon, run: leave },
   ].filter(({ id }) => !provider || id !== "shell.password");
   useCommands([
@@ -75,6 +92,7 @@ export function UserMenu() {
           ))}
         </MenuGroup>
       </Menu>
+      {showsInstallSteps && <InstallDialog onClose={() => setShowsInstallSteps(false)} />}
       {isChangingPassword && <PasswordDialog onClose={() => setChangingPassword(false)} />}
     </>
   );

@@ -1,5 +1,7 @@
 // Sounds and browser notifications. Both are extras: a browser may refuse either, and the screen shows the same.
 
+import { serviceWorker } from "./installation";
+
 const noteSeconds = 0.14;
 let shared: AudioContext | undefined;
 
@@ -35,7 +37,7 @@ export function playNotes(notes: readonly number[], output?: AudioNode): void {
 }
 
 /** Shows a notification if the user is in another tab or window. Tabs that use the same `tag` share one. */
-export function notify(tag: string, title: string, body: string, onClick?: () => void): Notification | undefined {
+export function notify(tag: string, title: string, body: string, onClick?: () => void): { close(): void } | undefined {
   if (document.hasFocus() || !("Notification" in window) || Notification.permission !== "granted") return undefined;
   try {
     const notification = new Notification(title, { body, tag, silent: true });
@@ -46,7 +48,21 @@ export function notify(tag: string, title: string, body: string, onClick?: () =>
     };
     return notification;
   } catch {
-    // Chrome on Android allows notifications only from a service worker.
-    return undefined;
+    return notifyThroughWorker(tag, title, body, onClick);
   }
+}
+
+const clickHandlers = new Map<string, (() => void) | undefined>();
+
+/** Phones allow notifications only from a service worker, which reports a click with the notification's tag. */
+function notifyThroughWorker(tag: string, title: string, body: string, onClick?: () => void) {
+  clickHandlers.set(tag, onClick);
+  const shown = serviceWorker()
+    .then(async (worker) => {
+      navigator.serviceWorker.onmessage = ({ data }) => clickHandlers.get(data.clickedNotification)?.();
+      await worker.showNotification(title, { body, tag, icon: "/assets/icon.png" });
+      return worker.getNotifications({ tag });
+    })
+    .catch(() => []);
+  return { close: () => void shown.then(([notification]) => notification?.close()) };
 }

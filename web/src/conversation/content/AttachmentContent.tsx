@@ -10,22 +10,27 @@ import "./Attachments.css";
 /** Shows images, audio and video from our own store. Everything else is a link, so that nothing loads from another host. */
 export function AttachmentContent({ conversation, attachment }: { conversation: string; attachment: Attachment }) {
   const { name, contentType, url } = attachment;
-  const [isBroken, setBroken] = useState(false);
   const stored = storedFileAddress(conversation, url);
-  if (stored && isImage(contentType) && !isBroken) {
-    return <ImageContent name={name} address={stored} onError={() => setBroken(true)} />;
+  if (!stored) return <FileContent name={name} address={safeUrl(url)} isOutside />;
+  return <StoredFile name={name} contentType={contentType} address={stored} />;
+}
+
+export function StoredFile({ name, contentType, address }: { name: string; contentType: string; address: string }) {
+  const [isBroken, setBroken] = useState(false);
+  if (isImage(contentType) && !isBroken) {
+    return <ImageContent name={name} address={address} onError={() => setBroken(true)} />;
   }
   return (
     <>
-      {stored && /^(audio|video)\//.test(contentType) && !isBroken && (
+      {/^(audio|video)\//.test(contentType) && !isBroken && (
         <MediaContent
           name={name}
-          address={stored}
+          address={address}
           isVideo={contentType.startsWith("video/")}
           onError={() => setBroken(true)}
         />
       )}
-      <FileContent name={name} address={stored ?? safeUrl(url)} isOutside={!stored} />
+      <FileContent name={name} address={address} isOutside={false} />
     </>
   );
 }

@@ -5,11 +5,12 @@ import detailsIcon from "icons/person-lines-fill.svg";
 import whyIcon from "icons/question-circle.svg";
 import missingIcon from "icons/slash-circle.svg";
 import callbackIcon from "icons/telephone-outbound.svg";
-import { type DragEvent, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { hasStatus } from "../../api";
 import { isSpoken } from "../../conversation";
-import { Badge, Dialog, EmptyState, ErrorState, LinkButton, Skeleton, useCommands } from "../../ui";
+import { AskColleagueButton, AskColleaguePane, useIsAsking } from "../../team";
+import { Badge, Dialog, EmptyState, ErrorState, LinkButton, Skeleton, useCommands, useFileDrop } from "../../ui";
 import { SuggestionPanel } from "../assist/SuggestionPanel";
 import { TopSuggestion } from "../assist/TopSuggestion";
 import { t as assistText } from "../assist/texts";
@@ -17,6 +18,8 @@ import { useAssist } from "../assist/useAssist";
 import { CallSection } from "../call/CallSection";
 import { CampaignPanel } from "../campaign/CampaignPanel";
 import { useCampaign } from "../campaign/useCampaign";
+import { CoBrowseBanner, CoBrowseButton, CoBrowsePane } from "../cobrowse/CoBrowse";
+import { useCoBrowse } from "../cobrowse/useCoBrowse";
 import { Composer, type ComposerHandle } from "../composer/Composer";
 import { CustomerDetails } from "../customer/CustomerDetails";
 import { LinkCustomerDialog } from "../customer/LinkCustomerDialog";
@@ -65,7 +68,11 @@ export function ConversationView({ id }: { id: string }) {
 
 function LoadedConversation({ work }: { work: Work }) {
   const { id, data, state, segment, wrapUp } = work;
-  const isWide = useMediaQuery("(min-width: 1200px)");
+  const coBrowse = useCoBrowse(work);
+  const isAsking = useIsAsking(id);
+  // A shared page or team chat takes the place of the side pane.
+  const hasRoom = useMediaQuery("(min-width: 1200px)") && coBrowse.session?.state !== "active";
+  const isWide = hasRoom && !isAsking;
   const [dialog, setDialog] = useState<Side | "link" | "callback" | "why">();
   const [chosenSide, setSide] = useState<Side>();
   const composer = useRef<ComposerHandle>(null);
@@ -73,7 +80,11 @@ function LoadedConversation({ work }: { work: Work }) {
   const campaign = useCampaign(work);
   const hasScript = !!data.guidance?.script;
   const close = () => setDialog(undefined);
-  const drop = useFileDrop(work);
+  const { drafts } = useDesktop();
+  const drop = useFileDrop(writableKinds(work).includes("reply"), (files) => {
+    drafts.update(id, { kind: "reply" });
+    drafts.attach(id, files);
+  });
   const group = t("conversation");
   const show = (part: Side, elementId: string) => {
     flushSync(() => (isWide ? setSide(part) : setDialog(part)));
@@ -148,9 +159,13 @@ function LoadedConversation({ work }: { work: Work }) {
           isPreview={campaign.data?.isPreview}
           onShowDetails={isWide ? undefined : showDetails}
           onShowSuggestions={assist.isEnabled && !isWide ? showSuggestions : undefined}
-        />
+        >
+          <CoBrowseButton coBrowse={coBrowse} />
+          <AskColleagueButton conversation={id} />
+        </ConversationHeader>
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
+        <CoBrowseBanner coBrowse={coBrowse} />
         <CampaignPanel work={work} result={campaign} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />
         {task ? <TaskBody work={work} {...task} /> : <Thread work={work} />}
@@ -159,8 +174,10 @@ function LoadedConversation({ work }: { work: Work }) {
         )}
         {state !== "loading" && (!segment || wrapUp) && <Finished key={wrapUp?.segment.id} work={work} />}
         {hasComposer && <Composer work={work} handle={composer} />}
-        {drop.isOver && <div className="conversation-drop">{t("dropFiles")}</div>}
+        {drop.isOver && <div className="ui-file-drop">{t("dropFiles")}</div>}
       </section>
+      <CoBrowsePane conversation={id} coBrowse={coBrowse} />
+      {isAsking && <AskColleaguePane conversation={id} isBeside={hasRoom} />}
       {isWide && <SidePane parts={parts} selected={side} onSelect={setSide} />}
       {dialog === "suggestions" && (
         <Dialog title={assistText("suggestions")} onClose={close} closeOnOutsideClick>
@@ -194,29 +211,4 @@ function SuggestionsTab({ count }: { count: number }) {
       {assistText("suggestions")} {count > 0 && <Badge>{count}</Badge>}
     </>
   );
-}
-
-/** Attaches dropped files to the reply. A drop is always caught, or the browser would leave the desktop for the file. */
-function useFileDrop(work: Work) {
-  const { drafts } = useDesktop();
-  const [isOver, setOver] = useState(false);
-  const canAttach = writableKinds(work).includes("reply");
-  const catchFiles = (event: DragEvent) => {
-    const hasFiles = event.dataTransfer.types.includes("Files");
-    if (hasFiles) event.preventDefault();
-    return hasFiles && canAttach;
-  };
-  const handlers = {
-    onDragOver: (event: DragEvent) => setOver(catchFiles(event)),
-    onDragLeave: ({ currentTarget, relatedTarget }: DragEvent) => {
-      if (!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))) setOver(false);
-    },
-    onDrop: (event: DragEvent) => {
-      setOver(false);
-      if (!catchFiles(event)) return;
-      drafts.update(work.id, { kind: "reply" });
-      drafts.attach(work.id, [...event.dataTransfer.files]);
-    },
-  };
-  return { isOver, handlers };
 }

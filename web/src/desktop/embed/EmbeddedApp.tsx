@@ -6,6 +6,7 @@ import { CallStrip, PhoneButton, PhoneProvider } from "../../phone";
 import { isWithin, navigate, usePath } from "../../router";
 import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../shell";
 import { useStore } from "../../state";
+import { TeamProvider, TeamUnread, teamArea } from "../../team";
 import { Banner, Button, CommandPalette, IconButton, Modal, Skeleton, Toasts, toastError, WhenLoaded } from "../../ui";
 import { DesktopPage } from "../DesktopPage";
 import { DesktopProvider } from "../DesktopProvider";
@@ -18,7 +19,7 @@ import { t } from "./texts";
 import { openSignIn, useEmbeddedSession } from "./useEmbeddedSession";
 import "./EmbeddedApp.css";
 
-/** The desktop without the shell, for a frame in a CRM. Of the other areas, only `activity` can be reached from it. */
+/** The desktop without the shell, for a frame in a CRM. Of the other areas, only team chat and `activity` can be reached from it. */
 export function EmbeddedApp({ id, activity }: { id: string; activity: Area }) {
   useEmbeddedSession(id);
   const embedding = useLoad(
@@ -51,7 +52,9 @@ function Screen({ id, parent, activity }: { id: string; parent: ParentWindow; ac
   return (
     <PhoneProvider key={session.user.id}>
       <DesktopProvider>
-        <Frame parent={parent} activity={activity} isSignedIn={status === "signedIn"} />
+        <TeamProvider>
+          <Frame parent={parent} activity={activity} isSignedIn={status === "signedIn"} />
+        </TeamProvider>
         {status === "expired" && (
           <Modal label={t("signIn")} className="shell-entry-screen">
             <SignIn id={id} description={t("sessionEnded")} />
@@ -78,7 +81,8 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
   const desktop = useDesktop();
   const session = useSession();
   const path = usePath();
-  const showsActivity = activity && isWithin(activity.path, path);
+  const areas = [teamArea, ...(activity ? [activity] : [])].filter(({ allows }) => allows(session));
+  const shown = areas.find((area) => isWithin(area.path, path));
   useEventStream();
   useEffect(() => (isSignedIn ? parent.attach(desktop) : undefined), [parent, desktop, isSignedIn]);
   useEffect(() => () => navigate(desktopPath), []);
@@ -89,19 +93,21 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
         <PhoneButton />
         <UnreadBadge />
         <span className="embed-user muted truncate">{session.user.name}</span>
-        {activity?.allows(session) && (
+        <TeamUnread />
+        {areas.map((area) => (
           <IconButton
-            icon={showsActivity ? desktopIcon : activity.icon}
-            label={showsActivity ? t("backToDesktop") : activity.label}
-            onClick={() => navigate(showsActivity ? desktopPath : activity.path)}
+            key={area.path}
+            icon={area === shown ? desktopIcon : area.icon}
+            label={area === shown ? t("backToDesktop") : area.label}
+            onClick={() => navigate(area === shown ? desktopPath : area.path)}
           />
-        )}
+        ))}
         <IconButton icon={signOutIcon} label={t("signOut")} onClick={() => signOut().catch(toastError)} />
       </header>
       <main className="embed-content" tabIndex={-1}>
         <ConnectionBanner />
         <CallStrip />
-        {showsActivity ? <activity.Page /> : <DesktopPage />}
+        {shown ? <shown.Page /> : <DesktopPage />}
       </main>
       <CommandPalette />
     </>

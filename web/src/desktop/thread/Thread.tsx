@@ -1,10 +1,10 @@
 import downIcon from "icons/arrow-down.svg";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from "react";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { errorMessage, useAction } from "../../api";
 import { placeSummaries } from "../../conversation";
 import { useCall } from "../../phone";
 import { useStore } from "../../state";
-import { Banner, Button, ErrorState, Skeleton, toastError } from "../../ui";
+import { Banner, Button, ErrorState, Skeleton, toastError, usePageIsVisible } from "../../ui";
 import { t as callText } from "../call/texts";
 import { isWritten } from "../model/conversationData";
 import { titleOf } from "../model/identity";
@@ -104,13 +104,4 @@ export function Thread({ work }: { work: Work }) {
       )}
     </div>
   );
-}
-
-function subscribeToVisibility(listener: () => void): () => void {
-  document.addEventListener("visibilitychange", listener);
-  return () => document.removeEventListener("visibilitychange", listener);
-}
-
-function usePageIsVisible(): boolean {
-  return useSyncExternalStore(subscribeToVisibility, () => !document.hidden);
 }

@@ -1,5 +1,5 @@
 import { useStore } from "../../state";
-import { Badge } from "../../ui";
+import { Badge, useAppBadge } from "../../ui";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 
@@ -19,5 +19,7 @@ export function UnreadCount({ count }: { count: number }) {
 
 /** The unread messages of all conversations, on the desktop's icon in the rail. */
 export function UnreadBadge() {
-  return <UnreadCount count={useUnreadCount()} />;
+  const count = useUnreadCount();
+  useAppBadge("desktop", count);
+  return <UnreadCount count={count} />;
 }

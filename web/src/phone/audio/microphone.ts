@@ -27,13 +27,13 @@ export async function openMicrophone(name?: string): Promise<MediaStreamTrack> {
   return openTrack(revealed);
 }
 
-/** Explains why `openMicrophone` has failed. */
-export function microphoneProblem(error: unknown): MicrophoneProblem {
+/** Explains why `openMicrophone` has failed, or the device of another `feature` of the Permissions Policy. */
+export function microphoneProblem(error: unknown, feature = "microphone"): MicrophoneProblem {
   if (!window.isSecureContext) return "insecure";
   const { name } = error as Error;
   if (name === "NotAllowedError" || name === "SecurityError") {
     const { featurePolicy } = document as { featurePolicy?: { allowsFeature(name: string): boolean } };
-    return featurePolicy?.allowsFeature("microphone") === false ? "forbiddenInFrame" : "refused";
+    return featurePolicy?.allowsFeature(feature) === false ? "forbiddenInFrame" : "refused";
   }
   return name === "NotFoundError" || name === "OverconstrainedError" ? "missing" : "unreadable";
 }

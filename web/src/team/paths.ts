@@ -1,0 +1,5 @@
+export const teamPath = "/team";
+
+export function chatPath(id: string): string {
+  return `${teamPath}/${encodeURIComponent(id)}`;
+}

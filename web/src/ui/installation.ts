@@ -1,0 +1,45 @@
+// The web app as an installed app: the browser's offer to install it, its badge, and its service worker.
+
+import { useEffect } from "react";
+import { Store } from "../state";
+
+/** Opens the browser's question whether to install the app. Absent unless the browser has offered that. */
+export const installPrompt = new Store<(() => void) | undefined>(undefined);
+
+export const isInstalled = () => matchMedia("(display-mode: standalone)").matches;
+
+export async function serviceWorker(): Promise<ServiceWorkerRegistration> {
+  await navigator.serviceWorker.register("/service-worker.js");
+  return navigator.serviceWorker.ready;
+}
+
+/** Only the installed app starts the worker for its offline page, so a tab's requests never pass through one. */
+export function prepareInstallation(): void {
+  const startWorker = () => serviceWorker().catch(() => undefined);
+  if (isInstalled()) startWorker();
+  window.addEventListener("appinstalled", startWorker);
+  window.addEventListener("beforeinstallprompt", (event) => {
+    event.preventDefault();
+    installPrompt.set(() => {
+      installPrompt.set(undefined);
+      (event as Event & { prompt(): void }).prompt();
+    });
+  });
+}
+
+const badgeCounts = new Map<string, number>();
+
+function setBadge(part: string, count: number): void {
+  badgeCounts.set(part, count);
+  const total = [...badgeCounts.values()].reduce((sum, each) => sum + each);
+  const badging = navigator as { setAppBadge?: (count: number) => Promise<void> };
+  if (isInstalled()) badging.setAppBadge?.(total).catch(() => undefined);
+}
+
+/** Adds a count of unread things to the number on the installed app's icon. */
+export function useAppBadge(part: string, count: number): void {
+  useEffect(() => {
+    setBadge(part, count);
+    return () => setBadge(part, 0);
+  }, [part, count]);
+}

@@ -1,0 +1,26 @@
+import { type DragEvent, useState } from "react";
+import "./FileDrop.css";
+
+/**
+ * Returns the handlers of an element that takes dropped files. While `isOver`, show a hint with the class `ui-file-drop`.
+ * A drop is always caught, or the browser would leave the app for the file.
+ */
+export function useFileDrop(isEnabled: boolean, onFiles: (files: File[]) => void) {
+  const [isOver, setOver] = useState(false);
+  const catchFiles = (event: DragEvent) => {
+    const hasFiles = event.dataTransfer.types.includes("Files");
+    if (hasFiles) event.preventDefault();
+    return hasFiles && isEnabled;
+  };
+  const handlers = {
+    onDragOver: (event: DragEvent) => setOver(catchFiles(event)),
+    onDragLeave: ({ currentTarget, relatedTarget }: DragEvent) => {
+      if (!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))) setOver(false);
+    },
+    onDrop: (event: DragEvent) => {
+      setOver(false);
+      if (catchFiles(event)) onFiles([...event.dataTransfer.files]);
+    },
+  };
+  return { isOver, handlers };
+}
