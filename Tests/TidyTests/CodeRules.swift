@@ -21,7 +21,10 @@ enum CodeRules {
             (/\.hashValue\b|\bHasher\s*\(/, "a hash that differs in each process"),
             (/\b(?:print|debugPrint|dump|readLine)\s*\(/, "output"),
         ]
-        let lines = file.codeLines.enumerated().flatMap { index, line in
+        let suspects = file.codeLines(
+            mentioning: "Date", "lock", "DispatchTime", "Task", "async", "await", "actor", "SystemRandom", "hashValue",
+            "Hasher", "rint", "dump", "readLine")
+        let lines = suspects.flatMap { index, line in
             banned.filter { line.contains($0.0) }.map { Finding(file.path, index + 1, "pure code may not use \($0.1)") }
         }
         return lines + unseeded(in: file)
@@ -38,6 +41,7 @@ enum CodeRules {
 
     /// Random calls that do not say `using:`; the call may span lines.
     private static func unseeded(in file: ProjectFile) -> [Finding] {
+        guard file.mentions(".random", ".shuffle") else { return [] }
         let code = file.code
         return code.matches(of: /\.(?:random|shuffled?|randomElement)\s*\(/).compactMap { match in
             var depth = 1
@@ -78,7 +82,7 @@ enum CodeRules {
 
     /// Any word for a planted bug: they are off unless whoever puts a node together names one.
     static func planting(in file: ProjectFile) -> [Finding] {
-        file.codeLines.enumerated().compactMap { index, line in
+        file.codeLines(mentioning: "lant", "ault").compactMap { index, line in
             line.contains(/[Pp]lant(?:ed|ing)|\bfault\b|\bLogFault\b/)
                 ? Finding(file.path, index + 1, "a real node names no planted bug") : nil
         }

@@ -22,6 +22,14 @@ struct ProjectFile: Sendable, CustomTestStringConvertible {
     /// Whether the text contains any of the words. Rules call this first because regular expressions are slow.
     func mentions(_ words: String...) -> Bool { words.contains { strstr(text, $0) != nil } }
 
+    /// Returns the code lines that contain any of the words, with their indexes.
+    func codeLines(mentioning words: String...) -> [(index: Int, line: Substring)] {
+        guard words.contains(where: { strstr(code, $0) != nil }) else { return [] }
+        return codeLines.enumerated().filter { _, line in
+            line.withCString { text in words.contains { strstr(text, $0) != nil } }
+        }.map { ($0.offset, $0.element) }
+    }
+
     var isPython: Bool { path.hasSuffix(".py") || text.hasPrefix("#!/usr/bin/env python") }
 
     /// `Cluster` for `Sources/Platform/Cluster/Actors/Shard.swift`; nil outside Sources.

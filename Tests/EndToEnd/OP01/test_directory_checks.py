@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from support.accounts import Directory
+from support.accounts import USERS, Directory
 from support.browser import assert_accessible
 from support.colleagues import wait_together
 from support.telephony.tones import Tone, tone
@@ -72,7 +72,7 @@ def test_OP01_check_11_a_removed_users_numbers_are_free_and_treated_as_configure
     assert colleagues.entry(bob, ann).items() >= {"name": "Bob", "title": "Adviser", "department": "Finance"}.items()
     colleagues.wait_greeted(calls.call(announced))
 
-    scim.send("DELETE", f"/Users/{id}", status=204)
+    scim.send("DELETE", f"{USERS}/{id}", status=204)
 
     until_equal(lambda: centre.admin.get(f"/ring-groups/{centre.id('Accounts')}")["members"], [ann.id])
     for name in ("Number of Bob", "Extension of Bob", "Announced", "Forwarded"):

@@ -5,8 +5,8 @@ import uuid
 from dataclasses import replace
 
 from support.case_system import CaseSystem
-from support.engagement_examples import EngagementExamples
 from support.cobrowse import CoBrowseExamples
+from support.engagement_examples import EngagementExamples
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
 from support.knowledge import ARTICLES, Knowledge
@@ -14,11 +14,11 @@ from support.outbound_examples import OutboundExamples
 from support.performance_examples import PerformanceExamples
 from support.quality_examples import QualityExamples
 from support.scripts import field, page
+from support.team import TeamExamples
 from support.telephony import tones
 from support.triggers import call_trigger, item_flow, runs
 from support.users import PASSWORD
 from support.visitor import message
-from support.team import TeamExamples
 from support.waiting import until
 from support.work import Work
 from support.workforce_examples import WorkforceExamples

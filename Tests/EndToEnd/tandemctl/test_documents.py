@@ -35,6 +35,7 @@ def test_an_export_of_every_kind_rebuilds_an_empty_installation(ctl):
         modelProviders: [{{id: local, apiKey: {client}}}]
         doNotContactLists: [{{id: register, providerToken: {client}}}]
         deskPhones: [{{id: anna, password: {client}}}]
+        phoneSystems: [{{id: head-office, scimToken: {client}}}]
         paymentApplications: [{{id: shop, secretKey: {client}}}]
         identityProviders: [{{id: company, clientSecret: {client}}}]
         users: [{{id: cleo, password: "{PASSWORD}"}}]""")
