@@ -2,11 +2,10 @@
 
 import pytest
 
-from support.accounts import ApiClient
+from support.accounts import USERS, ApiClient
 from support.api import Api, refused
 from support.waiting import until_equal
 
-USERS = "/Users"
 ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
 

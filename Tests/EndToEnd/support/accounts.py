@@ -75,6 +75,9 @@ class ApiClient:
         return Api(self.centre.url, self.token(**form))
 
 
+USERS = "/Users"
+
+
 class Directory:
     """A SCIM client. Paths are relative to the SCIM URL."""
 
