@@ -4,6 +4,7 @@ import json
 import subprocess
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from playwright.sync_api import expect
 
 from support.api import pointers
@@ -25,6 +26,7 @@ def test_BO04_check_1_the_vip_task_is_offered_first(capture, work, centre):
     assert centre.accept(work.agent()) == vip["id"]
 
 
+@pytest.mark.slow
 def test_BO04_check_2_the_offer_and_the_task_show_looked_up_case_data(capture, work, centre, people):
     capture.save(lookups=[capture.lookup()])
     desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", work.queue))).go_on_queue()

@@ -58,6 +58,7 @@ def test_CE07_check_1_a_known_number_is_identified_without_a_question(centre, ca
     assert caller.transcript() == ivr.speech.spoken() == []
 
 
+@pytest.mark.slow
 def test_CE07_check_2_the_right_code_verifies_a_known_number(ivr, crm, authentication):
     caller = ivr.call(authentication.line(verifies=True), authentication.phone)
 

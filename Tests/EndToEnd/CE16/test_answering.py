@@ -1,5 +1,6 @@
 """CE16: an agent's answer, its review and its count."""
 
+import pytest
 from playwright.sync_api import expect
 
 from support.desktop_page import DesktopPage
@@ -12,6 +13,7 @@ from support.waiting import until_equal
 mailbox = orders_mailbox()
 
 
+@pytest.mark.slow
 def test_CE16_check_10_a_standard_response_arrives_filled_and_threaded(stack, centre, people, mailbox):
     queue, sink = centre.queue(), mailbox.settings()["smtp"]
     centre.standard_response("Greeting", "Grüße, {{customer.firstName}}! Hier ist {{agent.name}} 😀")

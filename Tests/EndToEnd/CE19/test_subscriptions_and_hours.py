@@ -39,6 +39,7 @@ def set_hours(centre, queue, facebook, **line_fields):
     facebook.connect(queue, {"serviceLine": line, "closedMessage": CLOSED, "emergencyMessage": EMERGENCY})
 
 
+@pytest.mark.slow
 def test_CE19_check_4_the_subscribed_agent_is_asked_first(centre, people, queue, facebook, maria):
     ann = subscribed_agent(centre, queue, facebook, maria)
     desktop = DesktopPage(people.signed_in(ann))

@@ -27,6 +27,7 @@ def test_CE29_check_1_a_keyword_selects_the_agent_with_the_skill(centre, people,
     assert centre.offers_made(conversation) == [(ben.id, "connected")]
 
 
+@pytest.mark.slow
 def test_CE29_check_2_a_known_number_shows_the_contact(centre, people, smsc):
     queue, number = centre.queue(), smsc.new_customer()
     ada = centre.customer("Ada Lovelace", phones=[number])
@@ -39,6 +40,7 @@ def test_CE29_check_2_a_known_number_shows_the_contact(centre, people, smsc):
     expect(desktop.details).to_contain_text(number)
 
 
+@pytest.mark.slow
 def test_CE29_check_3_a_further_text_appears_without_a_new_alert(centre, people, smsc):
     queue, customer = centre.queue(), smsc.new_customer()
     ann = centre.agent("Ann Lee", queue)

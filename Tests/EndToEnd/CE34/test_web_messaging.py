@@ -42,6 +42,7 @@ def test_CE34_check_1_a_first_message_reaches_an_agent_and_the_reply_appears_on_
     widget.expect_messages(["Can I change my order?", "Yes, until it is packed."])
 
 
+@pytest.mark.slow
 def test_CE34_check_2_the_thread_is_shown_after_a_reload_and_within_72_hours(
     stack, centre, messaging_queue, finished_thread
 ):

@@ -213,6 +213,7 @@ def test_CE48_check_9_an_undelivered_assignment_is_retried_then_requeued_with_an
     until_equal(lambda: office.offers(id), [(office.ann.id, "withdrawn"), (office.ann.id, "connected")])
 
 
+@pytest.mark.slow
 def test_CE48_check_10_utilization_holds_for_a_call_and_a_case(office, workspace):
     workspace.create("First call", "voice")
     workspace.answer("First call")

@@ -40,6 +40,7 @@ def period(first, last):
     return f"period={days_ago(first).date()}..{days_ago(last).date()}"
 
 
+@pytest.mark.slow
 def test_CE49_check_3_only_unknown_posts_give_no_data(network, open_view):
     network.publish("brandX ist sehr teuer")
     page = open_view()
@@ -49,6 +50,7 @@ def test_CE49_check_3_only_unknown_posts_give_no_data(network, open_view):
     expect(figure(page, "Net sentiment over time")).to_have_text("No data")
 
 
+@pytest.mark.slow
 def test_CE49_check_9_day_buckets_follow_the_time_zone(network, open_view):
     for hour in (2, 12, 20):
         network.publish("brandX", time=days_ago(3, hour).isoformat())
@@ -89,6 +91,7 @@ def test_CE49_check_10_a_saved_view_restores_filters_and_columns(network, open_v
     )
 
 
+@pytest.mark.slow
 def test_CE49_check_11_a_filter_stops_the_automatic_refresh(network, open_view):
     page = open_view()
     page.clock.install()

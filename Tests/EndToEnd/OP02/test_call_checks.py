@@ -90,6 +90,7 @@ def test_OP02_check_5_a_callers_data_survives_a_transfer_and_is_in_the_interacti
         expect(shown).to_contain_text(value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["error", "slow"])
 def test_OP02_check_7_a_call_continues_on_the_failure_path_when_the_crm_fails(calls, crm, shop, fault):
     crm.find_action(timeoutSeconds=0.5)

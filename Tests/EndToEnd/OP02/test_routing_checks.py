@@ -81,6 +81,7 @@ def test_OP02_check_5_participant_data_survives_a_transfer_and_is_in_the_interac
             agent.api.put(f"/agents/{agent.id}/presence", {"presence": "away", "onQueue": False})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["error", "slow"])
 def test_OP02_check_7_a_failing_or_slow_crm_leads_to_the_failure_path_in_time(centre, crm, shop, fault):
     crm.find_action(timeoutSeconds=0.5)

@@ -296,6 +296,10 @@ def test_no_role_reaches_into_another_division(user_operations, examples, other_
         else:
             # An administrator is an evaluator of every division.
             text = response.text.replace(examples.centre.id("admin"), "")
+            # The directory lists a user without a division for everyone.
+            if operation.path == "/directory":
+                assert examples.chat.agent.id not in text
+                continue
             assert response.status_code < 500 and examples.centre.division not in text, operation
 
 

@@ -10,6 +10,7 @@ from support.knowledge import HOURS, QUESTION
 from support.waiting import until
 
 
+@pytest.mark.slow
 def test_an_author_builds_and_tries_a_bot(centre, open_as):
     editor = open_as("rulesAuthor", "bots/~new")
     page = editor.page

@@ -28,6 +28,7 @@ def desktop(centre, people, queue):
     return DesktopPage(people.signed_in(centre.agent("Ann Lee", queue))).go_on_queue()
 
 
+@pytest.mark.slow
 def test_an_sms_is_answered_until_the_customer_opts_out(centre, queue, desktop):
     with Twilio(centre) as sms:
         sms.connect(queue, {"keywordRules": [{"keywords": ["parcel"], "category": "Delivery"}]}, mms=False)

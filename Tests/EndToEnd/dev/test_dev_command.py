@@ -60,6 +60,7 @@ def test_the_back_office_has_classified_items_and_offers_the_most_valuable_first
     assert (item["externalTag"], item["attributes"]["customerName"]) == ("RT-5101", "Hannah Weiss")
 
 
+@pytest.mark.slow
 def test_the_shop_tracks_an_order_and_hands_a_stranger_over(stack, centre):
     visitor = Visitor(stack.url, stack.url, "demo-tracking")
     customer = Customer(centre, visitor.say("Hello"))

@@ -43,6 +43,7 @@ def confirm(desktop, name):
     desktop.page.get_by_role("dialog").get_by_role("button", name=name).click()
 
 
+@pytest.mark.slow
 def test_an_agent_skips_one_preview_and_calls_the_next(dialer, desktop):
     maya, tom = contacts(dialer, "Maya", "Tom")
     campaign = dialer.campaign([maya, tom], "preview", {"previewSeconds": 600}).start()

@@ -48,6 +48,7 @@ def download(page, link):
     return list(csv.DictReader(io.StringIO(file.value.path().read_text(encoding="utf-8-sig"))))
 
 
+@pytest.mark.slow
 def test_a_supervisor_runs_a_campaign_and_sees_why_a_contact_was_skipped(centre, people, reminders):
     page = open_page(centre, people, "/outbound?tab=messages", "supervisor")
     row = rows(page, "Messages").filter(has_text=centre.division)
@@ -115,6 +116,7 @@ def test_an_administrator_recycles_and_deletes_a_campaign(centre, people, remind
     assert centre.admin.request("GET", reminders.path).status_code == 404
 
 
+@pytest.mark.slow
 def test_the_editor_shows_the_fields_of_the_mode_and_errors_at_them(centre, people, outbound):
     contacts = outbound.contact_list([{"name": "Ann", "phone": "+493012345"}])
     page = open_page(centre, people, "/outbound/campaigns/~new")

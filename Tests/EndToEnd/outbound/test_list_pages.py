@@ -20,6 +20,7 @@ def open_page(centre, people):
     return lambda path, role="admin": ContactPages(people.signed_in(centre.user("Ada", [role]), path))
 
 
+@pytest.mark.slow
 def test_a_spreadsheet_is_adjusted_checked_and_imported(centre, open_page):
     pages = open_page("/outbound/lists/~file")
     pages.choose_file(f"{centre.id('May')}.csv", SPREADSHEET)

@@ -84,7 +84,7 @@ def test_a_page_of_another_site_reads_headers_and_opens_an_event_source(new_clie
         return [JSON.parse((await event).data).subject, headers.has("Tandem-Position")];
     }""".replace("EXAMPLE", example.replace("sales", queue))
     with browser.new_page() as page:
-        page.goto(site.origin)
+        page.goto(f"{site.origin}/without-a-policy")
         assert page.evaluate(script, [f"{api.url}/api/v1", token_of(api), queue]) == [f"queue/{queue}", True]
 
 

@@ -18,6 +18,7 @@ def confirm(page, name):
     expect(page.get_by_role("dialog")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_an_evaluator_accepts_a_suggestion_resumes_a_draft_and_releases_the_running_score(quality, people):
     greeting = {"topic": quality.topic("Greeting", "good morning")}
     why = question("why", commentRequired=True, visibleIf={"question": "solved", "options": [NO]})

@@ -31,6 +31,7 @@ def create(page):
     expect(page.get_by_role("button", name="Save", exact=True)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_deleting_policy_shows_its_count_and_asks_again_when_its_criteria_change(quality, people):
     quality.chat("Hello")
     id = quality.policy(delete=True, enabled=False, criteria={"mediaTypes": ["email"]})

@@ -22,6 +22,7 @@ def take_chat(quality, desktop, queue=None):
     return desktop.accept_offer()
 
 
+@pytest.mark.slow
 def test_a_shared_screen_is_recorded_until_a_pause(centre, quality, desktop):
     quality.policy(screens={})
     screen = ScreenBar(desktop.page)

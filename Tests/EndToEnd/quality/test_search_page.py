@@ -9,6 +9,7 @@ from support.quality_pages import PlayerPage, SearchPage
 CANCEL, CANCELLED, THANKS = "This is terrible. I want to cancel.", "You cancelled my order.", "Thanks, that is great."
 
 
+@pytest.mark.slow
 def test_a_search_leads_to_the_line_in_the_transcript(quality, people):
     quality.program(quality.topic("Leaving", "want to cancel"))
     quality.chat("Hello", "Agent: How can I help?", CANCEL, THANKS)

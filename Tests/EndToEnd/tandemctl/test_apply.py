@@ -15,6 +15,7 @@ CIRCLE = """queues:
 """
 
 
+@pytest.mark.slow
 def test_a_rename_changes_only_the_name(ctl, stack):
     before = stack.admin.get("/agents/anna")
 

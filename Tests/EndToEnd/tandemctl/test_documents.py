@@ -86,6 +86,7 @@ def test_every_document_that_the_api_can_put_is_a_kind(ctl, stack):
     }
 
 
+@pytest.mark.slow
 def test_get_takes_the_forms_of_kubectl(ctl, stack):
     header, row = ctl("list", "agents").splitlines()
     assert header.split()[:4] == ["ID", "NAME", "DIVISION", "SKILLS"]

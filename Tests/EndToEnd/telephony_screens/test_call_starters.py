@@ -30,6 +30,7 @@ def choose_actions(editor, actions):
     editor.field("Verify").select_option(actions["verifyAction"])
 
 
+@pytest.mark.slow
 def test_the_phone_menu_publishes_as_it_is(centre, people):
     editor = create(centre, people, "Phone menu")
     editor.publish(1)

@@ -60,6 +60,7 @@ def test_a_route_keeps_the_order_of_its_trunks_and_the_dial_test_follows_it(cent
     assert_accessible(page)
 
 
+@pytest.mark.slow
 def test_a_prompt_takes_audio_as_people_save_it_and_keeps_it_after_a_bad_file(centre, people, tmp_path):
     prompt = centre.create("voice-prompts", "Welcome", division=centre.division)
     screen = open_admin(centre, people, f"voice-prompts/{prompt}")

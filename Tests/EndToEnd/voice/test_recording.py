@@ -31,6 +31,7 @@ def talk(caller, agent):
     agent.phone.wait_hears({Tone.CALLER})
 
 
+@pytest.mark.slow
 def test_an_announced_recording_has_one_track_for_each_side_and_is_stored_encrypted(stack, centre, ann, caller):
     assert caller.heard() == [NOTICE] and ann.call()["recording"] == "on"
     assert len(unstored_files(stack)) == 2

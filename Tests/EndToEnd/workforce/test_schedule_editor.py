@@ -28,6 +28,7 @@ def open_editor(people, workforce, schedule, query=""):
     return SchedulePage(people.signed_in(workforce.planner, f"/workforce/schedules/{schedule.id}{query}"))
 
 
+@pytest.mark.slow
 def test_drags_are_saved_and_can_be_undone(people, workforce, schedule):
     before = schedule.shifts()
     editor = open_editor(people, workforce, schedule)

@@ -122,11 +122,13 @@ enum CallDetails {
     }
 
     private static func store(_ detail: CallDetail, in transaction: Transaction) async throws {
+        // Reports show an empty division to everyone.
+        let division = detail.division.isEmpty ? "(none)" : detail.division
         let talk = detail.answeredAt.flatMap { detail.endedAt?.timeIntervalSince($0) } ?? 0
         try await transaction.query(
             """
             INSERT INTO call_details VALUES (
-                DEFAULT, \(detail.id), \(try detail.json().encodedText), \(detail.division), \(detail.conversation), \(detail.users),
+                DEFAULT, \(detail.id), \(try detail.json().encodedText), \(division), \(detail.conversation), \(detail.users),
                 \([detail.origin, detail.destination, detail.answeredNumber].compactMap(\.self)), \(detail.originUser ?? detail.answeredBy ?? ""),
                 \(detail.type.rawValue), \(detail.result.rawValue), \(detail.trunk ?? ""), \(String(talk)), \(String(detail.trunkSeconds)),
                 \(detail.startedAt), \(detail.startedAt)) ON CONFLICT DO NOTHING

@@ -201,7 +201,9 @@ actor CallSession {
         show()
     }
 
-    private func meterCall() { stored.meter.update(state, layout, division: conversation?.division, now: now) }
+    private func meterCall() {
+        stored.meter.update(state, layout, division: conversation?.division ?? stored.campaign?.division, now: now)
+    }
 
     /// Tells the users whose view of the call has changed.
     private func show() {
