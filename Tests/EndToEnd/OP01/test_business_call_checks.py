@@ -161,5 +161,6 @@ def test_OP01_check_10_the_call_detail_report_equals_the_list_of_calls(calls, ce
         assert figures(sue, "callDetails", "calls", groupBy=[dimension]) == Counter(each[field] for each in listed)
     [seconds] = figures(sue, "callDetails", "trunkSeconds", groupBy=["division"]).values()
     assert seconds == pytest.approx(sum(each["trunkSeconds"] for each in listed), abs=0.1)
-    assert bob.api.get("/phone/history")["items"] == [each for each in listed if each["destination"] != hotline]
+    own = [{name: value for name, value in each.items() if name != "answeredNumber"} for each in listed]
+    assert bob.api.get("/phone/history")["items"] == [each for each in own if each["destination"] != hotline]
     assert other_centre.user("Sam", ["supervisor"]).api.get("/call-details")["items"] == []

@@ -289,8 +289,8 @@ def test_no_role_reaches_into_another_division(user_operations, examples, other_
         response = outsider.request(**examples.request(operation))
         if operation.method == "GET" and SHARED_KINDS.match(operation.path):
             continue
-        # Without voice, phones get 409.
-        is_filtered = FILTERED_ROUTES.match(operation.path) or "/phone/" in operation.path
+        # Without voice, phones get 409. So does an agent whose own unit has no shift trades.
+        is_filtered = FILTERED_ROUTES.match(operation.path) or re.search("/phone/|/match$", operation.path)
         if ("{" in operation.path and not is_filtered) or str(operation) in ROUTES_WITH_A_TARGET:
             assert response.status_code in (403, 404), f"{operation}: {response.status_code}"
         else:

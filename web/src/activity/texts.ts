@@ -28,9 +28,6 @@ export const t = defineTexts({
   "next.week": "Next week",
   "previous.month": "Previous month",
   "next.month": "Next month",
-  hours: "{hours} h",
-  minutes: "{minutes} min",
-  hoursAndMinutes: "{hours} h {minutes} min",
 
   addFile: "Add a file",
   uploading: "Uploading {name}",

@@ -174,13 +174,16 @@ actor CallSession {
         {
             exchange.refreshPhone(of: user, notice: stored.campaign?.progress.refusal ?? failure.text)
         }
-        if let channel = state.customer.channel, !Browsers.isBrowser(channel) {
-            try await exchange.ari.hangUp(channel, cause: cause)
+        let caller = state.customer.channel.flatMap { Browsers.isBrowser($0) ? nil : $0 }
+        if let caller {
+            try await exchange.ari.hangUp(caller, cause: cause)
+            exchange.vacate(caller)
         }
         for seat in state.parties.keys { state.parties[seat]?.enter(.gone, now: now) }
         await stopActivity(unless: nil)
         try await submitMessage()
-        leaving += state.parties.values.compactMap(\.channel)
+        // A second hang-up could replace the cause before Asterisk has sent it.
+        leaving += state.parties.values.compactMap(\.channel).filter { $0 != caller }
         try await applyMedia()
         await reportDirectUsers()
         try await finishCampaignCall()

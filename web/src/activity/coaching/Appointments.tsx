@@ -1,7 +1,8 @@
 import { useSession } from "../../api";
 import type { CoachingAppointment } from "../../api/generated";
+import { formatDay } from "../../text";
 import { Badge, PolledPages } from "../../ui";
-import { foreignZone, formatDay, formatPeriod } from "../dates";
+import { foreignZone, formatPeriod } from "../dates";
 import { Item } from "../parts";
 import { coachingPath } from "../paths";
 import { t } from "./texts";

@@ -2,8 +2,9 @@ import { useContext, useEffect, useState } from "react";
 import { api, hasStatus, serverNow, useLoad } from "../../api";
 import type { CoachingAppointment, CoachingPlan, CoachingSlots } from "../../api/generated";
 import { FormContext, TextField } from "../../editing";
+import { asDate, formatDay, formatLength } from "../../text";
 import { Banner, calendarDay, Field, FieldGroup, Input, localTimeZone, Select, WhenLoaded } from "../../ui";
-import { asDate, formatDay, formatLength, formatPeriod } from "../dates";
+import { formatPeriod } from "../dates";
 import { ZoneNote } from "../schedule/Agenda";
 import { t } from "./texts";
 

@@ -1,8 +1,7 @@
 import { serverNow, useSession } from "../../api";
 import type { LearningAssignment } from "../../api/generated";
-import { formatDate, formatPercent } from "../../text";
+import { formatDate, formatDay, formatPercent } from "../../text";
 import { Badge, calendarDay, localTimeZone, PolledPages } from "../../ui";
-import { formatDay } from "../dates";
 import { Item } from "../parts";
 import { learningPath } from "../paths";
 import { t } from "./texts";

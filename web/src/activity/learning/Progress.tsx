@@ -5,7 +5,7 @@ import { useState } from "react";
 import { api, usePolled } from "../../api";
 import type { LearningAssignment } from "../../api/generated";
 import { FormContext, type Listed, ReferencesField, TextField, withValue } from "../../editing";
-import { formatNumber, formatPercent } from "../../text";
+import { formatDay, formatNumber, formatPercent } from "../../text";
 import {
   Badge,
   Banner,
@@ -22,7 +22,6 @@ import {
   Table,
   toast,
 } from "../../ui";
-import { formatDay } from "../dates";
 import { refreshMs } from "../parts";
 import { isOverdue } from "./OwnAssignments";
 import { t } from "./texts";

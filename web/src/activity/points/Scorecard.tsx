@@ -1,8 +1,7 @@
 import { api, usePolled, useSession } from "../../api";
 import type { PointEntry, PointObjective, Scorecard } from "../../api/generated";
-import { formatNumber } from "../../text";
+import { addDays, daysFrom, formatDay, formatDayAs, formatNumber } from "../../text";
 import { BarChart, unitFormats } from "../../ui";
-import { addDays, daysFrom, formatDay, formatDayAs } from "../dates";
 import { Card, refreshMs } from "../parts";
 import { describeBand, metricName, metricUnits } from "./metrics";
 import { t } from "./texts";

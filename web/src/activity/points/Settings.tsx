@@ -3,8 +3,8 @@ import { useState } from "react";
 import { api, ownDivisions, serverNow, useLoad, useSession } from "../../api";
 import type { GamificationSettings } from "../../api/generated";
 import { useFields } from "../../state";
+import { formatDay } from "../../text";
 import { Banner, Button, calendarDay, Field, FormDialog, Input, localTimeZone, Switch, toast } from "../../ui";
-import { formatDay } from "../dates";
 import { t } from "./texts";
 
 /** The organization's switch. It warns while no points are given, and lets an administrator of all divisions change it. */

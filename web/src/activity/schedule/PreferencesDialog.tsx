@@ -1,9 +1,9 @@
 import { api } from "../../api";
 import type { ShiftPreferences } from "../../api/generated";
 import { useFields } from "../../state";
+import { addDays, formatDayAs, weekdays } from "../../text";
 import { Checkbox, Field, FieldGroup, FormDialog, toast } from "../../ui";
 import { ClockSelect } from "../ClockSelect";
-import { addDays, formatDayAs, weekdays } from "../dates";
 import { t } from "./texts";
 
 const someMonday = "2024-01-01";

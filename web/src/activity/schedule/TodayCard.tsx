@@ -1,9 +1,8 @@
 import { useServerNow } from "../../api";
 import type { OwnSchedule } from "../../api/generated";
 import { Link } from "../../router";
-import { formatTime } from "../../text";
+import { formatDay, formatTime } from "../../text";
 import { calendarDay, StaleBanner, WhenLoaded } from "../../ui";
-import { formatDay } from "../dates";
 import { Card } from "../parts";
 import { schedulePath } from "../paths";
 import { Agenda, isCurrent, ZoneNote } from "./Agenda";

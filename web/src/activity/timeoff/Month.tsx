@@ -1,8 +1,8 @@
 import { api, usePolled } from "../../api";
 import type { OwnSchedule, TimeOffDay, TimeOffRequest, WorkforceActivity } from "../../api/generated";
 import { useQueryParameter } from "../../router";
+import { addDays, asDate, daysFrom, formatDayAs, startOfWeek } from "../../text";
 import { StaleBanner, type Tone, WhenLoaded } from "../../ui";
-import { addDays, asDate, daysFrom, formatDayAs, startOfWeek } from "../dates";
 import { refreshMs, Stepper } from "../parts";
 import { t } from "./texts";
 import "./timeoff.css";

@@ -1,8 +1,8 @@
 import { api } from "../../api";
 import { useFields } from "../../state";
+import { describeDays } from "../../text";
 import { Checkbox, Field, FormDialog, Input, toast } from "../../ui";
 import { ClockSelect } from "../ClockSelect";
-import { describeDays } from "./describeDays";
 import { t } from "./texts";
 
 interface Props {

@@ -1,8 +1,9 @@
 import { useState } from "react";
 import { api } from "../../api";
 import type { Shift, ShiftTrade } from "../../api/generated";
+import { formatDay } from "../../text";
 import { Field, FormDialog, Input, Select, toast } from "../../ui";
-import { formatDay, formatPeriod, type Zone } from "../dates";
+import { formatPeriod, type Zone } from "../dates";
 import { t } from "./texts";
 
 export function describeShift({ date, start, activities }: Shift, zone: Zone): string {
