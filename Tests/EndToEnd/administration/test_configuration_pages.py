@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from support.admin_page import confirm, pick, review, save
 from support.browser import PHONE, assert_accessible
+from support.processes import ROOT
 
 
 @pytest.fixture
@@ -31,10 +32,10 @@ def rings(centre, queue):
 
 def kinds_of(centre):
     kinds = [kind for plane in ("", "app-") for kind in centre.admin.get(f"/{plane}configuration/catalogue")["items"]]
-    in_automation = {"rules-schemas", "decision-tables", "flows", "data-actions", "integrations", "agent-scripts"}
-    in_automation |= {"worktypes", "workbins", "triggers", "capture-points"}
+    listed = (ROOT / "web/src/admin/kinds/kind.ts").read_text().split("kindsOfOtherAreas = [")[1].split("]")[0]
+    elsewhere = set(re.findall('"(.+)"', listed))
     in_channels = {each["kind"] for each in centre.admin.get("/channel-kinds")["items"]}
-    return [kind for kind in kinds if kind["id"] not in in_automation | in_channels]
+    return [kind for kind in kinds if kind["id"] not in elsewhere | in_channels]
 
 
 def link_to(page, kind):
