@@ -3,7 +3,7 @@ import Foundation
 import JSONDocuments
 import Synchronization
 
-/// Reads the presence of the users whom somebody is looking at. Any failure makes it unknown.
+/// Reads the presence of the users on a page of the directory. Any failure makes it unknown.
 package final class ExternalPresence: Sendable {
     private static let timeout = Duration.seconds(2)
     /// Zoom needs a request for each user.

@@ -1,7 +1,7 @@
 import AppCore
 import Database
 
-/// What a tracked visit adds to a new web conversation.
+/// The routing and attributes that a tracked visit adds to a new web conversation.
 package struct Referral: Sendable {
     /// The routing of an accepted offer. It replaces that of the topic, and the deployment's flow.
     package struct Target: Sendable {

@@ -26,7 +26,7 @@ def press(screen, name):
 
 
 def invite(screen, action, search, option):
-    """Finds somebody in the dialog of "Transfer" or "Consult", and confirms."""
+    """Finds a colleague in the dialog of "Transfer" or "Consult", and confirms."""
     press(screen, action)
     dialog = screen.page.get_by_role("dialog")
     dialog.get_by_role("combobox").fill(search)

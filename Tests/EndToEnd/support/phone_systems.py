@@ -259,7 +259,7 @@ class Teams(Platform):
             "displayName": person.name,
             "userPrincipalName": person.email,
             "accountEnabled": person.is_active,
-            # The directory stores a number as somebody typed it.
+            # The directory stores a number as it was typed.
             "businessPhones": [f"{person.number[:3]} {person.number[3:]}"] if person.number else [],
             "department": person.department,
             "jobTitle": person.title,

@@ -136,7 +136,7 @@ def test_an_agent_asks_colleagues_beside_a_conversation(centre, people):
     desktop.page.get_by_role("button", name="Ask a colleague").click()
     pane.pick("Sue Park")
     pane.send("Do you know?")
-    pane.press("Ask somebody else")
+    pane.press("Ask another colleague")
     pane.pick("Ben Ito")
     pane.send("Do you know?")
     expect(pane.log.get_by_role("button", name="Customer conversation")).to_be_visible()

@@ -5,7 +5,7 @@ import { t } from "./texts";
 import type { useDirectory } from "./useDirectory";
 import "./directory.css";
 
-/** A row for somebody to call. Without a number, the colleague cannot be called. */
+/** A row for a colleague to call. It needs a number. */
 export type CallTarget = PickItem & { number?: string };
 
 export const keyOf = ({ kind, system, id }: Colleague) => [kind, system, id].join("/");

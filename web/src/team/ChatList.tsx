@@ -33,7 +33,7 @@ export function ChatList({ selected }: { selected: string | undefined }) {
     const started = all.filter(({ id, lastMessage }) => lastMessage || id === selected).sort(newestFirst);
     const found = started.filter((chat) => titleOf(chat, me).toLowerCase().includes(query.trim().toLowerCase()));
     if (started.length === 0) {
-      const action = <Button onClick={newChat}>{t("findSomebody")}</Button>;
+      const action = <Button onClick={newChat}>{t("findColleague")}</Button>;
       return <EmptyState icon={chatsIcon} title={t("noChats")} description={t("noChatsHint")} action={action} />;
     }
     if (found.length === 0) return <p className="team-event">{t("noMatchingChats")}</p>;

@@ -6,7 +6,7 @@ import PhoneSystems
 import TandemSDK
 import Telephony
 
-/// Somebody who can be called.
+/// A user, a ring group, or a user of another phone system.
 struct DirectoryEntry: APIModel {
     enum Kind: String, Choice {
         case user, group, external

@@ -3,7 +3,7 @@ import Database
 import Foundation
 import JSONDocuments
 
-/// What an offer adds: the share of qualified visits that reach the goal, less that share in the control group.
+/// An offer's effect: the share of qualified visits that reach the goal, less that share in the control group.
 package struct OfferEffect: APIModel {
     private static let range = Schema.number(-2...2, step: nil)
     package static let rules = [

@@ -57,7 +57,7 @@ package struct VisitEvent: APIModel, Equatable {
     }
 }
 
-/// What the browser knows about how a visit began.
+/// The source of a visit, as the browser reports it.
 struct VisitOrigin: APIModel {
     static let rules = Dictionary(
         uniqueKeysWithValues: ["referrer", "language", "timeZone", "utmSource", "utmMedium", "utmCampaign"].map {

@@ -153,7 +153,7 @@ struct VisitorRecords: Sendable {
                     return .again(at: services.now + 86_400)
                 }
                 let record = try await officer.json(path)
-                // Somebody has made it a customer of its own.
+                // A user has made it a customer of its own.
                 let isCustomer = ["merged", "emails", "phones", "handles", "externalIds"].contains {
                     record[$0]?.list?.isEmpty == false
                 }

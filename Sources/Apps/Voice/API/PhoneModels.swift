@@ -148,7 +148,7 @@ struct CallCommand: APIModel {
     }
 }
 
-/// What the phone system knows about users' presence.
+/// The phone system's part of users' presence.
 package struct PhoneActivity: Codable, Sendable {
     package var onCall: Set<String> = []
     /// Those with a connected browser phone or a registered desk phone.

@@ -23,7 +23,7 @@ extension CallSession {
         let destination = try await exchange.plans.current().destination(of: number, from: divisions)
         if case .refused(let reason) = destination { throw Problem.invalid("/number", "cannot be called. \(reason)") }
         if case .user(let user, _) = destination, state.seat(ofUser: user) != nil {
-            throw Problem.invalid("/number", "belongs to somebody who is on this call")
+            throw Problem.invalid("/number", "belongs to a user who is on this call")
         }
         // The fallback applies only if the user has hung up meanwhile.
         guard var guest = guest(for: destination, hasFallback: true) else {
@@ -44,7 +44,7 @@ extension CallSession {
         state.parties[.customer]?.name = name
     }
 
-    /// Moves hunts on and fills empty seats. A user whose invited guest has failed is told why.
+    /// Moves hunts on and fills empty seats. Notifies a user whose invited guest has failed.
     func settleSeats() {
         leaving += state.advanceHunt(now: now)
         if state.conversation == nil, !state.members.isEmpty, let inviter = state.inviter, let guest = state.guest,
