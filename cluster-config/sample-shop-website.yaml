@@ -33,6 +33,19 @@ visitorSegments:
 siteOutcomes:
   - {id: shop-purchase, name: Purchase, site: demo, division: shop, reachedBy: [{event: purchase}], valueAttribute: total}
 
+dataActions:
+  - id: crm-create-lead
+    name: Create a lead
+    description: Records a site visitor's address and interest.
+    division: shop
+    integration: fernway-crm
+    inputs: [{name: email}, {name: source}, {name: segments, required: false}, {name: score, required: false}]
+    rest:
+      method: POST
+      path: /leads
+      body: '{"email": "{{input.email}}", "source": "{{input.source}}", "segments": "{{input.segments}}", "score": "{{input.score}}"}'
+    outputs: [{name: leadId, value: body.id}]
+
 # None has a control group, which would leave some people who try the demo without an offer.
 actionMaps:
   - id: shop-cart-chat
@@ -75,4 +88,18 @@ actionMaps:
     text: Go half a size up for hiking socks. If the boots do not fit, the exchange is free.
     button: See the Moorland boot
     link: /demo/products/moorland-boot
+    goal: shop-purchase
+  - id: shop-newsletter-lead
+    name: Newsletter subscription
+    site: demo
+    division: shop
+    trigger:
+      events: [{event: formSubmit, conditions: [{field: form, value: newsletter}]}]
+    action: lead
+    dataAction: crm-create-lead
+    inputs:
+      - {input: email, source: email}
+      - {input: source, source: actionMap}
+      - {input: segments, source: segments}
+      - {input: score, source: score}
     goal: shop-purchase

@@ -4,19 +4,22 @@ import JSONDocuments
 import Synchronization
 import TandemSDK
 
-/// The demo shop's CRM, served only with `web.demo`. Its fictional records are public, and its cases end with the process.
+/// The demo shop's CRM, served only with `web.demo`. Its records are public; cases and leads end with the process.
 final class SampleCRM: Sendable {
     /// The base URL that stands for this CRM, at whichever port the server has.
     static let keyword = "sample"
     private static let path = "/sample-crm"
-    /// Older cases are dropped.
-    private static let caseLimit = 100
     private static let newCase = Schema.object([
         .required("contactId", .identifier), .required("subject", .text(1...500)),
     ])
+    private static let newLead = Schema.object([
+        .required("email", .text(1...320)), .required("source", .text(1...500)),
+        .optional("segments", .text(0...10_000)), .optional("score", .text(0...10)),
+    ])
 
     private let contacts = (try? JSONParser.parse(Array(records.utf8)).list) ?? []
-    private let cases = Mutex<(count: Int, newest: [JSONValue])>((0, []))
+    private let cases = Mutex(RecentRecords(prefix: "CS"))
+    private let leads = Mutex(RecentRecords(prefix: "LD"))
     private let integrations: ConfigurationStore<Integration>
 
     init(_ integrations: ConfigurationStore<Integration>) { self.integrations = integrations }
@@ -28,6 +31,8 @@ final class SampleCRM: Sendable {
             Route(standard: .get, Self.path + "/contacts", handler: search),
             Route(standard: .get, Self.path + "/orders/{id}", handler: order),
             Route(standard: .post, Self.path + "/cases", handler: createCase),
+            Route(standard: .get, Self.path + "/leads", handler: searchLeads),
+            Route(standard: .post, Self.path + "/leads", handler: createLead),
         ]
     }
 
@@ -52,24 +57,35 @@ final class SampleCRM: Sendable {
     }
 
     private func createCase(_ call: Call) async throws -> Response {
+        let body = try await newRecord(call, matching: Self.newCase)
+        guard contacts.contains(where: { $0["id"] == body["contactId"] }) else {
+            throw Problem.notFound("such contact")
+        }
+        return Response(201, cases.withLock { $0.add(body) }.encoded)
+    }
+
+    /// Returns the leads of one address. There is no list of all, because visitors may type their real address.
+    private func searchLeads(_ call: Call) throws -> Response {
+        let email = try FormEncoding.parse(call.request.uri.query)["email"]?.lowercased()
+        let found = leads.withLock { $0.newest }.filter { $0["email"]?.text?.lowercased() == email }
+        return Response(200, JSONValue.fields(["leads": .list(found)]).encoded)
+    }
+
+    private func createLead(_ call: Call) async throws -> Response {
+        let body = try await newRecord(call, matching: Self.newLead)
+        return Response(201, leads.withLock { $0.add(body) }.encoded)
+    }
+
+    private func newRecord(_ call: Call, matching schema: Schema) async throws -> JSONValue {
         // An installation that only shows the demo shop must not display text from anonymous clients.
         let configured = try await integrations.documents(in: call.services.database)
         guard configured.contains(where: { $0.document.baseUrl == Self.keyword }) else {
             throw Problem.notFound("integration with the sample CRM")
         }
         let body = try await call.json()
-        let problems = Self.newCase.problems(of: body)
+        let problems = schema.problems(of: body)
         guard problems.isEmpty else { throw Problem.invalid(problems) }
-        guard contacts.contains(where: { $0["id"] == body["contactId"] }) else {
-            throw Problem.notFound("such contact")
-        }
-        let created: JSONValue = cases.withLock { cases in
-            cases.count += 1
-            let created = body.setting("id", to: .text("CS-\(5_000 + cases.count)"))
-            cases.newest = [created] + cases.newest.prefix(Self.caseLimit - 1)
-            return created
-        }
-        return Response(201, created.encoded)
+        return body
     }
 
     /// The customers of `cluster-config/sample-shop-people.yaml`, two who share an address, and the back office's.
@@ -101,4 +117,22 @@ final class SampleCRM: Sendable {
          {"id": "c-2006", "account": "2006", "name": "Pavel Horak", "email": "horak@example.com",
           "city": "Brno", "level": "New", "skills": [], "orders": []}]
         """
+}
+
+/// Numbers new records, and retains the newest.
+private struct RecentRecords {
+    private static let limit = 100
+
+    private let prefix: String
+    private var lastNumber = 5_000
+    private(set) var newest: [JSONValue] = []
+
+    init(prefix: String) { self.prefix = prefix }
+
+    mutating func add(_ fields: JSONValue) -> JSONValue {
+        lastNumber += 1
+        let record = fields.setting("id", to: .text("\(prefix)-\(lastNumber)"))
+        newest = [record] + newest.prefix(Self.limit - 1)
+        return record
+    }
 }

@@ -1,5 +1,7 @@
 """The demo shop's pages with the sample's tracked site."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -75,3 +77,28 @@ def test_a_visitor_who_turns_to_leave_the_returns_policy_is_offered_the_bot(stac
     shop.widget.minimise()
     shop.page.get_by_role("button", name="Share this page with a code").click()
     expect(shop.page.get_by_role("textbox", name="code")).to_be_visible()
+
+
+def test_a_subscriber_becomes_a_lead_in_the_sample_crm(stack, people):
+    page = ShopPage(people.anonymous(), stack.url).go("/demo/products/moorland-boot").page
+    link = page.get_by_role("link", name="See your lead in the CRM")
+
+    def subscribe(email):
+        page.get_by_label("Address for the newsletter").fill(email)
+        page.get_by_label("Address for the newsletter").press("Enter")
+        expect(page.locator("#newsletter-status")).to_contain_text("Thank you")
+
+    subscribe("untracked@example.com")
+    expect(link).to_have_count(0)
+    page.get_by_role("button", name="Allow tracking").click()
+    page.get_by_role("button", name="Add to cart: Moorland boot").click()
+    subscribe("Kim+trail@example.com")
+    with page.context.expect_page() as opened:
+        link.click()
+
+    expect(opened.value.get_by_role("cell")).to_have_text(
+        ["LD-5001", "Newsletter subscription", "shop-open-cart", re.compile(r"^0\.\d\d$")]
+    )
+    assert_accessible(opened.value)
+    assert stack.admin.get("/sample-crm/leads", email="untracked@example.com") == {"leads": []}
+    assert stack.admin.get("/sample-crm/leads") == {"leads": []}

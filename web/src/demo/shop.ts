@@ -4,7 +4,7 @@ import { button, element } from "../widget/view/dom";
 import { readCart, total, writeCart } from "./cart";
 import { type Product, products, productWithId, search } from "./catalogue";
 import { find } from "./find";
-import { track } from "./tracking";
+import { isAllowed, track } from "./tracking";
 
 const homeTitle = document.title;
 /** These choose the widget and the tracked site, and stay in the address on every page. */
@@ -105,16 +105,22 @@ function onSubmit(name: string, handle: (fields: FormData) => void): void {
   });
 }
 
+function confirmSubscription(fields: FormData): void {
+  const href = `/demo/crm?${new URLSearchParams({ lead: String(fields.get("email")) })}`;
+  const lead = isAllowed() ? element("a", { href, target: "_blank" }, "See your lead in the CRM") : "";
+  find("#newsletter-status").replaceChildren("Thank you. This demo sends no email. ", lead);
+}
+
 export function openShop(): void {
   document.addEventListener("click", (event) => {
-    const link = (event.target as Element).closest("a[href^='/demo']:not([data-mode])");
+    const link = (event.target as Element).closest("a[href^='/demo']:not([data-mode], [target])");
     if (!(link instanceof HTMLAnchorElement) || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     navigate(link.href);
   });
   window.addEventListener("popstate", render);
   onSubmit("search", (fields) => navigate(`/demo/search?${new URLSearchParams({ q: String(fields.get("q")) })}`));
-  onSubmit("newsletter", () => find("#newsletter-status").replaceChildren("Thank you. This demo sends no email."));
+  onSubmit("newsletter", confirmSubscription);
   onSubmit("checkout", () => {
     changeCart([], "purchase", { total: total(readCart()) });
     navigate("/demo/confirmation");

@@ -14,7 +14,7 @@ export function track(name: string, attributes: Record<string, string | number>)
   whenReady((tracking) => tracking.track(name, attributes));
 }
 
-function isAllowed(): boolean {
+export function isAllowed(): boolean {
   return localStorage.getItem(choiceKey) === "yes";
 }
 
