@@ -46,7 +46,7 @@ enum CampaignReports {
     }
 
     private static var calls: [Metric] {
-        let dials = count("dials", "Dials", "Calls placed.", if: "\(isCall) AND is_placed")
+        let dials = Metric("dials", "Dials", "Calls placed.", if: "\(isCall) AND is_placed")
         let contacts = count(
             "contacts", "Contacts", "Calls that a person answered, including abandoned ones.", AttemptResult.liveAnswers
         )
@@ -61,7 +61,7 @@ enum CampaignReports {
         let toFlow = seconds(
             "flowDelaySeconds", "Time to flow", "From the answer to the start of the message or the flow.",
             "date_part('epoch', flow_at - answered_at)")
-        let flows = count(
+        let flows = Metric(
             "flowCalls", "Calls with a flow", "Calls that got a message or a flow.", if: "flow_at IS NOT NULL")
         return [
             dials, contacts, abandons,
@@ -123,10 +123,6 @@ enum CampaignReports {
     private static func count(
         _ id: String, _ title: String, _ note: String, _ results: [AttemptResult], on channel: String = "true"
     ) -> Metric {
-        count(id, title, note, if: "\(channel) AND \(AttemptResult.sql(results))")
-    }
-
-    private static func count(_ id: String, _ title: String, _ note: String, if condition: String) -> Metric {
-        Metric(id, title, note, Measure("count_" + id.lowercased(), at: "began", if: condition))
+        Metric(id, title, note, if: "\(channel) AND \(AttemptResult.sql(results))")
     }
 }

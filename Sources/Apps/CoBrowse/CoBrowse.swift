@@ -53,20 +53,18 @@ package enum CoBrowse: TimelineSource {
     }
 
     private static func registerReport() {
-        func count(_ id: String, _ title: String, _ note: String, if condition: String) -> Metric {
-            Metric(id, title, note, Measure("count_" + id.lowercased(), at: "began", if: condition))
-        }
-        let finished = count("finished", "Finished", "Sessions that have started and ended.", if: "ended >= started")
+        let finished = Metric("finished", "Finished", "Sessions that have started and ended.", if: "ended >= started")
         let duration = Metric(
             "totalSeconds", "Total duration", "Of the finished sessions.",
             Measure(
                 "sum_duration", at: "began", if: "ended >= started",
                 milliseconds: "1000 * date_part('epoch', ended - started)"))
         let metrics = [
-            count("requested", "Requests", "Requests and keys of agents.", if: "true"),
-            count("sessions", "Sessions", "Requests that the customer accepted.", if: "started IS NOT NULL"),
-            count("declined", "Declined", "Requests that the customer declined.", if: "reason = 'declined'"),
-            count("withControl", "With control", "Sessions in which the agent could use the page.", if: "used_control"),
+            Metric("requested", "Requests", "Requests and keys of agents.", if: "true"),
+            Metric("sessions", "Sessions", "Requests that the customer accepted.", if: "started IS NOT NULL"),
+            Metric("declined", "Declined", "Requests that the customer declined.", if: "reason = 'declined'"),
+            Metric(
+                "withControl", "With control", "Sessions in which the agent could use the page.", if: "used_control"),
             finished, duration,
             Metric("averageSeconds", "Average duration", "Of the finished sessions.", duration, per: finished),
         ]

@@ -15,25 +15,25 @@ enum EngagementReports {
 
     static func register() {
         registerVisits()
-        let qualified = count(
-            "qualified", "Qualified", "Visits that met the trigger, outside the control group.", "NOT is_control")
-        let offered = count("offersShown", "Offered", "Visits in which the offer was shown.", "is_offered")
-        let accepted = count("offersAccepted", "Accepted", "Visits in which it was accepted.", "is_accepted")
+        let qualified = Metric(
+            "qualified", "Qualified", "Visits that met the trigger, outside the control group.", if: "NOT is_control")
+        let offered = Metric("offersShown", "Offered", "Visits in which the offer was shown.", if: "is_offered")
+        let accepted = Metric("offersAccepted", "Accepted", "Visits in which it was accepted.", if: "is_accepted")
         let metrics = [
             qualified, offered, accepted,
-            count("offersDeclined", "Declined", "Visits in which it was dismissed.", "is_declined"),
-            count(
+            Metric("offersDeclined", "Declined", "Visits in which it was dismissed.", if: "is_declined"),
+            Metric(
                 "engaged", "Engaged", "A conversation began, the link led to a page, or the lead was sent.",
-                "is_engaged"),
+                if: "is_engaged"),
             Metric(
                 "acceptanceRate", "Acceptance rate", "The share of offers that were accepted.", accepted, per: offered),
-            count(
+            Metric(
                 "converted", "Goal reached", "Qualified visits that reached the goal afterwards.",
-                "is_converted AND NOT is_control"),
-            count("heldBack", "Control group", "Visits that met the trigger and were held back.", "is_control"),
-            count(
+                if: "is_converted AND NOT is_control"),
+            Metric("heldBack", "Control group", "Visits that met the trigger and were held back.", if: "is_control"),
+            Metric(
                 "convertedInControl", "Goal reached in control group", "Of the visits that were held back.",
-                "is_converted AND is_control"),
+                if: "is_converted AND is_control"),
         ]
         let source = FactSource(
             "web_offers", .moments(interaction: nil), columns: ["division", "site", "device", "action_map", "action"])
@@ -46,15 +46,15 @@ enum EngagementReports {
     }
 
     private static func registerVisits() {
-        let visits = count("visits", "Visits", "Imported visits do not count.", "NOT is_imported")
-        let achieved = count(
+        let visits = Metric("visits", "Visits", "Imported visits do not count.", if: "NOT is_imported")
+        let achieved = Metric(
             "visitsWithOutcome", "With an outcome", "Visits that reached any outcome.",
-            "NOT is_imported AND outcomes <> '{}'")
+            if: "NOT is_imported AND outcomes <> '{}'")
         let metrics = [
             visits,
-            count(
+            Metric(
                 "returningVisits", "Returning", "Visits of a browser that was here before.",
-                "NOT is_imported AND number > 1"),
+                if: "NOT is_imported AND number > 1"),
             Metric(
                 "pageViews", "Page views", "Of these visits.",
                 Measure("sum_page_views", at: "began", if: "NOT is_imported").summing("page_views::float8", as: .count)),
@@ -72,9 +72,5 @@ enum EngagementReports {
                 "Tracked visits by their start. A visit counts in each of its segments and outcomes.",
                 parts: [(source, metrics)], dimensions: [site, device, segment, outcome, .division],
                 defaultColumns: ["visits", "returningVisits", "pageViews", "visitsWithOutcome", "outcomeRate"]))
-    }
-
-    private static func count(_ id: String, _ title: String, _ note: String, _ condition: String) -> Metric {
-        Metric(id, title, note, Measure("count_" + id.lowercased(), at: "began", if: condition))
     }
 }

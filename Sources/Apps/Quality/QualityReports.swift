@@ -48,37 +48,38 @@ enum QualityReports {
 
     private static var ofEvaluations: [Metric] {
         let isReal = "calibration = '' AND released_at IS NOT NULL"
-        let released = count(
+        let released = Metric(
             "released", "Evaluations", "Counted at their first release.", at: "released_at", if: isReal)
-        let critical = count(
+        let critical = Metric(
             "withCritical", "With critical questions", "Evaluations that have a critical score.", at: "released_at",
             if: "\(isReal) AND critical_score IS NOT NULL")
         return [
-            count("assigned", "Assigned", "Counted at their assignment.", if: "calibration = ''"), released,
+            Metric("assigned", "Assigned", "Counted at their assignment.", if: "calibration = ''"), released,
             average(
                 "averageScore", "Average score", "From 0 to 100.", of: "score", at: "released_at", if: isReal,
                 per: released), critical,
             average(
                 "averageCriticalScore", "Average critical score", "Of the critical questions alone.",
                 of: "critical_score", at: "released_at", if: isReal, per: critical),
-            count(
+            Metric(
                 "fatal", "Fatal", "Evaluations with a failed fatal question.", at: "released_at",
                 if: "\(isReal) AND is_fatal"),
-            count(
+            Metric(
                 "disputed", "Disputed", "Evaluations whose agent has asked for a review.", at: "released_at",
                 if: #"\#(isReal) AND history @> '[{"action": "dispute"}]'"#),
         ]
     }
 
     private static var ofSurveys: [Metric] {
-        let sent = count(
+        let sent = Metric(
             "surveysSent", "Surveys sent", "Invitations that were queued for sending.", if: "omission IS NULL")
-        let answered = count(
+        let answered = Metric(
             "surveysAnswered", "Surveys answered", "Invitations with a response.", if: "answered_at IS NOT NULL")
-        let rated = count(
+        let rated = Metric(
             "satisfactionAnswers", "Satisfaction answers", "Responses with a satisfaction rating.",
             if: "satisfaction IS NOT NULL")
-        let scored = count("npsAnswers", "NPS answers", "Responses with a recommendation score.", if: "nps IS NOT NULL")
+        let scored = Metric(
+            "npsAnswers", "NPS answers", "Responses with a recommendation score.", if: "nps IS NOT NULL")
         return [
             sent, answered,
             Metric(
@@ -95,27 +96,21 @@ enum QualityReports {
     }
 
     private static var ofTranscripts: [Metric] {
-        let scored = count(
+        let scored = Metric(
             "withSentiment", "With sentiment", "Interactions in which the customer wrote or spoke English.",
             if: "sentiment IS NOT NULL")
         return [
-            count(
+            Metric(
                 "analysed", "Interactions", "Ended interactions with an agent or a customer's message.",
                 if: "NOT is_new"), scored,
             average(
                 "averageSentiment", "Average sentiment", "From -100 to 100.", of: "sentiment",
                 if: "sentiment IS NOT NULL", per: scored),
-            count("negative", "Negative", "Interactions with a sentiment below 0.", if: "sentiment < 0"),
-            count("positive", "Positive", "Interactions with a sentiment above 0.", if: "sentiment > 0"),
-            count("improving", "Improving", "Interactions that ended better than they began.", if: "trend > 0"),
-            count("declining", "Declining", "Interactions that ended worse than they began.", if: "trend < 0"),
+            Metric("negative", "Negative", "Interactions with a sentiment below 0.", if: "sentiment < 0"),
+            Metric("positive", "Positive", "Interactions with a sentiment above 0.", if: "sentiment > 0"),
+            Metric("improving", "Improving", "Interactions that ended better than they began.", if: "trend > 0"),
+            Metric("declining", "Declining", "Interactions that ended worse than they began.", if: "trend < 0"),
         ]
-    }
-
-    private static func count(
-        _ id: String, _ title: String, _ note: String, at time: String = "began", if condition: String
-    ) -> Metric {
-        Metric(id, title, note, Measure("count_" + id.lowercased(), at: time, if: condition))
     }
 
     private static func average(

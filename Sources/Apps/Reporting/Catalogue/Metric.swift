@@ -43,6 +43,12 @@ package struct Metric: Sendable {
         (self.measure, divisor) = (measure, nil)
     }
 
+    /// The number of rows that meet an SQL condition.
+    package init(_ id: String, _ title: String, _ description: String, at time: String = "began", if condition: String)
+    {
+        self.init(id, title, description, Measure("count_" + id.lowercased(), at: time, if: condition))
+    }
+
     /// An average or a rate of two totals. It has no value where the divisor is zero.
     package init(_ id: String, _ title: String, _ description: String, _ dividend: Metric, per divisor: Metric) {
         column = ReportColumn(

@@ -83,20 +83,17 @@ enum CallDetails {
     }
 
     static func registerReport() {
-        func count(_ id: String, _ title: String, _ note: String, _ condition: String) -> Metric {
-            Metric(id, title, note, Measure("count_" + id.lowercased(), at: "began", if: condition))
-        }
-        let answered = count(
-            "answeredCalls", "Answered", "Calls in which two people were connected.", "result = 'answered'")
+        let answered = Metric(
+            "answeredCalls", "Answered", "Calls in which two people were connected.", if: "result = 'answered'")
         let talk = Metric(
             "connectedSeconds", "Connected time", "From the answer to the end.",
             Measure("sum_connected", at: "began", milliseconds: "1000 * talk"))
         let metrics = [
-            count("calls", "Calls", "Ended calls, with or without a queue.", "true"), answered,
-            count("voicemails", "Voicemail", "Calls that left a user a message.", "result = 'voicemail'"),
-            count(
+            Metric("calls", "Calls", "Ended calls, with or without a queue.", if: "true"), answered,
+            Metric("voicemails", "Voicemail", "Calls that left a user a message.", if: "result = 'voicemail'"),
+            Metric(
                 "missedCalls", "Not answered", "Missed, busy and failed calls.",
-                "result IN ('missed', 'busy', 'failed')"),
+                if: "result IN ('missed', 'busy', 'failed')"),
             talk,
             Metric("averageConnectedSeconds", "Average connected time", "Of the answered calls.", talk, per: answered),
             Metric(
