@@ -31,6 +31,7 @@ struct CoBrowseSession: Codable, Equatable, Sendable {
     /// The page load whose frames the relay holds.
     struct Page: Codable, Equatable {
         let id: String
+        let load: Int
         /// The customer's number of the last frame.
         var sequence: Int
         /// The size of the frames since the snapshot.

@@ -14,6 +14,8 @@ enum Relay {
     static func add(_ frame: CoBrowseFrame, to session: inout CoBrowseSession, in transaction: Transaction) async throws
     {
         try session.requireActive()
+        // The upload of a page that the customer has left can finish after that of the next.
+        if let current = session.page, frame.load < current.load { return }
         let known = session.page.flatMap { $0.id == frame.page ? $0 : nil }
         if let known, frame.sequence <= known.sequence { return }
         let bytes = max(frame.content.utf8.count, smallestFrame) + (frame.snapshot ? 0 : known?.bytes ?? 0)
@@ -24,7 +26,7 @@ enum Relay {
         } else if known?.sequence != frame.sequence - 1 || bytes > heldLimit || session.needsSnapshot {
             throw Problem(409, "snapshot-needed", "A snapshot is needed", "Send the whole page again.")
         }
-        session.page = .init(id: frame.page, sequence: frame.sequence, bytes: bytes)
+        session.page = .init(id: frame.page, load: frame.load, sequence: frame.sequence, bytes: bytes)
         try await append(frame, isCommand: false, to: &session, in: transaction)
     }
 
@@ -88,12 +90,16 @@ struct Numbered<Body: APIModel>: APIModel {
 struct CoBrowseFrame: APIModel {
     static let rules = [
         "page": FieldRule(.identifier, note: "A random id for each load of a page."),
+        "load": FieldRule(
+            .integer(0...1 << 40), note: "Rises with each load. Late frames of an earlier one are ignored.", standard: 0
+        ),
         "sequence": FieldRule(.integer(1...1 << 40), note: "Rises by one with each frame of the page."),
         "activity": FieldRule(note: "The customer has used the page since the last frame.", standard: false),
         "content": FieldRule(.text(1...Relay.frameLimit), note: "JSON text, which the server does not read."),
     ]
 
     let page: String
+    let load: Int
     let sequence: Int
     let snapshot: Bool
     let activity: Bool

@@ -45,6 +45,18 @@ def test_a_site_can_forbid_control_and_turn_co_browse_off(centre):
     assert "method" not in chat.agent.api.get(f"{chat.path}/cobrowse")
 
 
+def test_a_late_snapshot_of_the_page_before_is_ignored(centre):
+    chat = centre.chat(coBrowse={})
+    customer = share(chat)
+
+    for load, text in [(1, "Home"), (3, "Checkout"), (2, "Basket")]:
+        frame = customer.snapshot(page_of({"id": 3, "text": text}))
+        customer.api.post("/widget/cobrowse/frames", frame | {"load": load})
+
+    [shown] = chat.agent.api.get(f"{customer.path}/frames")["items"]
+    assert "Checkout" in shown["body"]["content"]
+
+
 def test_the_two_sides_can_use_different_instances(stack, centre):
     chat = centre.chat(coBrowse={})
     chat.agent_socket.watch(chat.id)

@@ -22,6 +22,8 @@ export interface Command {
 /** The part of a session that this tab stores, so that it continues on the next page. */
 export interface SavedSharing {
   token: string;
+  /** Counts the pages that this tab has loaded in the session. */
+  load?: number;
   /** The customer's own decision. The server's state alone never gives control. */
   hasGranted?: boolean;
   /** The customer has stopped, and the server may not know yet. */

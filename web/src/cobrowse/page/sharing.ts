@@ -28,7 +28,7 @@ export class Sharing {
   ) {
     this.api = new Api(`${host.apiBase}/cobrowse`);
     this.bar = new Bar(host, { stop: () => this.stop(), answer: (granted) => this.decide(granted) });
-    this.save({ isInUse: true });
+    this.save({ isInUse: true, load: (saved.load ?? 0) + 1 });
     this.stateTask.run();
   }
 
@@ -106,7 +106,7 @@ export class Sharing {
       onChange: () => this.render(),
     });
     return new SharedPage(this.masking, this.bar.marks, {
-      post: (json) => this.call("/frames", { method: "POST", json }),
+      post: (frame) => this.call("/frames", { method: "POST", json: { ...frame, load: this.saved.load } }),
       onRead: () => this.render(),
       onRefused: () => this.stateTask.run(),
       onPointer: ([x, y]) => this.socket?.send("pointer", { x, y }),
