@@ -22,7 +22,7 @@ help:
 	@echo '  make install           install into /usr/local (PREFIX=DIR: elsewhere; DESTDIR=DIR: below a staging folder)'
 	@echo 'Test'
 	@echo '  make test              what CI runs: lint, unit and acceptance tests, simulation, a short chaos run'
-	@echo '  make test-full         the same, plus the long suites and the debug build (root)'
+	@echo '  make test-full         the same, plus the long suites and the debug build (PARTS=chaos: one part; root)'
 	@echo '  make test-unit         Swift unit tests (FILTER=RoutingTests: those that match)'
 	@echo '  make acceptance        acceptance checks (CASES="CE18 CE34": of these use cases; CHECK=3: one check)'
 	@echo '  make lint              style and types of Swift, TypeScript and Python'
@@ -99,14 +99,14 @@ test:
 	@$(PYTHON) Scripts/test
 
 test-full:
-	@Scripts/setup test oracles matrix chaos package installation
-	@$(PYTHON) Scripts/test --full
+	@Scripts/setup test oracles matrix chaos package installation scikit-learn
+	@$(PYTHON) Scripts/test --full $${PARTS:-}
 
 test-unit: setup
 	@$(PYTHON) Scripts/test --unit="$${FILTER:-}"
 
 acceptance:
-	@Scripts/setup test $(if $(CASES),$(if $(findstring 34,$(CASES)),matrix),matrix)
+	@Scripts/setup test $(if $(CASES),$(if $(findstring 34,$(CASES)),matrix),matrix oracles scikit-learn)
 	@$(PYTHON) Scripts/acceptance --cases="$${CASES:-}" --checks="$${CHECK:-}"
 
 screenshots:

@@ -1,5 +1,6 @@
 """Steps that Scripts/test and Scripts/acceptance share."""
 
+import dataclasses
 from collections.abc import Sequence
 
 from testing.runner import Step
@@ -13,6 +14,7 @@ OPERATIONS = (
     r"|CE05ClusterTests/.*(whose archive is damaged|one of two nodes is emptied))"
 )
 BUILD_LIMIT_SECONDS = 90 * 60
+ALL_END_TO_END_LIMIT_SECONDS = 180 * 60
 
 
 def build(*parts: str) -> Step:
@@ -56,3 +58,8 @@ def swift_acceptance(skip: Sequence[str] = ()) -> list[Step]:
         swift_tests("Acceptance in Swift, one node", ACCEPTANCE, skip=[CLUSTER_ACCEPTANCE]),
         swift_tests("Acceptance in Swift, several nodes", CLUSTER_ACCEPTANCE, skip),
     ]
+
+
+def all_acceptance() -> list[Step]:
+    whole = dataclasses.replace(end_to_end("End-to-end tests", ""), limit_seconds=ALL_END_TO_END_LIMIT_SECONDS)
+    return [*swift_acceptance(), whole]
