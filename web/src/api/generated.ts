@@ -1417,6 +1417,7 @@ export type CoBrowseControlRequest = { wanted: boolean };
 export type CoBrowseFrame = {
   activity?: boolean | null;
   content: string;
+  load?: number | null;
   page: string;
   sequence: number;
   snapshot: boolean;
