@@ -53,7 +53,8 @@ def test_manual_pages_completions_monitoring_and_licences_are_installed(workstat
     assert workstation.run(completion).split() == ["init"]
     workstation.run("cd /usr/share; ls zsh/vendor-completions/_tandemctl fish/vendor_completions.d/tandemctl.fish")
     workstation.run(
-        "cd /usr/share; ls tandem/monitoring/alerts.yml doc/tandem/licences/{swift,swift-nio,icu,node-react}/*"
+        "cd /usr/share; ls tandem/monitoring/alerts.yml; cd doc/tandem/licences;"
+        " ls {swift,swift-nio,icu,node-{react,dompurify}}/*"
     )
 
 
