@@ -19,7 +19,7 @@ interface SharedPageProps {
   coBrowse: CoBrowse;
 }
 
-/** The live copy of the customer's page, scaled to fit, with the agent's tools. */
+/** The live copy of the customer's page, scaled to fit or at its actual size, with the agent's tools. */
 export function SharedPage({ conversation, session, coBrowse }: SharedPageProps) {
   const [frame, setFrame] = useState<HTMLIFrameElement>();
   const [live, setLive] = useState<LivePage>();
@@ -42,7 +42,16 @@ export function SharedPage({ conversation, session, coBrowse }: SharedPageProps)
   const { address, size, problem } = useStore(live?.shown ?? nothingShown);
   const [stage, [stageWidth, stageHeight]] = useSize();
   const [width, height] = size ?? [0, 0];
-  const scale = Math.min(1, stageWidth / width, stageHeight / height) || 1;
+  const [isActualSize, setActualSize] = useState(false);
+  const scale = isActualSize ? 1 : Math.min(1, stageWidth / width, stageHeight / height) || 1;
+  useEffect(() => {
+    // With control, the wheel scrolls the customer's page instead.
+    if (!isActualSize || tool === "use") return;
+    const copy = frame?.contentWindow;
+    const pan = ({ deltaX, deltaY }: WheelEvent) => stage.current?.scrollBy(deltaX, deltaY);
+    copy?.addEventListener("wheel", pan);
+    return () => copy?.removeEventListener("wheel", pan);
+  }, [frame, stage, isActualSize, tool]);
   return (
     <>
       <Toolbar
@@ -52,13 +61,15 @@ export function SharedPage({ conversation, session, coBrowse }: SharedPageProps)
         tool={tool}
         onTool={(tool) => setChoice({ tool, hasControl })}
         onClear={() => live?.clearMarks()}
+        isActualSize={isActualSize}
+        onActualSize={setActualSize}
       />
       {size && !session.connected && (
         <Banner flush tone="warning">
           {t("disconnected")}
         </Banner>
       )}
-      <div className="cobrowse-stage" ref={stage}>
+      <div className="cobrowse-stage" data-actual-size={isActualSize} ref={stage}>
         {problem && <EmptyState icon={problemIcon} title={t(`problem.${problem}`)} />}
         {!problem && !size && <p className="muted">{t("loading")}</p>}
         <div className="cobrowse-window" data-shown={!!size} style={{ width: width * scale, height: height * scale }}>

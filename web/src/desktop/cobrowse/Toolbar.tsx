@@ -3,6 +3,7 @@ import cursorIcon from "icons/cursor.svg";
 import clearIcon from "icons/eraser.svg";
 import workIcon from "icons/layout-sidebar.svg";
 import drawIcon from "icons/pencil.svg";
+import zoomIcon from "icons/zoom-in.svg";
 import { useEffect, useRef, useState } from "react";
 import { api, useAction } from "../../api";
 import type { CoBrowseStatus } from "../../api/generated";
@@ -21,9 +22,20 @@ interface ToolbarProps {
   tool: Tool;
   onTool: (tool: Tool) => void;
   onClear: () => void;
+  isActualSize: boolean;
+  onActualSize: (isOn: boolean) => void;
 }
 
-export function Toolbar({ session: { id, control }, coBrowse, address, tool, onTool, onClear }: ToolbarProps) {
+export function Toolbar({
+  session: { id, control },
+  coBrowse,
+  address,
+  tool,
+  onTool,
+  onClear,
+  isActualSize,
+  onActualSize,
+}: ToolbarProps) {
   const [showsWork, setShowsWork] = useState(false);
   // The state that the agent has last seen or chosen. Any other way back to viewing is the customer's decision.
   const expected = useRef(control);
@@ -67,6 +79,12 @@ export function Toolbar({ session: { id, control }, coBrowse, address, tool, onT
           />
         ))}
         <IconButton icon={clearIcon} label={t("clear")} onClick={onClear} />
+        <IconButton
+          icon={zoomIcon}
+          label={t("actualSize")}
+          aria-pressed={isActualSize}
+          onClick={() => onActualSize(!isActualSize)}
+        />
       </fieldset>
       {(coBrowse.allowControl || control !== "readOnly") && (
         <Button busy={change.busy} onClick={() => change.run()}>

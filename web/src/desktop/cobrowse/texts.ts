@@ -25,6 +25,7 @@ export const t = defineTexts({
   "tool.use": "Use page",
   "tool.highlight": "Highlight",
   "tool.draw": "Draw",
+  actualSize: "Actual size",
   clear: "Clear marks",
   "control.readOnly": "View only",
   "control.requested": "Waiting for permission",
