@@ -7,6 +7,7 @@ import Testing
 
 @Suite struct ConversationFactsTests {
     /// Subject, second, event and fields: a decline, a failed connection, a transfer, a reopening, and a reused id.
+    /// In queue b, a decline overtakes the report of its ring, and another offer never rings.
     private static let script = """
         conversation/c 0 waiting ticket=1 queue=a mediaType=message channel=sms
         conversation/c 0 messagePosted number=1 from=customer
@@ -34,6 +35,8 @@ import Testing
         queue/a 22 closed ticket=3 outcome=removed
         queue/a 9000 waiting ticket=1 mediaType=chat
         queue/b 10 waiting ticket=2 mediaType=message
+        queue/b 11 returned ticket=2 agent=dee attempt=1 outcome=declined
+        queue/b 12 returned ticket=2 agent=eve attempt=2 outcome=withdrawn
         queue/b 20 closed ticket=2 outcome=abandoned
         """
 
@@ -84,7 +87,7 @@ import Testing
         let expected = [
             "0,sms,cy,answered,7000,sold", "0,sms,ann,declined,", "0,sms,ben,withdrawn,", "1,web,,removed,2000,",
             "2,,,",
-            "0,sms,,abandoned,10000,",
+            "0,sms,,abandoned,10000,", "0,sms,dee,declined,",
         ]
         #expect(summaries == expected)
     }
@@ -99,7 +102,7 @@ import Testing
         let expected = try rows(table, after: streams.flatMap { $0 })
         for seed in UInt64(1)...200 {
             var random = SeededRandom(seed: seed)
-            let interrupted = interleaved(&random).prefix(Int(seed % 28))
+            let interrupted = interleaved(&random).prefix(Int(seed % 30))
             let rows = try rows(table, after: interrupted + interleaved(&random))
             #expect(rows.count == expected.count && expected.allSatisfy(rows.contains), "seed \(seed)")
         }

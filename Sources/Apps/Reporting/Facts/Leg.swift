@@ -72,11 +72,14 @@ struct Leg: Fact {
             if updated > began { requeued = updated }
             if counted { offered = offered ?? updated }
         case "changed": if answered == nil { route(event) }
-        case "alerting": (agent, attempt, alerted) = (event["agent"] ?? "", event.integer("attempt"), updated)
+        case "alerting": alert(event)
         case "connected":
             (agent, attempt) = (event["agent"] ?? "", event.integer("attempt"))
             answer(at: updated)
-        case "returned": if event.integer("attempt") == attempt { return withdraw(as: event["outcome"]) }
+        case "returned":
+            // A decline can reach the queue before the agent's report of the ring, and then has no `alerting`.
+            if event["outcome"] == "declined", event.integer("attempt") > attempt { alert(event) }
+            if event.integer("attempt") == attempt { return withdraw(as: event["outcome"]) }
         case "scheduled": return withdraw(as: "withdrawn")
         case "handedOver": (counted, offered, exited) = (true, updated, updated)
         case "flowedOut": overflowed = updated
@@ -101,6 +104,10 @@ struct Leg: Fact {
     mutating func endWait(at time: Date, as outcome: String) {
         (self.outcome, wait) = (outcome, time.milliseconds(since: requeued ?? began))
         if counted { exited = time }
+    }
+
+    private mutating func alert(_ event: FactEvent) {
+        (agent, attempt, alerted) = (event["agent"] ?? "", event.integer("attempt"), updated)
     }
 
     private mutating func route(_ event: FactEvent) {
