@@ -234,6 +234,16 @@ def test_the_applications_replace_no_route_or_schema_of_the_cluster_by_accident(
             assert document["paths"][path][method]["responses"] == spec["responses"]
 
 
+def test_fields_that_can_be_negative_are_documented_so(document):
+    signed, minimums = {"netSentiment", "sentiment", "trend", "markers", "deviation"}, {}
+    for schema in document["components"]["schemas"].values():
+        for name, field in schema.get("properties", {}).items():
+            if name in signed and "minimum" in (number := field.get("items", field)):
+                minimums[name] = max(number["minimum"], minimums.get(name, -1))
+
+    assert minimums == dict.fromkeys(signed, -1)
+
+
 def test_the_documented_rights_are_the_intended_ones(operations):
     assert {str(operation) for operation in operations if not operation.schemes} == OPEN_ROUTES
     for operation in operations:
@@ -264,6 +274,10 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
             assert_as_documented(document, operation, response)
         else:
             refused(response, 403)
+    if role == "agent":
+        # The change of password has closed the socket. Without one, the agent would lose the chat of later tests.
+        examples.chat.agent_socket.close_code()
+        examples.centre.connect(user)
 
 
 @pytest.mark.slow

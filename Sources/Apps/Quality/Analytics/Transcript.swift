@@ -12,7 +12,7 @@ package struct TranscriptLine: APIModel, Equatable {
 
     package static let rules = [
         "time": FieldRule(note: "Of an utterance's start; an estimate if it was transcribed live."),
-        "markers": FieldRule(note: "1 or -1 for each positive or negative sentence of the customer."),
+        "markers": FieldRule(.integer(-1...1), note: "1 or -1 for each positive or negative sentence of the customer."),
     ]
 
     package let speaker: Speaker

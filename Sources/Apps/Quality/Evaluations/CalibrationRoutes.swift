@@ -29,7 +29,9 @@ struct CalibrationRoutes: Sendable {
     private struct Calibration: APIModel {
         struct Entry: APIModel {
             static let schemaName = "CalibrationEntry"
-            static let rules = ["deviation": FieldRule(note: "Its score less the mean.")]
+            static let rules = [
+                "deviation": FieldRule(.number(-100...100, step: nil), note: "Its score less the mean.")
+            ]
             let evaluation: EvaluationSummary
             let sheet: ScoreSheet?
             let deviation: Double?

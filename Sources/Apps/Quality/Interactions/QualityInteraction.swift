@@ -14,8 +14,8 @@ struct QualityInteraction: APIModel {
         "protection": FieldRule(note: "The reason for which it is protected from deletion."),
         "isHeld": FieldRule(note: "Whether its deletion is due, and waits for a legal hold or its protection to end."),
         "problem": FieldRule(note: "Why its transcription or its export has failed."),
-        "sentiment": FieldRule(note: "The customer's, from -100 to 100."),
-        "trend": FieldRule(note: "From -100 to 100; above 0 if it ended better than it began."),
+        "sentiment": FieldRule(.integer(-100...100), note: "The customer's, from -100 to 100."),
+        "trend": FieldRule(.integer(-100...100), note: "From -100 to 100; above 0 if it ended better than it began."),
     ]
     /// The columns that ``init(_:)`` reads.
     static let columns =

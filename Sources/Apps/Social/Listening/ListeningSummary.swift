@@ -13,6 +13,7 @@ struct ListeningSummary: APIModel {
         static let rules = [
             "interval": FieldRule(note: "An index into intervals."), "users": FieldRule(note: "Distinct authors."),
             "netSentiment": FieldRule(
+                .number(-100...100, step: nil),
                 note: "100 × (positive − negative) ÷ (positive + negative + neutral). Absent without such posts."),
         ]
         let interval: Int?
