@@ -5,6 +5,7 @@ import functools
 import itertools
 import os
 import random
+import resource
 import socket
 import tempfile
 from collections.abc import Sequence
@@ -13,10 +14,14 @@ from pathlib import Path
 from support.waiting import until
 
 # Below Linux's ephemeral range, so that no outgoing connection takes the port of a server that is restarting.
-PORTS = range(20000, 30000)
+# Each size has its own pool, because scattered single ports would soon leave no gap for a wide block.
+_SINGLE_PORTS, _SMALL_GROUPS, _WIDE_BLOCKS = range(20000, 24500), range(24500, 27500), range(27500, 30000)
+_LARGEST_SMALL_GROUP = 20
 
 _LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
 _addresses = itertools.count()
+# Each reserved port holds a descriptor, and a long run needs more than the usual 1,024.
+resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
 def _reserve(port: int) -> int | None:
@@ -35,15 +40,18 @@ def _reserve(port: int) -> int | None:
 def reserve_port(offsets: Sequence[int] = (0,)) -> int:
     """Returns a port P and reserves P + offset for every offset until this process ends."""
     _LOCKS.mkdir(exist_ok=True)
+    pool = (
+        _SINGLE_PORTS if len(offsets) == 1 else _SMALL_GROUPS if len(offsets) <= _LARGEST_SMALL_GROUP else _WIDE_BLOCKS
+    )
     for _ in range(200):
-        port = random.SystemRandom().randrange(PORTS.start - min(offsets), PORTS.stop - max(offsets))
+        port = random.SystemRandom().randrange(pool.start - min(offsets), pool.stop - max(offsets))
         locks = [_reserve(port + offset) for offset in offsets]
         if None not in locks:
             return port
         for lock in locks:
             if lock is not None:
                 os.close(lock)
-    raise RuntimeError(f"No free ports between {PORTS.start} and {PORTS.stop - 1}")
+    raise RuntimeError(f"No free ports between {pool.start} and {pool.stop - 1}")
 
 
 @functools.cache
