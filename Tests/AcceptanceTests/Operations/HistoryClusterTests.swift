@@ -96,8 +96,7 @@ import Testing
             files = try cluster.files(in: "data").filter { $0.hasSuffix("/00-0002000000000000.arc") }
             return files.count == Self.nodes.count
         }
-        for node in Self.nodes { cluster.signal(SIGKILL, node) }
-        for node in Self.nodes { _ = try await cluster.end(of: node) }
+        await cluster.kill(Self.nodes)
         return files
     }
 }

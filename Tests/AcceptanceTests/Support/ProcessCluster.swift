@@ -148,6 +148,13 @@ final class ProcessCluster {
 
     func signal(_ signal: Int32, _ name: String) { nodes[name]?.signal(signal) }
 
+    /// Kills the nodes at the same time, and waits until all have exited.
+    func kill(_ names: [String]) async {
+        let killed = names.compactMap { nodes.removeValue(forKey: $0) }
+        for node in killed { node.signal(SIGKILL) }
+        for node in killed { _ = await node.ended() }
+    }
+
     /// The exit code of a node that ends, or the signal that ended it, and the end of what it said.
     func end(of name: String) async throws -> Answer {
         guard let node = nodes.removeValue(forKey: name) else {

@@ -79,7 +79,8 @@ def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lo
 
     until(lambda: stack.admin.get("/customer-search")["isIndexComplete"], "the search index to be rebuilt")
     assert (traces(stack, lost.ann), traces(stack, lost.ben)) == ([], STORED)
-    assert contents(stack) ^ lost.rows == set()
+    # Quality looks again at conversations in which nothing was said, and then drops their rows.
+    until_equal(lambda: contents(stack) ^ lost.rows, set())
     agent, path = lost.chat.agent.sign_in(stack.url), lost.chat.path
     assert agent.get("/session")["user"]["name"] == "Ben"
     assert lost.chat.id.encode() in download(agent, agent.get("/report-exports")["items"][0])

@@ -84,7 +84,7 @@ def test_a_supervisor_resolves_held_tasks_and_sees_the_failure_on_the_item(captu
     expect(page.get_by_role("list", name="Look-ups and tables")).to_contain_text("status 500")
 
     page.goto("/tasks/captured")
-    page.get_by_role("link", name="Review").click()
+    page.get_by_role("main").get_by_role("link", name="Review").click()
     expect(page.get_by_role("link", name="Stove")).to_be_visible()
     assert_accessible(page)
     press(page, "Retry all")

@@ -86,7 +86,7 @@ def test_a_message_ends_with_a_key_and_its_alert_ends_once_it_is_heard(calls, co
 
 
 def test_a_callers_voicemail_and_call_details_are_exported_and_then_erased(stack, calls, centre, colleagues, ivr):
-    ivr.speech.meanings[Tone.CALLER] = secret = f"My name is {centre.division}"
+    ivr.speech.meanings[Tone.CALLER] = secret = "My name is Quillfeather"
     colleagues.voicemail_policy(provider=ivr.provider)
     bob, phone = colleagues.user("Bob", None), calls.outside_number()
     queued = calls.call(ivr.number(), phone)

@@ -138,11 +138,12 @@ def test_every_view_and_a_drill_down_export_in_every_format(api):
     # The generated history has no data for these. The folders `outbound`, `quality` and `workforce` export some.
     empty = ("campaignCalls", "notifications", "evaluations", "surveys", "analytics")
     empty += ("adherence", "timeOff", "shiftTrades", "learning")
+    empty += ("coBrowse", "actionMaps", "siteVisits", "callDetails")
     queries = [{"view": view["id"], **PERIOD} for view in views if view["id"] not in empty]
     for query in [*queries, QUERY | {"columns": None, "drillDown": figure}]:
         text, book, pdf = (download(api, start(api, format, **query)) for format in ("csv", "xlsx", "pdf"))
         page = report(api, **query)
-        assert len(csv_rows(text)) - 1 == page["rowCount"] > 0
+        assert len(csv_rows(text)) - 1 == page["rowCount"] > 0, query
         header = next(openpyxl.load_workbook(io.BytesIO(book))["Report"].values)
         assert list(header) == [column["title"] for column in page["columns"]]
         assert page["title"] in pdf_pages(pdf)[0]

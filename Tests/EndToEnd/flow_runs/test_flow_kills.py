@@ -6,6 +6,7 @@ import re
 import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timedelta
 
 import httpx
 import pytest
@@ -121,7 +122,9 @@ def every_step(centre, crm, queue):
         step("wrong", "end"),
     ]
     kinds = {kind["type"] for kind in centre.admin.get("/flow-steps")["items"] if "conversation" in kind["kinds"]}
-    assert {each["type"] for each in steps + survey} == kinds
+    # The flow runs on a chat. The tests of calls cover these steps, without a kill at each command.
+    for_calls = {"authenticate", "payment", "voicemail", "forward", "optOut"}
+    assert {each["type"] for each in steps + survey} == kinds - for_calls
     path = [each["id"] for each in steps[:10] + survey + steps[10:-1]]
     return publish_flow(centre, *steps), path
 
@@ -149,7 +152,14 @@ def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, 
         body = message(text)
         killer.until(lambda: visitor.api.post("/widget/messages", body), text)
 
+    def is_lease_renewed():
+        conversation = centre.conversation(visitor.status()["conversation"])
+        created, expires = map(datetime.fromisoformat, (conversation["createdAt"], conversation["lease"]["expiresAt"]))
+        return expires - created > timedelta(minutes=10)
+
     say("Hi")
+    # A run renews its lease when it waits. Without a wait, the kills would outlast the first two minutes.
+    killer.until(is_lease_renewed, "the lease to be renewed")
     for prompt, answer in [*ANSWERS.items(), (TRANSCRIPT[-1], None)]:
         killer.until(lambda prompt=prompt: prompt in visitor.texts(), prompt)
         killer.trips("waiting", prompt)
