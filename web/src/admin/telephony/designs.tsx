@@ -143,7 +143,10 @@ const voiceQueues: Design = {
       description: t("offersAbout"),
       fields: ["offersCallback", "offersVoicemail", "offerFromSeconds"],
     },
-    { title: t("agents"), fields: ["callerId", "recordsOutbound", "transcriptionProvider", "secureFlows"] },
+    {
+      title: t("agents"),
+      fields: ["callerId", "recordsOutbound", "agentsMayPause", "transcriptionProvider", "secureFlows"],
+    },
   ],
 };
 
