@@ -1,6 +1,7 @@
 """Fixtures of all end-to-end tests. docs/contributor/end-to-end-tests.md explains them."""
 
 import re
+import resource
 
 import pytest
 
@@ -33,6 +34,9 @@ from support.work import Work
 from support.workforce import Workforce
 
 FAILURES = ROOT / ".build/end-to-end"
+
+# Each reserved port holds a descriptor, and a long run needs more than the usual 1,024.
+resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
 @pytest.fixture(scope="session")

@@ -5,7 +5,6 @@ import functools
 import itertools
 import os
 import random
-import resource
 import socket
 import tempfile
 from collections.abc import Sequence
@@ -20,8 +19,6 @@ _LARGEST_SMALL_GROUP = 20
 
 _LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
 _addresses = itertools.count()
-# Each reserved port holds a descriptor, and a long run needs more than the usual 1,024.
-resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
 def _reserve(port: int) -> int | None:
