@@ -114,6 +114,8 @@ extension Exchange {
                 throw error
             }
         }
+        let trunks = plan.trunks.filter(\.value.enabled).map { id, trunk in trunk.endpoint(id) }
+        loadedEndpoints.withLock { $0 = Set(trunks).union(plan.phones.keys) }
     }
 
     /// Returns the class of a queue's music.
@@ -127,13 +129,14 @@ extension Exchange {
         let (plan, (version, problem)) = (try await plans.current(), link.withLock { $0 })
         let listed = version == nil ? [] : (try? await ari.send("GET", "endpoints/PJSIP").list) ?? []
         let endpoints = Dictionary(listed.map { ($0["resource"]?.text ?? "", $0) }) { first, _ in first }
+        let loaded = loadedEndpoints.withLock { $0 }
         func peer(
             _ id: String, _ name: String, endpoint: String, isChecked: Bool = true
         ) -> TelephonyHealth.TelephonyPeer {
             let found = endpoints[endpoint]
             let state = isChecked ? found?["state"]?.text.flatMap(TelephonyHealth.TelephonyPeer.State.init) : nil
             return .init(
-                id: id, name: name, state: state ?? .unknown, isLoaded: found != nil,
+                id: id, name: name, state: state ?? .unknown, isLoaded: found != nil && loaded.contains(endpoint),
                 channels: found?["channel_ids"]?.list?.count ?? 0)
         }
         var health = TelephonyHealth(asterisk: .init(isUp: version != nil, version: version, problem: problem))

@@ -45,6 +45,8 @@ final class Exchange: Sendable {
     let taskChanges = Changes()
     let dueTasks = Mutex<Set<PeriodicTask>>([])
     let offlineTrunks = Mutex<Set<String>>([])
+    /// The endpoints of the last finished reload. During a reload, Asterisk lists a new one but still refuses its peer.
+    let loadedEndpoints = Mutex<Set<String>>([])
     private let source = Mutex<(any CallSource)?>(nil)
     /// They are honoured for as long as a browser's session is.
     private let principals = ExpiringCache<String, Principal?>(lifetime: 12 * 3_600, capacity: 50_000)
