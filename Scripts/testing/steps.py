@@ -8,10 +8,10 @@ from testing.runner import Step
 ACCEPTANCE = r"^AcceptanceTests\."
 # These suites start several nodes each, and run apart from those that start one.
 CLUSTER_ACCEPTANCE = r"^AcceptanceTests\.(GrowthTests|BackupTests|[A-Z0-9]*ClusterTests)/"
-# Slow tests in those suites that are no numbered check. `make test` leaves them to `make test-full`.
-OPERATIONS = (
-    r"^AcceptanceTests\.(GrowthTests/|BackupTests/"
-    r"|CE05ClusterTests/.*(whose archive is damaged|one of two nodes is emptied))"
+# The slowest tests in those suites. `make test` leaves them to `make test-full`.
+SLOW_ACCEPTANCE = (
+    r"^AcceptanceTests\.(GrowthTests/|BackupTests/|CE43ClusterTests/.*check 15"
+    r"|CE05ClusterTests/.*(whose archive is damaged|one of two nodes is emptied|though a node was away))"
 )
 BUILD_LIMIT_SECONDS = 90 * 60
 ALL_END_TO_END_LIMIT_SECONDS = 180 * 60

@@ -1,5 +1,6 @@
 """CE19, social media routing: contacts, sessions and replies."""
 
+import pytest
 from playwright.sync_api import expect
 
 from support.api import refused
@@ -92,6 +93,7 @@ def test_CE19_check_9_a_repeated_event_is_one_interaction(centre, queue, faceboo
     expect_texts(centre, conversation, "My tent leaks", "Hello?")
 
 
+@pytest.mark.slow
 def test_CE19_check_10_a_reply_to_a_deleted_post_fails_clearly(centre, people, queue, facebook, maria):
     desktop = go_on_queue(people, centre.agent("Ann Lee", queue))
     facebook.comment(maria, "My tent leaks")

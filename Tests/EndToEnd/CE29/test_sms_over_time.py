@@ -54,6 +54,7 @@ def test_CE29_check_5_another_agent_continues_if_the_last_is_unavailable(stack, 
     expect_received(ben, "Hello", "One more thing")
 
 
+@pytest.mark.slow
 def test_CE29_check_6_after_the_window_a_new_conversation_is_routed_normally(stack, centre, smsc, closed):
     customer, ann, ben = closed
     advance(stack, ann, ben, hours=72, minutes=1)

@@ -180,6 +180,7 @@ def test_CE31_check_8_a_failing_engine_leads_to_a_message_and_the_queue(knowledg
     assert [session["reason"] for session in chat.sessions()] == ["failure"]
 
 
+@pytest.mark.slow
 def test_CE31_check_9_the_survey_runs_only_if_its_condition_is_true(centre, knowledge, people):
     centre.customer("Ada", emails=[centre.email("ada")], segment="gold")
     until(lambda: centre.admin.get("/customers", email=centre.email("ada"))["items"], "the address to be known")

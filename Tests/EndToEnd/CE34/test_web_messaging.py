@@ -26,6 +26,7 @@ def next_shift(desktop):
     desktop.go_on_queue()
 
 
+@pytest.mark.slow
 def test_CE34_check_1_a_first_message_reaches_an_agent_and_the_reply_appears_on_the_page(centre, people):
     queue = centre.queue()
     widget = write_first_message(people, centre.deployment(queue, mode="messaging"), "Can I change my order?")

@@ -69,6 +69,7 @@ def workspace(office):
     expect(office.page.offers).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_CE48_check_1_a_case_alerts_a_qualified_agent_in_the_inbox(office, workspace):
     workspace.set_presence("Away")
     office.set_presence(office.bob, "available")
@@ -105,6 +106,7 @@ def test_CE48_check_3_after_accept_both_systems_show_the_same_agent_and_state(of
     until_equal(lambda: office.conversation(id).get("owner"), office.ann.id)
 
 
+@pytest.mark.slow
 def test_CE48_check_4_parking_frees_capacity_and_the_agent_resumes(office, workspace):
     parked = workspace.create("Awaiting a photo")
     workspace.answer("Awaiting a photo")
@@ -140,6 +142,7 @@ def test_CE48_check_5_away_stops_offers_and_available_routes_at_once(office, wor
     expect(workspace.presence).to_have_value("Lunch")
 
 
+@pytest.mark.slow
 def test_CE48_check_6_the_cluster_follows_hold_transfer_and_disconnect(office, workspace):
     id = workspace.create("Call about an invoice", "voice")
     workspace.answer("Call about an invoice")

@@ -11,6 +11,7 @@ from support.scripts import create_pop, create_script, field, page, text
 from support.waiting import until
 
 
+@pytest.mark.slow
 def test_OP02_check_1_a_known_caller_is_greeted_by_name_and_the_record_opens(centre, people, crm):
     gold, standard, skill = (
         centre.queue("Priority", alertSeconds={"voice": 600}),

@@ -328,7 +328,7 @@ def test_no_protected_route_works_without_its_credentials(stack, operations, exa
             refused(api.request(**request), 401)
 
 
-@pytest.mark.parametrize("role", ROLES)
+@pytest.mark.parametrize("role", quick_only(ROLES, "agent"))
 def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations, role):
     user = centre.user(role, [role]).api
 
@@ -337,6 +337,7 @@ def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations,
             refused(user.request(operation.method, re.sub("{.*?}", "1", operation.path), {}), 403)
 
 
+@pytest.mark.slow
 def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre, receiver):
     with OpenMessaging(centre) as account:
         examples = Examples(centre, receiver, account)

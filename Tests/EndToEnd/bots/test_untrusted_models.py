@@ -59,7 +59,8 @@ def test_an_answer_that_reverses_the_article_is_not_sent(knowledge, model):
     assert chat.say("Can I return gift cards?")[0] == "Gift cards cannot be returned.\n\nSource: Returning an item"
 
 
-@pytest.mark.parametrize("fault", [pytest.param(f, marks=[pytest.mark.slow] * (f == "slow")) for f in OUTAGES])
+@pytest.mark.parametrize("fault", OUTAGES)
+@pytest.mark.slow
 def test_a_bot_works_without_its_failing_model(stack, centre, knowledge, model, fault):
     model.fault, code, marker = fault, centre.wrap_up_code("Other"), centre.division[::-1]
     provider = model.provider(embeddings=True, timeoutSeconds=1)

@@ -22,6 +22,7 @@ RECORD_ALERTS = """() => {
 }"""
 
 
+@pytest.mark.slow
 def test_an_offer_rings_with_its_context_on_another_page_and_is_accepted_by_keyboard(desk):
     email = desk.gold_customer()
     desk.page.goto("/gallery")

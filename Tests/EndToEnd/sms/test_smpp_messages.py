@@ -26,6 +26,7 @@ def test_every_form_of_incoming_text_is_read(smsc):
     expect_received(agent, "Hello", narrow, wide, "Sixteen bits", "SAR", "p" * 1000, "Data", "Crème brûlée", binary)
 
 
+@pytest.mark.slow
 def test_the_gsm_alphabet_agrees_with_perls(smsc):
     candidates = [*map(chr, range(0x20, 0x100)), *map(chr, range(0x391, 0x3AA)), *"\n\r\f€"]
     alphabet = "a" + "".join(character for character in candidates if smsc.call("gsm", character))

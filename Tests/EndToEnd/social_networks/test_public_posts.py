@@ -12,6 +12,7 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.parametrize("stand_in", [Mastodon, Bluesky, X])
 
 
+@pytest.mark.slow
 def test_a_public_conversation_turns_private_and_stays_so(network, customer, agent):
     advert = network.post(network.own, "New kettles", mention=False)
     post = network.post(customer, "Mine leaks", parent=advert)

@@ -15,6 +15,7 @@ def listed(user, **query):
     return [item["id"] for item in user.api.get("/activity/interactions", **query)["items"]]
 
 
+@pytest.mark.slow
 def test_figures_and_lists_follow_media_type_and_division(centre, other_centre, sue, enqueue):
     chat = centre.chat()
     chat.agent.go_off_queue()

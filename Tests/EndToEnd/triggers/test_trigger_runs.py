@@ -52,6 +52,7 @@ def test_calls_keep_their_order_and_values_through_an_outage(centre, other_centr
     assert {run["item"] for run in runs(centre, trigger=trigger)} == {item}
 
 
+@pytest.mark.slow
 def test_a_condition_sees_the_status_of_its_event(centre, work, receiver):
     claim, condition = work.worktype(), "item.status == 'In progress' && event.previousStatus == 'Open'"
     call_trigger(centre, receiver, "statusChanged", condition=condition, worktypes=[claim])
@@ -66,6 +67,7 @@ def test_a_condition_sees_the_status_of_its_event(centre, work, receiver):
     assert [request.event["data"]["status"] for request in receiver.requests] == ["In progress"]
 
 
+@pytest.mark.slow
 def test_dead_letters_raise_an_alert_until_they_are_redelivered_or_discarded(centre, work, receiver):
     def alerts():
         found = admin.get("/alerts", limit=500)["items"]

@@ -117,6 +117,7 @@ def test_an_outside_number_is_consulted_joined_and_given_the_call(calls, centre,
     call.wait_ended()
 
 
+@pytest.mark.slow
 def test_a_failed_transfer_returns_the_caller_to_the_agent(calls, centre, number, ann):
     calls.route(calls.trunk("Outside", response=486))
     call, conversation = calls.connect(number, ann)

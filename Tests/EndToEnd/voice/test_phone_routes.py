@@ -25,6 +25,7 @@ def reason(response, status):
     return problem.get("errors", [problem])[0]["detail"]
 
 
+@pytest.mark.slow
 def test_a_call_that_cannot_be_placed_is_refused_with_the_reason(calls, centre, other_centre, queue, ann):
     calls.route(outside := calls.trunk("Outside"))
     number = calls.outside_number()

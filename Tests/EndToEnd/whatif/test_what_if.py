@@ -238,6 +238,7 @@ def test_a_supervisor_tries_rings_in_the_browser(day, people):
     expect(page.get_by_role("link", name="New what-if")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_overflows_moves_transfers_and_outbound_calls_are_replayed_once(stack, centre):
     request = start_morning(stack)
     rules = {"autoAnswer": True, "serviceLevel": TARGET}

@@ -79,6 +79,7 @@ def test_a_waiting_visitor_sees_position_and_wait_and_keeps_them_when_minimised(
     expect(widget.open().status).to_contain_text("You are next in the queue")
 
 
+@pytest.mark.slow
 def test_the_greeting_of_the_customers_treatment_is_shown(centre, people):
     queue = centre.queue()
     centre.customer("Maya Lin", emails=[centre.email("maya")], segment="gold")

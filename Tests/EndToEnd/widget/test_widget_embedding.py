@@ -14,6 +14,7 @@ SITE_STYLES = """() => {
 }"""
 
 
+@pytest.mark.slow
 def test_the_site_sets_details_opens_the_chat_and_resets_it(centre, people):
     queue = centre.queue()
     topics = [{"id": name.lower(), "label": name, "queue": queue} for name in ("Orders", "Returns")]

@@ -14,6 +14,7 @@ from support.performance import store
 from support.workforce import days, offer_shift, request_time_off, time_off_states
 
 
+@pytest.mark.slow
 def test_the_activity_page_leads_to_the_week_in_the_units_zone(workforce, performance, people):
     workforce.business_unit(timeZone="Asia/Tokyo")
     ann, monday = workforce.agent("Ann"), workforce.start

@@ -15,6 +15,7 @@ def create(page, name):
     expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_contradiction_in_a_work_plan_is_shown_at_its_fields(workforce, people):
     plan = workforce.work_plan()
     page = people.signed_in(workforce.planner, f"/workforce/work-plans/{plan}")
