@@ -107,7 +107,9 @@ struct TandemApps: AsyncParsableCommand {
                 return print("Start Asterisk with: asterisk -f -C \(folder.path(.etc, "asterisk.conf"))")
             }
             var group = ServiceGroupConfiguration(
-                services: [instance], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+                // The default name, which is logged, would list all settings, including the database's password.
+                services: [.init(service: instance, serviceName: "tandem-apps")],
+                gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
             group.maximumGracefulShutdownDuration = Self.shutdownLimit
             try await ServiceGroup(configuration: group).run()
         } catch is CancellationError {

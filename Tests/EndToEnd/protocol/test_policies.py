@@ -153,3 +153,9 @@ def test_phone_numbers_and_mail_addresses_never_reach_a_log(new_client, nodes, a
     until(lambda: any(trace in log.read_text() for log in logs), "the trace lines")
     for log in logs:
         assert [line for line in log.read_text().splitlines() if "3077712345" in line or "zelda" in line] == []
+
+
+def test_the_debug_log_does_not_show_the_database_url(apps):
+    log = apps.log.read_text()
+    assert "Starting service" in log
+    assert apps.settings["database"]["url"] not in log
