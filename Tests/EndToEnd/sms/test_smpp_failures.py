@@ -1,7 +1,7 @@
 """SMPP with time limits, a failing database, several instances, TLS and the address policy."""
 
 import contextlib
-import select
+import selectors
 import socket
 import socketserver
 import ssl
@@ -51,8 +51,12 @@ def tls_before(port, files):
             contextlib.suppress(OSError),
             context.wrap_socket(client, server_side=True) as outer,
             socket.create_connection(("127.0.0.1", port)) as inner,
+            # `select.select` refuses the high descriptors of a long run.
+            selectors.DefaultSelector() as selector,
         ):
-            while data := (source := select.select([outer, inner], [], [])[0][0]).recv(65536):
+            for side in (outer, inner):
+                selector.register(side, selectors.EVENT_READ)
+            while data := (source := selector.select()[0][0].fileobj).recv(65536):
                 (inner if source is outer else outer).sendall(data)
 
     with socketserver.ThreadingTCPServer(("127.0.0.1", reserve_port()), forward) as server:
