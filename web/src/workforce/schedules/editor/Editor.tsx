@@ -114,7 +114,7 @@ export function Editor({ schedule, week, date, coverage, edits, isEditable, onSh
       <StaleBanner result={shown} />
       {dayLength !== 24 * hour && <Banner flush>{t("clocksChange", { length: formatHours(dayLength) })}</Banner>}
       <WhenLoaded result={shown}>
-        {({ nextCursor }) => (
+        {({ nextCursor, scope }) => (
           <>
             <div className="schedule-scroller" data-pinned={shownGroups.length <= defaultGroups}>
               <ShiftGrid
@@ -152,7 +152,7 @@ export function Editor({ schedule, week, date, coverage, edits, isEditable, onSh
                   )
                 }
               />
-              <Pager paging={paging} next={nextCursor} isLoading={page.loading} />
+              <Pager paging={paging} next={nextCursor} isLoading={scope !== JSON.stringify(query)} />
             </div>
           </>
         )}
