@@ -62,8 +62,10 @@ def tls_before(port, files):
     with socketserver.ThreadingTCPServer(("127.0.0.1", reserve_port()), forward) as server:
         server.daemon_threads = True
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield server.server_address[1]
-        server.shutdown()
+        try:
+            yield server.server_address[1]
+        finally:
+            server.shutdown()
 
 
 def test_an_incomplete_message_arrives_after_five_minutes_and_leaves_nothing(stack, smsc):

@@ -27,6 +27,7 @@ def test_a_quiet_morning_is_compared_with_its_forecast_and_reforecast(workforce,
 
     page.get_by_role("button", name="Reforecast").click()
     page.get_by_role("dialog").get_by_role("button", name="Reforecast").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
     chart = page.get_by_role("slider", name="Contacts")
     chart.press("End")
     # The chart goes on to the end of the shift, at 17:00.
