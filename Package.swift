@@ -16,8 +16,7 @@ let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone", "-gnone"], .when(c
 // (docs/decisions/0024-static-runtime.md).
 let standalone: [LinkerSetting] = [
     .unsafeFlags(["-use-ld=lld"]),
-    // Rounding calls libm, which a debug build links only for programs that import Foundation or Glibc.
-    .linkedLibrary("m"),
+    .linkedLibrary("m"),  // For rounding. A debug build links it only if Foundation or Glibc is imported.
     .unsafeFlags(
         [
             "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims",
