@@ -30,6 +30,24 @@ import Testing
         #expect(back == [.init("/overflow/queue", "leads back here: a, then b, then c")])
     }
 
+    @Test func `an agent's version advances only with changes that affect the agent`() {
+        var centre = CentreState(key: CentreState.key)
+        let changes: [(CentreChange.What, expected: UInt64?)] = [
+            (.queue(sales, QueueSettings()), nil),
+            (.agent(ann, AgentSettings()), 2),
+            (.agent(AgentID("other"), AgentSettings()), 2),
+            (.members(sales, [Membership(ann)]), 4),
+            (.utilization(UtilizationRules()), 5),
+            (.members(sales, []), 6),
+            (.agent(ann, nil), nil),
+        ]
+        for (version, (what, expected)) in zip(UInt64(1)..., changes) {
+            centre.apply(CentreChange(version: version, what: what), at: .zero)
+            #expect(centre.effectiveVersion(of: ann) == expected, "change \(version)")
+            #expect(centre.effective(ann)?.version == expected, "change \(version)")
+        }
+    }
+
     @Test func `a queue opens to so many groups as its form holds`() {
         var centre = Bench<CentreState>(CentreState.key)
         let names = (0..<101).map { "g\($0)" }

@@ -133,12 +133,17 @@ public struct CentreState: Entity, Equatable {
         return settings
     }
 
-    /// What the agent entity is told: its document with its queues; nil when it is not configured.
+    /// Returns the version of the agent's effective settings, without the scan of all queues that they need.
+    public func effectiveVersion(of id: AgentID) -> UInt64? {
+        agents[id].map { max($0.version, membershipVersions[id] ?? 0, utilization.version) }
+    }
+
+    /// Returns the agent's document with its queues, or nil if the agent is not configured.
     public func effective(_ id: AgentID) -> AgentSettings? {
-        guard var settings = agents[id]?.document else { return nil }
-        settings.version = max(agents[id]?.version ?? 0, membershipVersions[id] ?? 0, utilization.version)
+        guard var settings = agents[id]?.document, let version = effectiveVersion(of: id) else { return nil }
+        settings.version = version
         settings.utilization = settings.utilization.over(utilization.document)
-        // Those that may open to it tell it what waits, too.
+        // Queues that can open to one of the agent's groups also report their waiting work to the agent.
         let mine = Set(groups(of: id))
         let others = queues.filter { !mine.isDisjoint(with: $0.value.document.routing.method.groups) }.map(\.key)
         settings.queues = mine.isEmpty ? queues(of: id) : Set(queues(of: id) + others).sorted()

@@ -160,9 +160,9 @@ public final class CentreFollower: Sendable {
         }
         for id in Set(deletedAgents.keys).union(after.agents.keys).sorted()
         where isMine(id.entity) && concerns(id.entity) {
-            let settings = after.effective(id) ?? .deleted(version: deletedAgents[id] ?? 0)
-            if settings.version != before.effective(id)?.version {
-                configure(AgentCommand.configure(settings), id.entity)
+            let version = after.effectiveVersion(of: id) ?? deletedAgents[id] ?? 0
+            if version != before.effectiveVersion(of: id) {
+                configure(AgentCommand.configure(after.effective(id) ?? .deleted(version: version)), id.entity)
             }
         }
     }
