@@ -65,7 +65,8 @@ package struct Attendant: ConfigurationKind {
             .text(1...500), standard: "Please say the name of the person you are calling, or enter the extension.",
             widget: .multiline),
         "operatorNumber": FieldRule(
-            .text(1...32), title: "Operator", note: "Gets callers who press 0, or are not understood."),
+            .text(1...32), title: "Operator",
+            note: "The extension or international number for callers who press 0, or are not understood."),
         "attempts": FieldRule(.integer(1...5), standard: 2),
         "includesPhoneSystems": FieldRule(title: "Include other phone systems", standard: false),
         "division": FieldRule(.identifier, note: "It finds the people whom this division's users find."),
