@@ -88,6 +88,21 @@ def test_a_large_file_with_other_headings_updates_a_list(outbound, open_page):
 
 
 @pytest.mark.slow
+def test_the_page_is_turned_while_the_list_refreshes(outbound, open_page):
+    contacts = [{"name": f"Person {number}", "phone": f"+4917155501{number:02}"} for number in range(52)]
+    pages = open_page(f"/outbound/lists?q={outbound.contact_list(contacts, country='DE')}")
+    pages.rows("Contact lists").get_by_role("link").click()
+    pages.button("Delete Person 7 +491715550107").click()
+    pages.page.route("**/contacts?*", lambda route: route.fallback() if "cursor=" in route.request.url else None)
+    with pages.page.expect_request("**/contacts?*"):
+        pages.submit("Delete")
+
+    pages.button("Next").click()
+
+    expect(pages.rows("Contacts")).to_contain_text(["Person 50", "Person 51"])
+
+
+@pytest.mark.slow
 def test_contacts_are_paged_searched_changed_and_erased(centre, outbound, open_page):
     contacts = [{"name": f"Person {number}", "phone": f"+4917155500{number:02}"} for number in range(52)]
     id = outbound.contact_list(contacts, country="DE")

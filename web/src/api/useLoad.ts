@@ -22,12 +22,13 @@ interface Outcome<T> {
  * A failed load is repeated when the connection or the session returns.
  *
  * @param keepPrevious Retain the previous key's data until the new data arrives, as a search result should.
+ *   `isCurrent` is false meanwhile.
  */
 export function useLoad<T>(
   load: (signal: AbortSignal) => Promise<T>,
   key: readonly unknown[],
   { keepPrevious = false } = {},
-): Loaded<T> {
+): Loaded<T> & { isCurrent: boolean } {
   const currentKey = JSON.stringify(key);
   const latestLoad = useLatest(load);
   const [round, setRound] = useState(0);
@@ -64,6 +65,7 @@ export function useLoad<T>(
     data: isCurrent || keepPrevious ? outcome.data : undefined,
     error: loading ? undefined : outcome.error,
     loading,
+    isCurrent,
     reload,
   };
 }

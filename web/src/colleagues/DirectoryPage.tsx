@@ -67,7 +67,7 @@ export function DirectoryPage() {
       <Pager
         paging={paging}
         next={data && offset + limit < data.total ? String(offset + limit) : undefined}
-        isLoading={!isCurrent}
+        isStale={!isCurrent}
       />
     </Page>
   );

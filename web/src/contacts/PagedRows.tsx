@@ -76,7 +76,7 @@ export function PagedRows<Row extends { id: string }>(props: PagedRowsProps<Row>
     return (
       <>
         <Table label={label} columns={[...columns, ...actions]} rows={items} scrolls />
-        <Pager paging={paging} next={nextCursor} isLoading={page.loading} />
+        <Pager paging={paging} next={nextCursor} isStale={!page.isCurrent} />
       </>
     );
   };

@@ -19,11 +19,11 @@ export function usePaging(scope: string, limit = 50) {
 interface PagerProps {
   paging: ReturnType<typeof usePaging>;
   next?: string | null;
-  /** While it is set, `next` can be that of the page before. */
-  isLoading?: boolean;
+  /** Set while `next` still belongs to another page or search. A reload of the same page does not count. */
+  isStale?: boolean;
 }
 
-export function Pager({ paging: { cursors, goTo }, next, isLoading }: PagerProps) {
+export function Pager({ paging: { cursors, goTo }, next, isStale }: PagerProps) {
   if (!next && cursors.length === 0) return null;
   return (
     <div className="pager row">
@@ -31,7 +31,7 @@ export function Pager({ paging: { cursors, goTo }, next, isLoading }: PagerProps
         {t("previous")}
       </Button>
       <span className="muted">{t("page", { number: cursors.length + 1 })}</span>
-      <Button size="small" disabled={!next} onClick={() => next && !isLoading && goTo([...cursors, next])}>
+      <Button size="small" disabled={!next} onClick={() => next && !isStale && goTo([...cursors, next])}>
         {t("next")}
       </Button>
     </div>

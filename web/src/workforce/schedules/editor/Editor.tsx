@@ -152,7 +152,7 @@ export function Editor({ schedule, week, date, coverage, edits, isEditable, onSh
                   )
                 }
               />
-              <Pager paging={paging} next={nextCursor} isLoading={scope !== JSON.stringify(query)} />
+              <Pager paging={paging} next={nextCursor} isStale={scope !== JSON.stringify(query)} />
             </div>
           </>
         )}
