@@ -4,6 +4,7 @@ import pytest
 
 from support.ivr import PATIENT
 from support.knowledge import ANYTHING_ELSE, GOODBYE, QUESTION
+from support.waiting import until_equal
 
 pytestmark = [pytest.mark.voice, pytest.mark.slow]
 
@@ -23,7 +24,8 @@ def test_CE47_check_11_the_same_task_completes_by_voice_and_by_chat(ivr, knowled
         caller.say(text).expect(*replies)
 
     caller.call.wait_ended()
-    assert chat.ended("completed")["state"] == "ended" and caller.run()["state"] == "completed"
+    assert chat.ended("completed")["state"] == "ended"
+    until_equal(lambda: caller.run()["state"], "completed")
     counts = knowledge.statistics(bot)
     assert (counts["sessions"], counts["completed"]) == (2, 2)
     assert [(each["intent"], each["started"]) for each in counts["intents"]] == [("book-flight", 2)]
