@@ -11,12 +11,14 @@ final class ExchangeHandler: ChannelDuplexHandler {
         case idle
         /// The request was written; no part of its answer has come.
         case waiting(HTTPExchange)
-        case receiving(HTTPExchange, HTTPResponseHead, body: [UInt8])
+        case receiving(HTTPExchange, HTTPResponseHead)
         /// Nothing may be sent any more.
         case closed
     }
 
     private var state = State.idle
+    /// Kept outside `state`: a switch holds a copy of its subject, so each append would copy the whole body.
+    private var body: [UInt8] = []
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         let exchange = unwrapOutboundIn(data)
@@ -37,19 +39,18 @@ final class ExchangeHandler: ChannelDuplexHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch (unwrapInboundIn(data), state) {
         case (.head(let head), .waiting(let exchange)):
-            state = .receiving(exchange, head, body: [])
-        case (.body(let part), .receiving(let exchange, let head, var body)):
+            state = .receiving(exchange, head)
+        case (.body(let part), .receiving):
             guard body.count + part.readableBytes <= ClientLimits.bodyBytes else {
                 return fail(context, .tooLarge)
             }
-            state = .idle  // so that `body` is the only reference and grows in place
             body.append(contentsOf: part.readableBytesView)
-            state = .receiving(exchange, head, body: body)
-        case (.end, .receiving(let exchange, let head, let body)):
+        case (.end, .receiving(let exchange, let head)):
             let isReusable = head.isKeepAlive && context.channel.isActive
             state = isReusable ? .idle : .closed
             let headers = head.headers.map { (name: $0.name, value: $0.value) }
             let response = APIResponse(status: Int(head.status.code), headers: headers, body: body)
+            body = []
             if !isReusable { context.close(promise: nil) }
             exchange.answer.succeed(HTTPExchange.Answer(response: response, isReusable: isReusable))
         case (_, .closed):
@@ -75,10 +76,10 @@ final class ExchangeHandler: ChannelDuplexHandler {
 
     private func fail(_ context: ChannelHandlerContext, _ error: APIClientError) {
         let before = state
-        state = .closed
+        (state, body) = (.closed, [])
         context.close(promise: nil)
         switch before {
-        case .waiting(let exchange), .receiving(let exchange, _, _): exchange.answer.fail(error)
+        case .waiting(let exchange), .receiving(let exchange, _): exchange.answer.fail(error)
         case .idle, .closed: break
         }
     }
