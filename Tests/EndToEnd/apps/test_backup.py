@@ -22,6 +22,7 @@ from support.performance import Performance, store
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.quality import path_of
+from support.relay import Relay
 from support.stack import Stack
 from support.waiting import until, until_equal
 
@@ -174,8 +175,13 @@ def test_channel_threads_continue_after_a_restore(site, tmp_path):
         assert traces(new, erased) == []
 
 
+def slow_link(stack):
+    """25 megabytes take longer here than the 10 s that an ordinary request of tandemctl gets."""
+    return Relay(int(stack.url.rpartition(":")[2]), bytes_per_second=2 << 20)
+
+
 @pytest.mark.slow
-def test_a_mail_of_25_megabytes_survives_a_restore(site, tmp_path):
+def test_a_mail_of_25_megabytes_survives_a_restore_over_a_slow_link(site, tmp_path):
     content = png(1) + os.urandom(19 << 20)
     with Stack() as old, Centre(old, site.origin) as centre, Stack() as new, Mail(centre) as mail:
         agent = ChannelAgent(centre, centre.queue())
@@ -183,9 +189,11 @@ def test_a_mail_of_25_megabytes_survives_a_restore(site, tmp_path):
         agent.accept()
         file = agent.messages()[0]["attachments"][0]["url"].rsplit("/")[-1]
         original = agent.user.api.get(f"{agent.path}/channel")["received"][0]["details"]["original"]
-        run_backup(old, tmp_path, "create", "backup", "--keys", "keys")
+        with slow_link(old) as link:
+            run_backup(old, tmp_path, "create", "backup", "--keys", "keys", server=link.url)
 
-        restore(new, tmp_path)
+        with slow_link(new) as link:
+            restore(new, tmp_path, server=link.url)
 
         assert new.admin.request("GET", f"{agent.path}/files/{file}").content == content
         assert len(new.admin.request("GET", f"{agent.path}/files/{original}").content) > 25 << 20

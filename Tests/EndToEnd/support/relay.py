@@ -3,6 +3,7 @@
 import contextlib
 import socket
 import threading
+import time
 from typing import Self
 
 from support.ports import new_client_address, reserve_port
@@ -11,12 +12,13 @@ from support.ports import new_client_address, reserve_port
 class Relay:
     """Forwards connections from `url` to a port on loopback, and records what the clients send in `sent`."""
 
-    def __init__(self, target_port: int, source: str | None = None) -> None:
+    def __init__(self, target_port: int, source: str | None = None, bytes_per_second: int | None = None) -> None:
         self.port = reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.sent = bytearray()
         self._target = ("127.0.0.1", target_port)
         self._source = (source or new_client_address(), 0)
+        self._rate = bytes_per_second
         self._lock = threading.Lock()
         self._connections: set[socket.socket] = set()
         self._is_cut = True
@@ -54,20 +56,22 @@ class Relay:
                 if self._is_cut:
                     return
                 self._connections.add(client)
-            responses = threading.Thread(target=_copy, args=(server, client, bytearray()), daemon=True)
+            responses = threading.Thread(target=_copy, args=(server, client, bytearray(), self._rate), daemon=True)
             responses.start()
-            _copy(client, server, self.sent)
+            _copy(client, server, self.sent, self._rate)
             responses.join()
             with self._lock:
                 self._connections.remove(client)
 
 
-def _copy(source: socket.socket, sink: socket.socket, record: bytearray) -> None:
+def _copy(source: socket.socket, sink: socket.socket, record: bytearray, bytes_per_second: int | None) -> None:
     with contextlib.suppress(OSError):
         sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         while data := source.recv(65536):
             record += data
             sink.sendall(data)
+            if bytes_per_second:
+                time.sleep(len(data) / bytes_per_second)
     _shut_down(source)
     _shut_down(sink)
 

@@ -3,11 +3,17 @@ import Foundation
 
 /// The applications' part of a backup: a manifest, the database's rows and the stored files, in a file of its own.
 struct ApplicationBackup {
+    /// One request can carry a whole stored file. The server abandons a backup two minutes after its last request.
+    private static let timeout = Duration.seconds(100)
+
     let path: String
     private let client: APIClient
 
     /// - Parameter file: the cluster's part.
-    init(beside file: String, _ client: APIClient) { (path, self.client) = (file + ".applications", client) }
+    init(beside file: String, _ options: ServerOptions) throws {
+        path = file + ".applications"
+        client = try options.client(timeout: Self.timeout)
+    }
 
     /// Writes the file, but leaves it to the caller to finish or discard it. Returns nil if the server is a node.
     func write(header: BackupHeader) async throws -> BackupFile.Writer? {

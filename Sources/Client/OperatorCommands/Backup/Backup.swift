@@ -104,7 +104,7 @@ struct BackupCreate: AsyncParsableCommand {
         let client = try options.client()
         let header = try await Backup.expectKeys(keys, from: client)
         // The applications come first, so that the cluster's part has every conversation that their rows refer to.
-        let applications = ApplicationBackup(beside: file, client)
+        let applications = try ApplicationBackup(beside: file, options)
         let draft = clusterOnly ? nil : try await applications.write(header: header)
         defer { draft?.discard() }
         guard draft != nil || !FileManager.default.fileExists(atPath: applications.path) else {

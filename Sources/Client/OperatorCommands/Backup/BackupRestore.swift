@@ -31,7 +31,7 @@ struct BackupRestore: AsyncParsableCommand {
                 .failed, "\(keys) has no keys for \(file), which is of another cluster; nothing was done.")
         }
         try await requireCluster(at: max(header.format, keysHeader.format))
-        let part = ApplicationBackup(beside: file, try options.client())
+        let part = try ApplicationBackup(beside: file, options)
         let applications = clusterOnly ? nil : try await ApplicationRestore(part, of: header.cluster)
         if applications == nil, !clusterOnly {
             Console.complain("There is no \(part.path), so only the cluster is restored.")
