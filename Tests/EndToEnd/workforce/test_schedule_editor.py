@@ -211,13 +211,14 @@ def test_agents_are_paged_searched_and_swapped_across_pages(people, workforce):
     editor.bar(ANN).dblclick()
     editor.dialog.get_by_label("Agent").select_option(label="Agent 52")
     # The refresh after the edit gets no response, so the page is turned while it is loading.
-    editor.page.route("**/shifts?*", lambda route: route.fallback() if "cursor=" in route.request.url else None)
-    with editor.page.expect_request("**/shifts?*"):
+    refresh = "**/shifts?*days=8"
+    editor.page.route(refresh, lambda route: route.fallback() if "cursor=" in route.request.url else None)
+    with editor.page.expect_request(refresh):
         editor.confirm("Save")
     editor.expect_day(ANN, "12:00-20:00")
     editor.button("Next").click()
     editor.expect_day("Agent 52", "08:00-16:00")
-    editor.page.unroute("**/shifts?*")
+    editor.page.unroute(refresh)
     editor.page.get_by_role("searchbox").fill("agent 17")
     editor.expect_day("Agent 17", "No shift")
     expect(cells).to_have_count(1)
