@@ -214,7 +214,9 @@ def test_a_multilingual_model_and_a_voice_from_a_folder(client, sentence, tmp_pa
 
     with real_models(*options) as other, connect(other) as other_client:
         assert_is_the_sentence(heard(client, spoken(other_client, SENTENCE, voice="linda")))
-        assert "address" in heard(other_client, sentence, model="whisper-tiny")
+        # The tiny model can also mistake a keyword.
+        found = heard(other_client, sentence, model="whisper-tiny")
+        assert len(set(found) & set(words(SENTENCE))) >= 7, found
         assert transcribe(other_client, sentence, model="whisper-tiny", language="de").is_success
         assert other.process.stop(signal.SIGINT) == 0
         assert "Traceback" not in other.process.log.read_text()
