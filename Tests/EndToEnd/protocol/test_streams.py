@@ -8,7 +8,7 @@ import pytest
 from support.api import Api, is_ready, refused
 from support.nodes import Nodes
 from support.ports import reserve_port
-from support.processes import Child
+from support.processes import ROOT, Child
 from support.tokens import sign_token
 from support.waiting import until
 
@@ -80,9 +80,14 @@ def test_events_pass_nginx_with_its_default_http_1_0_and_buffering(api, stack, c
         "daemon off; master_process off; pid nginx.pid; error_log stderr; events {}"
         f"http {{ access_log off; {folders} server {{ listen {address}; location / {{ proxy_pass {api.url}; }} }} }}"
     )
-    nginx = Child(["/usr/sbin/nginx", "-p", tmp_path, "-c", "nginx.conf"], tmp_path / "nginx.log")
+    nginx = Child([ROOT / ".build/nginx/usr/sbin/nginx", "-p", tmp_path, "-c", "nginx.conf"], tmp_path / "nginx.log")
+
+    def is_listening():
+        nginx.check_running()
+        return is_ready(f"http://{address}")
+
     try:
-        until(lambda: is_ready(f"http://{address}"), "nginx to listen")
+        until(is_listening, "nginx to listen")
         with stream(Api(f"http://{address}", stack.token("admin")), topics=f"queue:{queue}") as blocks:
             api.post("/conversations", {"mediaType": "chat", "queue": queue})
             assert next_event(blocks, "queue.waiting")["subject"] == f"queue/{queue}"
