@@ -67,7 +67,7 @@ def test_a_unit_that_refuses_breaches_leaves_the_offer_open(workforce, pair):
     workforce.published(workforce.shift(ann.id, monday), workforce.shift(bob.id, tuesday))
     trade = offer_shift(ann, monday)
 
-    assert "Bob: More than 1 workday" in refused(bob.api.request("POST", f"{trade}/match", {}), 409)["detail"]
+    assert "Bob: More than 1 workday in" in refused(bob.api.request("POST", f"{trade}/match", {}), 409)["detail"]
     assert bob.api.post(f"{trade}/match", {"date": str(tuesday)})["state"] == "approved"
 
 

@@ -129,17 +129,20 @@ struct ScheduleWarning: APIModel, Hashable {
 
 extension WorkRules.Limit {
     fileprivate func breach(of rules: WorkRules) -> String {
-        let amount = "\(isMinimum ? "Fewer" : "More") than \((Double(rules[self]) / (isInHours ? 4 : 1)).formatted())"
+        let limit = Double(rules[self]) / (isInHours ? 4 : 1)
+        func amount(_ unit: String) -> String {
+            "\(isMinimum ? "Fewer" : "More") than \(limit.formatted()) \(unit)\(limit == 1 ? "" : "s")"
+        }
         return switch self {
-        case .minimumWeeklyPaidHours, .maximumWeeklyPaidHours: "\(amount) paid hours in the week."
-        case .minimumWorkdays, .maximumWorkdays: "\(amount) workdays in the week."
-        case .minimumWeeklyRestHours: "\(amount) hours of unbroken rest in the week."
-        case .maximumConsecutiveWeekends: "\(amount) weekends in a row."
-        case .maximumWeekendsPerPeriod: "\(amount) weekends in the planning period."
-        case .minimumPeriodDaysOff, .maximumPeriodDaysOff: "\(amount) days off in the planning period."
-        case .minimumPeriodPaidHours, .maximumPeriodPaidHours: "\(amount) paid hours in the planning period."
-        case .maximumConsecutiveDays: "\(amount) workdays in a row."
-        case .minimumHoursBetweenShifts: "\(amount) hours between two shifts."
+        case .minimumWeeklyPaidHours, .maximumWeeklyPaidHours: "\(amount("paid hour")) in the week."
+        case .minimumWorkdays, .maximumWorkdays: "\(amount("workday")) in the week."
+        case .minimumWeeklyRestHours: "\(amount("hour")) of unbroken rest in the week."
+        case .maximumConsecutiveWeekends: "\(amount("weekend")) in a row."
+        case .maximumWeekendsPerPeriod: "\(amount("weekend")) in the planning period."
+        case .minimumPeriodDaysOff, .maximumPeriodDaysOff: "\(amount("day")) off in the planning period."
+        case .minimumPeriodPaidHours, .maximumPeriodPaidHours: "\(amount("paid hour")) in the planning period."
+        case .maximumConsecutiveDays: "\(amount("workday")) in a row."
+        case .minimumHoursBetweenShifts: "\(amount("hour")) between two shifts."
         }
     }
 }
