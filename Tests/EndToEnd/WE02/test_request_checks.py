@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 
 from support.api import refused
-from support.waiting import until_equal
 from support.workforce import OFFICE_SHIFT, notifications, offer_shift, request_time_off, time_off_states
 
 
@@ -40,10 +39,7 @@ def test_WE02_check_11_only_a_trade_within_the_work_plan_is_approved_automatical
     )
 
     fitting = bob.api.post(f"{offer_shift(ann, monday)}/match", {"date": str(monday)})
-    offered = offer_shift(ann, thursday)
-    # A new agent's name reaches the reports a moment later.
-    until_equal(lambda: ann.api.get("/shift-trades")["items"][0]["agentName"], "Ann")
-    breaking = bob.api.post(f"{offered}/match", {"date": str(thursday)})
+    breaking = bob.api.post(f"{offer_shift(ann, thursday)}/match", {"date": str(thursday)})
 
     assert (fitting["state"], fitting.get("decidedBy")) == ("approved", None)
     assert (breaking["state"], breaking["reasons"]) == ("matched", ["Ann: Fewer than 11 hours between two shifts."])

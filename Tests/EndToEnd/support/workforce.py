@@ -162,6 +162,9 @@ class Workforce:
         """Adds an agent who can sign in to the management unit, and to the queues or else the default one."""
         agent = self.centre.agent(name, *queues or [self.queue], **fields)
         self.management_unit(agents=[*self.members, agent.id])
+        # Responses show the id in place of the name until a background job has copied the name.
+        path = f"/management-units/{self.team}/adherence-history"
+        until(lambda: self.admin.get(path, agent=agent.id, days=1)["names"][agent.id] == name, f"the name {name}")
         return agent
 
     def staff(self, count: int, *queues: str, **fields: Json) -> list[str]:
