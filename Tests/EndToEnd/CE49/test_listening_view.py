@@ -15,7 +15,7 @@ from support.providers.open_social import OpenSocial
 @pytest.fixture
 def open_view(centre, people):
     def open_view(query="", role="reporting"):
-        page = people.signed_in(centre.user("Sue Park", [role]), f"/listening?{query}")
+        page = people.signed_in(centre.user("Ada Novak", [role]), f"/listening?{query}")
         expect(page.get_by_role("tab", name="Charts")).to_be_visible()
         return page
 

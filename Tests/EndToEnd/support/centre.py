@@ -108,6 +108,7 @@ class Centre:
         return f"{name}@{self.division}.example"
 
     def user(self, name: str, roles: Sequence[str], **fields: Json) -> User:
+        """An administrator appears in every later test's directory, so give it a name that no test searches for."""
         document = {"username": self.id(name), "password": PASSWORD, "roles": roles, "divisions": [self.division]}
         user = User(self.url, self.create("users", name, **document | fields), name)
         self.stack.users.append(user)
