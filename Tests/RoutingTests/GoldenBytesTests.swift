@@ -97,14 +97,16 @@ import Testing
         }
     }
 
-    @Test func `released encodings never change`() throws {
+    @Test(arguments: ["d226b56", "5f47f1c"]) func `released encodings never change`(release: String) throws {
         let tests = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         let tables = [
             "queue": GoldenBytes.queue, "agent": GoldenBytes.agent, "conversation": GoldenBytes.conversation,
-            "centre": GoldenBytes.centre, "customer": GoldenBytes.customer,
+            "centre": GoldenBytes.centre, "customer": GoldenBytes.customer, "workItem": GoldenBytes.workItem,
         ]
-        for (kind, table) in tables {
-            let file = tests.appending(path: "Released/d226b56/encodings/\(kind).txt")
+        let folder = tests.appending(path: "Released/\(release)/encodings")
+        for file in try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil) {
+            let kind = file.deletingPathExtension().lastPathComponent
+            let table = try #require(tables[kind])
             let current = Set(try bytes(table).values)
             let changed = try bytes(String(contentsOf: file, encoding: .utf8)).filter { !current.contains($0.value) }
             #expect(changed.keys.sorted() == [], "\(kind): see docs/contributor/formats.md")
