@@ -6,9 +6,10 @@ public enum FormatVersion: UInt32, Sendable, Comparable, CaseIterable, WireValue
     /// The first released format.
     case v23 = 23
     case v24 = 24
+    case v25 = 25
 
     public static let oldest = FormatVersion.v23
-    public static let newest = FormatVersion.v24
+    public static let newest = FormatVersion.v25
 
     /// The format of a version floor, or nil if this build does not know it.
     public init?(floor: UInt32) { self.init(rawValue: Self.number(ofFloor: floor)) }

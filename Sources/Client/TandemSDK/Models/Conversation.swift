@@ -34,6 +34,8 @@ public struct Conversation: Decodable, Sendable {
     public let position: Int?
     public let ewt: EstimatedWait?
     public let customerId: String?
+    /// True if the person has only claimed to be this customer, for example by typing an address.
+    public let customerUnverified: Bool?
     /// The `email`, `phone`, `handle` and `externalId` that the conversation was created with.
     public let customer: [String: String]?
     /// The number of the newest message.

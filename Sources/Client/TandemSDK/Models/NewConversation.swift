@@ -39,6 +39,8 @@ public struct NewConversation: Encodable, Sendable {
     public var language: String?
     public var priority: Int?
     public var customer: Contact?
+    /// True if the person has only claimed these identifiers. Needs version floor 3.
+    public var customerUnverified: Bool?
     public var attributes: [String: String]?
     /// The caller's own name for the conversation; a second request with it returns the first conversation.
     public var externalId: String?
