@@ -16,7 +16,6 @@ def seconds(start, end):
 
 
 # Real time passes too. The longer SLA shows that it cannot hide a wrong threshold.
-@pytest.mark.slow
 @pytest.mark.parametrize("sla", [100, 6000])
 def test_BO01_check_4_an_unhandled_item_escalates_to_a_workbin_at_half_its_sla(stack, centre, work, sla):
     workbin = work.workbin("Escalations", owner={"kind": "supervisor"})

@@ -11,7 +11,7 @@ from support.desktop_page import DesktopPage
 from support.task_pages import TaskListPage
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_BO01_check_1_an_item_alerts_connects_and_is_listed_with_its_agent(centre, work, people):
     ann = centre.agent("Ann Lee", work.queue)
     desktop = DesktopPage(people.signed_in(ann)).go_on_queue()

@@ -1,6 +1,5 @@
 """BO01: the call to the source system at completion."""
 
-import pytest
 from playwright.sync_api import expect
 from standardwebhooks import Webhook
 
@@ -13,7 +12,6 @@ from support.waiting import until
 ATTRIBUTES = [{"name": "policy", "type": "text"}, {"name": "payout", "type": "integer"}]
 
 
-@pytest.mark.slow
 def test_BO01_check_7_completion_calls_the_source_once_and_hides_the_item(centre, work, people, receiver):
     webhook = receiver.subscribe(eventTypes=["webhook.test"]).removeprefix("/webhooks/")
     claim = work.worktype(attributes=ATTRIBUTES, completion={"webhook": webhook})
@@ -38,7 +36,6 @@ def test_BO01_check_7_completion_calls_the_source_once_and_hides_the_item(centre
     expect(tasks.row("Storm damage")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_BO01_check_8_completions_during_an_outage_arrive_once_each(centre, work, receiver):
     claim = work.worktype(attributes=ATTRIBUTES, completion={"webhook": receiver.url, "attributes": ["policy"]})
     trigger, accepted = f"worktype:{claim}", []

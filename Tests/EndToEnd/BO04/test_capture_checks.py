@@ -26,7 +26,7 @@ def test_BO04_check_1_the_vip_task_is_offered_first(capture, work, centre):
     assert centre.accept(work.agent()) == vip["id"]
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_BO04_check_2_the_offer_and_the_task_show_looked_up_case_data(capture, work, centre, people):
     capture.save(lookups=[capture.lookup()])
     desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", work.queue))).go_on_queue()

@@ -9,7 +9,6 @@ from support.report_api import figures, wait_for_totals
 pytestmark = pytest.mark.moves_clock
 
 
-@pytest.mark.slow
 def test_BO04_check_9_segment_service_levels_equal_a_count(stack, centre, work, people):
     claim, supervisor = work.worktype(slaSeconds=600), centre.user("Sam", ["supervisor"])
     vip, standard = ([work.item(claim, segment=segment) for _ in range(5)] for segment in ("VIP", "STD"))

@@ -19,6 +19,7 @@ def known_customer(centre, address, **fields):
     return customer
 
 
+@pytest.mark.main_path
 def test_CE05_check_1_a_mail_is_linked_to_its_known_sender(centre, mailbox):
     customer = known_customer(centre, address := mailbox.new_customer())
 

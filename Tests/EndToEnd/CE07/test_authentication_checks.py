@@ -46,7 +46,6 @@ def expect_on_desktop(people, agent, status):
     expect(shown).to_have_text(f"{status}{NAME} · ID c1")
 
 
-@pytest.mark.slow
 def test_CE07_check_1_a_known_number_is_identified_without_a_question(centre, calls, ivr, authentication, people):
     caller = ivr.call(authentication.line(), authentication.phone)
 
@@ -58,7 +57,7 @@ def test_CE07_check_1_a_known_number_is_identified_without_a_question(centre, ca
     assert caller.transcript() == ivr.speech.spoken() == []
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_CE07_check_2_the_right_code_verifies_a_known_number(ivr, crm, authentication):
     caller = ivr.call(authentication.line(verifies=True), authentication.phone)
 
@@ -159,7 +158,6 @@ def test_CE07_check_10_a_failing_back_end_sends_the_caller_to_the_queue(ivr, crm
     caller.call.wait_audio()
 
 
-@pytest.mark.slow
 def test_CE07_check_11_the_status_follows_the_call_through_two_transfers(centre, calls, ivr, authentication, people):
     caller = ivr.call(authentication.line(verifies=True), authentication.phone).expect(ASK_PIN).press(f"{PIN}#")
     queues = [centre.id("service"), calls.queue("Billing"), calls.queue("Complaints")]
@@ -177,7 +175,6 @@ def test_CE07_check_11_the_status_follows_the_call_through_two_transfers(centre,
     assert caller.transcript("system") == caller.heard() == [ASK_PIN]
 
 
-@pytest.mark.slow
 def test_CE07_check_12_typed_codes_are_in_no_log_transcript_or_report(stack, centre, ivr, crm, authentication):
     position = centre.admin.get("/feed", after="now")["next"]
     wrong, right = long_code(), long_code()

@@ -17,7 +17,7 @@ from support.ports import reserve_port
 from support.providers.stripe import ALWAYS_AUTHENTICATES, DECLINED, MASTERCARD, VISA
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def pay(ivr, application, card=VISA, **fields):

@@ -35,6 +35,7 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
+@pytest.mark.main_path
 def test_CE08_check_1_a_valid_card_is_charged_once_and_the_call_carries_the_result(ivr, crm, stripe):
     authentication = Authentication(ivr, crm)
     number = payment_line(ivr, stripe.application(needsVerification=True), authentication.step(verifies=True))
@@ -60,7 +61,6 @@ def test_CE08_check_1_a_valid_card_is_charged_once_and_the_call_carries_the_resu
     assert (payment["state"], payment["transaction"], payment["reference"]) == ("paid", charge["id"], REFERENCE)
 
 
-@pytest.mark.slow
 def test_CE08_check_2_the_agent_hears_nothing_stays_reserved_and_resumes(centre, ivr, stripe):
     assisted = AssistedPayment(ivr, stripe.application())
     ann, stripe.faults = assisted.ann, ["busy"]
@@ -114,7 +114,6 @@ def test_CE08_check_5_a_wrong_check_digit_is_asked_again_without_a_charge(ivr, s
     assert READ_BACK not in caller.heard() and not stripe.requests
 
 
-@pytest.mark.slow
 def test_CE08_check_6_a_refused_read_back_repeats_only_its_field(ivr, stripe):
     caller = ivr.call(payment_line(ivr, stripe.application()))
     mistyped = f"03{EXPIRY[2:]}"
@@ -142,7 +141,6 @@ def test_CE08_check_7_an_amount_below_the_minimum_is_asked_again(ivr, stripe):
     assert not stripe.requests
 
 
-@pytest.mark.slow
 def test_CE08_check_8_after_the_last_decline_the_call_is_in_the_queue_or_with_its_agent(ivr, stripe):
     application = stripe.application(maximumDeclines=2)
     assisted = AssistedPayment(ivr, application)
@@ -160,7 +158,6 @@ def test_CE08_check_8_after_the_last_decline_the_call_is_in_the_queue_or_with_it
     assert len(set(stripe.intent_keys())) == 4 and not stripe.charges
 
 
-@pytest.mark.slow
 def test_CE08_check_9_a_timeout_after_the_charge_is_retried_with_the_same_key(ivr, stripe):
     caller = ivr.call(payment_line(ivr, stripe.application(timeoutSeconds=1)))
     stripe.faults = ["lost"]
@@ -172,7 +169,6 @@ def test_CE08_check_9_a_timeout_after_the_charge_is_retried_with_the_same_key(iv
     assert set(retries) == {first} and attributes["paymentTransaction"] == charge["id"]
 
 
-@pytest.mark.slow
 def test_CE08_check_10_card_number_and_code_are_nowhere_after_a_payment(stack, centre, ivr, stripe):
     position = centre.admin.get("/feed", after="now")["next"]
     # With its leading zero, the code differs from every count, port and duration.

@@ -1,13 +1,10 @@
 """Payments during which the applications are killed."""
 
-import pytest
-
 from support.fixtures import own_stack
 from support.payments import ASK_EXPIRY, ASK_NUMBER, EXPIRY, PAID, AssistedPayment, card_keys, payment_line
 from support.providers.stripe import VISA
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 STOPPED = "The secure entry has stopped. Please do not press any more keys."

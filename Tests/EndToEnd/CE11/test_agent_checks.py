@@ -14,7 +14,7 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_CE11_check_6_progressive_places_one_call_for_each_free_agent(dialer):
     for name in ("Ann", "Bob"):
         dialer.agent(name)
@@ -33,7 +33,6 @@ def test_CE11_check_6_progressive_places_one_call_for_each_free_agent(dialer):
     assert dialer.peak == 2
 
 
-@pytest.mark.slow
 def test_CE11_check_11_a_preview_is_dialled_after_ten_seconds(dialer):
     ann = dialer.agent("Ann")
     [number] = dialer.numbers(1, 200)
@@ -49,7 +48,6 @@ def test_CE11_check_11_a_preview_is_dialled_after_ten_seconds(dialer):
     campaign.wait_results(live=1)
 
 
-@pytest.mark.slow
 def test_CE11_check_12_an_owned_record_goes_only_to_its_owner(dialer, outbound):
     ann, bob = dialer.agent("Ann", on_queue=False), dialer.agent("Bob")
     anns, bobs, anyones = dialer.numbers(3)
@@ -75,7 +73,6 @@ def test_CE11_check_12_an_owned_record_goes_only_to_its_owner(dialer, outbound):
     }
 
 
-@pytest.mark.slow
 def test_CE11_check_13_predictive_stops_and_abandons_when_all_agents_leave(dialer, calls, outbound):
     calls.prompt("Sorry.")
     calls.prompt(OPT_OUT_OFFER, Tone.MUSIC)

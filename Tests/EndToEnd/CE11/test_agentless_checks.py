@@ -57,7 +57,6 @@ def test_CE11_check_8_key_9_opts_out_of_every_campaign_with_the_list(dialer, out
     assert (dialer.dialled(), call.wait_ended(), call.ended_by) == ([number], 200, "server")
 
 
-@pytest.mark.slow
 def test_CE11_check_9_key_2_transfers_and_no_key_disconnects(dialer):
     interested, silent = dialer.numbers(2, 200)
     [target] = dialer.numbers(1, RING)
@@ -83,7 +82,6 @@ def test_CE11_check_9_key_2_transfers_and_no_key_disconnects(dialer):
     assert dialer.dialled().count(target) == 1
 
 
-@pytest.mark.slow
 def test_CE11_check_10_a_machine_gets_the_message_after_its_greeting(dialer, calls):
     calls.prompt("Please call us back.", Tone.OUTSIDE, seconds=1)
     machine, person = dialer.numbers(2, RING)

@@ -1,13 +1,10 @@
 """CE11's check of a node loss."""
 
-import pytest
-
 from support.fixtures import own_stack
 from support.shards import leader_of
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
 
-pytestmark = pytest.mark.slow
 stack = own_stack(nodes=3, voice=True)
 
 

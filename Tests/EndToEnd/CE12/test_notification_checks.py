@@ -39,7 +39,6 @@ def test_CE12_check_1_an_oauth_client_sends_an_agentless_message(centre, sms, su
     until_equal(lambda: interactions(supervisor), {attempt["conversation"]: listed})
 
 
-@pytest.mark.slow
 def test_CE12_check_3_contacts_on_a_do_not_contact_list_are_skipped_with_the_reason(outbound, sms):
     numbers = [sms.new_customer() for _ in range(50)]
     blocked = numbers[3::10]
@@ -57,6 +56,7 @@ def test_CE12_check_3_contacts_on_a_do_not_contact_list_are_skipped_with_the_rea
     assert status["contacts"].items() >= {"total": 50, "processed": 50, "blocked": 5}.items()
 
 
+@pytest.mark.main_path
 def test_CE12_check_5_each_message_has_its_name_and_a_missing_one_fails_alone(outbound, sms):
     names = {sms.new_customer(): name for name in ("Ann", "", "Jörg")}
     contacts = outbound.contact_list([{"phone": number, "name": name} for number, name in names.items()])
@@ -148,7 +148,6 @@ def test_CE12_check_12_a_rejection_shows_on_the_interaction_and_in_the_report(ce
     wait_for_totals(supervisor, "notifications", attempts=1, accepted=0, rejected=1)
 
 
-@pytest.mark.slow
 def test_CE12_check_14_an_email_campaign_needs_a_sending_domain(centre, outbound):
     with Mail(centre) as mail:
         contacts = outbound.contact_list([{"email": mail.new_customer()}])

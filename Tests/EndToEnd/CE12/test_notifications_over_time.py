@@ -8,7 +8,7 @@ from support.channels import ChannelAgent
 from support.notifications import Notification, notification, number_fixture
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 sms = number_fixture()
 
 

@@ -13,7 +13,7 @@ from support.waiting import until_equal
 mailbox = orders_mailbox()
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_CE16_check_10_a_standard_response_arrives_filled_and_threaded(stack, centre, people, mailbox):
     queue, sink = centre.queue(), mailbox.settings()["smtp"]
     centre.standard_response("Greeting", "Grüße, {{customer.firstName}}! Hier ist {{agent.name}} 😀")

@@ -19,7 +19,6 @@ def seconds(start, end):
     return (datetime.fromisoformat(end) - datetime.fromisoformat(start)).total_seconds()
 
 
-@pytest.mark.slow
 def test_CE16_check_2_a_keyword_in_subject_or_body_requests_the_skill(centre, mailbox):
     queue, billing = centre.queue(), centre.skill("Billing")
     mailbox.connect(queue, {"keywordRules": [{"keywords": ["refund"], "skills": [{"skill": billing}]}]})

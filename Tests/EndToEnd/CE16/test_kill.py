@@ -1,5 +1,3 @@
-import pytest
-
 from support.channels import ChannelAgent
 from support.fixtures import own_stack
 from support.inbox import Inbox, raw_mail
@@ -8,7 +6,6 @@ from support.waiting import until_equal
 stack = own_stack()
 
 
-@pytest.mark.slow
 def test_CE16_check_15_an_accepted_mail_survives_a_kill(stack, centre):
     inbox = Inbox(centre)
     inbox.deliver(first := raw_mail("First", Message_ID="<1@test>"))

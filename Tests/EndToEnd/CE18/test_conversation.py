@@ -30,7 +30,6 @@ def widget_api(centre, widget, origin=None):
     return Api(centre.url, status.value.headers["authorization"].removeprefix("Bearer "), origin or centre.origin)
 
 
-@pytest.mark.slow
 def test_CE18_check_8_quick_messages_from_both_sides_appear_once_and_in_the_same_order(centre, chat):
     questions = [f"Question {number}" for number in range(12)]
     answers = [f"Answer {number}" for number in range(12)]
@@ -46,7 +45,6 @@ def test_CE18_check_8_quick_messages_from_both_sides_appear_once_and_in_the_same
     chat.expect_messages([text for _, text in transcript])
 
 
-@pytest.mark.slow
 def test_CE18_check_9_after_a_dropped_connection_missed_messages_are_delivered(stack, centre, people):
     queue = centre.queue()
     with Relay(stack.port) as network:
@@ -91,6 +89,7 @@ def test_CE18_check_10_a_search_lists_only_the_matching_responses(centre, other_
 
 
 @pytest.mark.parametrize("ended_by", ["agent", "customer"])
+@pytest.mark.main_path
 def test_CE18_check_11_after_the_end_no_message_is_accepted_and_the_code_is_recorded(centre, people, ended_by):
     solved = centre.wrap_up_code("Solved")
     queue = centre.queue(wrapUpCodes=[centre.wrap_up_code("Open"), solved], afterContactWork="mandatory")
@@ -130,7 +129,6 @@ def test_CE18_check_12_markup_in_messages_and_names_is_shown_as_text(centre, peo
     expect(widget.status).to_contain_text("<b>Ann</b>")
 
 
-@pytest.mark.slow
 def test_CE18_check_12_a_message_of_one_megabyte_is_refused(centre, chat):
     chat.widget.send(MEGABYTE_OF_TEXT, wait=False)
     expect(chat.widget.error).to_contain_text("too long")

@@ -6,7 +6,6 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
-import pytest
 from playwright.sync_api import expect
 
 from support.browser_chat import connect_chat
@@ -16,8 +15,6 @@ from support.instance import Instance
 from support.shards import leader_of, move_leader, shard_of
 from support.visitor import message
 from support.waiting import until, until_equal
-
-pytestmark = pytest.mark.slow
 
 stack = own_stack(nodes=3)
 

@@ -38,6 +38,7 @@ def test_CE18_check_1_the_agents_level_must_lie_between_minimum_and_maximum(cent
     assert_waits_without_an_offer(centre, beginner)
 
 
+@pytest.mark.main_path
 def test_CE18_check_2_the_customer_is_welcomed_and_waits_until_an_agent_comes(centre, people):
     queue = centre.queue()
     ann = centre.agent("Ann Lee", queue)
@@ -55,7 +56,6 @@ def test_CE18_check_2_the_customer_is_welcomed_and_waits_until_an_agent_comes(ce
     expect(widget.status).to_contain_text("Chatting with Ann")
 
 
-@pytest.mark.slow
 def test_CE18_check_6_with_a_utilization_of_two_the_third_chat_waits(centre, people):
     queue = centre.queue()
     deployment = centre.deployment(queue, askName=True)

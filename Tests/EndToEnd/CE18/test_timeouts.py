@@ -45,7 +45,6 @@ def test_CE18_check_3_a_waiting_customer_who_closes_the_window_has_abandoned(sta
     until_equal(counts, {"offered": 1, "abandoned": 1, "answered": 0, "waiting": 0})
 
 
-@pytest.mark.slow
 def test_CE18_check_4_an_ignored_offer_goes_to_the_second_agent(stack, centre, people):
     queue = centre.queue(alertSeconds={"chat": ALERT_SECONDS})
     ann, bob = centre.agent("Ann Lee", queue), centre.agent("Bob Ray", queue)
@@ -66,7 +65,6 @@ def test_CE18_check_4_an_ignored_offer_goes_to_the_second_agent(stack, centre, p
     assert centre.offers_made(conversation) == [(ann.id, "unanswered"), (bob.id, "connected")]
 
 
-@pytest.mark.slow
 def test_CE18_check_5_an_agent_who_is_not_responding_gets_nothing_until_back_on_queue(stack, centre, people):
     queue = centre.queue(alertSeconds={"chat": ALERT_SECONDS})
     deployment = centre.deployment(queue)

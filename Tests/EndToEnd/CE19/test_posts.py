@@ -64,6 +64,7 @@ def test_CE19_check_3_a_post_waits_for_an_agent(centre, queue, facebook, maria):
     assert centre.conversation(conversation)["mediaType"] == "social"
 
 
+@pytest.mark.main_path
 def test_CE19_check_6_a_post_is_answered_privately_in_the_same_session(centre, queue, facebook, maria):
     ann = ChannelAgent(centre, queue)
     facebook.post(maria, "My tent leaks")
@@ -93,7 +94,6 @@ def test_CE19_check_9_a_repeated_event_is_one_interaction(centre, queue, faceboo
     expect_texts(centre, conversation, "My tent leaks", "Hello?")
 
 
-@pytest.mark.slow
 def test_CE19_check_10_a_reply_to_a_deleted_post_fails_clearly(centre, people, queue, facebook, maria):
     desktop = go_on_queue(people, centre.agent("Ann Lee", queue))
     facebook.comment(maria, "My tent leaks")

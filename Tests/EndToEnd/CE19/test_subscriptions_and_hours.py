@@ -39,7 +39,6 @@ def set_hours(centre, queue, facebook, **line_fields):
     facebook.connect(queue, {"serviceLine": line, "closedMessage": CLOSED, "emergencyMessage": EMERGENCY})
 
 
-@pytest.mark.slow
 def test_CE19_check_4_the_subscribed_agent_is_asked_first(centre, people, queue, facebook, maria):
     ann = subscribed_agent(centre, queue, facebook, maria)
     desktop = DesktopPage(people.signed_in(ann))
@@ -53,7 +52,6 @@ def test_CE19_check_4_the_subscribed_agent_is_asked_first(centre, people, queue,
     until_equal(lambda: centre.offers_made(conversation)[1:], [(ann.id, "connected")])
 
 
-@pytest.mark.slow
 def test_CE19_check_5_a_denied_or_missed_item_waits_in_the_panel_queue(stack, centre, people, facebook, maria):
     queue = centre.queue(alertSeconds={"social": ALERT_SECONDS}, threadingHours={"social": 0})
     omar = facebook.new_customer()

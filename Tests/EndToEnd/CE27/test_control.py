@@ -1,6 +1,5 @@
 """CE27, co-browse: the agent uses the page only with the customer's permission."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.cobrowse_pages import connect
@@ -56,7 +55,6 @@ def test_CE27_check_4_the_agent_fills_a_form_only_after_an_accepted_request(cent
         expect(side.get_by_label("Gift wrap")).to_be_checked()
 
 
-@pytest.mark.slow
 def test_CE27_check_5_after_the_customer_takes_control_back_the_next_input_has_no_effect(centre, people):
     pair = connect(centre, people).share().give_control()
     agent, page = pair.agent, pair.customer.page

@@ -8,7 +8,7 @@ from support.cobrowse import voice_queue
 from support.cobrowse_pages import AgentSide, CustomerSide, Pair, connect, open_shop
 from support.widget_page import WidgetPage
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 WRONG = "The code is wrong, has expired or was already used."
 

@@ -9,6 +9,7 @@ from support.waiting import until, until_equal
 from support.widget_page import WidgetPage
 
 
+@pytest.mark.main_path
 def test_CE27_check_1_the_agents_view_equals_the_customers_page(centre, people):
     pair = connect(centre, people).share()
     page, copy = pair.customer.page, pair.agent.copy
@@ -45,7 +46,6 @@ def test_CE27_check_6_a_masked_value_is_nowhere_in_the_network_traffic(centre, p
         assert secret not in text + copy.locator("html").inner_html()
 
 
-@pytest.mark.slow
 def test_CE27_check_9_a_transfer_ends_the_session(centre, people):
     pair = connect(centre, people).share()
     path = f"/cobrowse-sessions/{pair.session['id']}"
@@ -84,7 +84,6 @@ def test_CE27_check_10_nothing_is_shown_without_consent(centre, people):
     assert "Alder rain jacket" not in traffic.text()
 
 
-@pytest.mark.slow
 def test_CE27_check_11_the_timeline_shows_start_end_and_reason(centre, people):
     pair = connect(centre, people).share()
     pair.customer.press("Stop sharing")

@@ -13,6 +13,7 @@ from support.sms import expect_received, serve
 from support.waiting import until, until_equal
 
 
+@pytest.mark.main_path
 def test_CE29_check_1_a_keyword_selects_the_agent_with_the_skill(centre, people, smsc):
     queue, billing, customer = centre.queue(), centre.skill("Billing"), smsc.new_customer()
     smsc.connect(queue, {"keywordRules": [{"keywords": ["bill"], "skills": [{"skill": billing}]}]})
@@ -27,7 +28,6 @@ def test_CE29_check_1_a_keyword_selects_the_agent_with_the_skill(centre, people,
     assert centre.offers_made(conversation) == [(ben.id, "connected")]
 
 
-@pytest.mark.slow
 def test_CE29_check_2_a_known_number_shows_the_contact(centre, people, smsc):
     queue, number = centre.queue(), smsc.new_customer()
     ada = centre.customer("Ada Lovelace", phones=[number])
@@ -40,7 +40,6 @@ def test_CE29_check_2_a_known_number_shows_the_contact(centre, people, smsc):
     expect(desktop.details).to_contain_text(number)
 
 
-@pytest.mark.slow
 def test_CE29_check_3_a_further_text_appears_without_a_new_alert(centre, people, smsc):
     queue, customer = centre.queue(), smsc.new_customer()
     ann = centre.agent("Ann Lee", queue)
@@ -116,7 +115,6 @@ def test_CE29_check_11_a_message_that_is_delivered_twice_is_shown_once(smsc):
     assert smsc.statuses() == [0, 0, 0, 0]
 
 
-@pytest.mark.slow
 def test_CE29_check_12_a_reply_is_retried_after_the_link_drops(centre, people, smsc):
     queue, customer, text = centre.queue(), smsc.new_customer(), "0123456789" * 20
     smsc.connect(queue).write(customer, "Hello")

@@ -54,7 +54,6 @@ def test_CE29_check_5_another_agent_continues_if_the_last_is_unavailable(stack, 
     expect_received(ben, "Hello", "One more thing")
 
 
-@pytest.mark.slow
 def test_CE29_check_6_after_the_window_a_new_conversation_is_routed_normally(stack, centre, smsc, closed):
     customer, ann, ben = closed
     advance(stack, ann, ben, hours=72, minutes=1)
@@ -83,7 +82,6 @@ def test_CE29_check_7_the_window_is_over_at_exactly_72_hours(stack, smsc):
     expect_received(ann, "On the boundary")
 
 
-@pytest.mark.slow
 def test_CE29_check_13_handle_time_and_acw_equal_a_calculation(stack, centre, smsc):
     code = centre.wrap_up_code("Solved")
     queue = centre.queue(wrapUpCodes=[code], afterContactWork="mandatory")

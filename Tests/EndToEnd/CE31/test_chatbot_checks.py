@@ -31,6 +31,7 @@ from support.waiting import until, until_equal
 from support.widget_page import WidgetPage
 
 
+@pytest.mark.main_path
 def test_CE31_check_1_identification_precedes_the_balance(centre, knowledge, bank, crm):
     chat = knowledge.chat(bank.flow(before=[step("welcome", "say", text="Welcome.")]))
     assert chat.opening == ["Welcome.", QUESTION]
@@ -143,7 +144,6 @@ def test_CE31_check_6_each_step_goes_to_its_engine_and_context_is_kept(knowledge
     assert served == [(own, "book-flight", "completed"), (other, "book-hotel", "completed")]
 
 
-@pytest.mark.slow
 def test_CE31_check_7_a_split_gives_each_bot_half_of_1000_sessions(centre, knowledge):
     knows, lacks = knowledge.bot("A"), knowledge.bot("B", intents=[HOURS | {"reply": None}, FLIGHT])
     flow = knowledge.flow(knows, challenger=lacks, challengerPercent=50, timeoutSeconds=1)
@@ -180,7 +180,6 @@ def test_CE31_check_8_a_failing_engine_leads_to_a_message_and_the_queue(knowledg
     assert [session["reason"] for session in chat.sessions()] == ["failure"]
 
 
-@pytest.mark.slow
 def test_CE31_check_9_the_survey_runs_only_if_its_condition_is_true(centre, knowledge, people):
     centre.customer("Ada", emails=[centre.email("ada")], segment="gold")
     until(lambda: centre.admin.get("/customers", email=centre.email("ada"))["items"], "the address to be known")
@@ -220,7 +219,6 @@ def test_CE31_check_10_out_of_hours_the_configured_message_appears(centre, knowl
     assert chat.ended("completed")["state"] == "ended"
 
 
-@pytest.mark.slow
 def test_CE31_check_11_containment_and_outcomes_equal_a_count(centre, knowledge, bank, people):
     flow = bank.flow(bot := knowledge.bot())
     sessions = [

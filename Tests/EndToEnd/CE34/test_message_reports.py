@@ -1,12 +1,9 @@
 """CE34, messaging: reports."""
 
-import pytest
-
 from support.report_api import figures, report, wait_for_totals
 from support.report_work import finish, working_agent
 
 
-@pytest.mark.slow
 def test_CE34_check_14_percent_transferred_equals_a_count(centre):
     front, back = (centre.queue(name, afterContactWork="none") for name in ("Front", "Back"))
     ann, ben = working_agent(centre, "Ann", front), working_agent(centre, "Ben", back)

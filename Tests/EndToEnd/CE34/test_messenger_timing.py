@@ -72,7 +72,6 @@ def test_CE34_check_4_after_the_window_a_messenger_starts_a_new_conversation(cen
     until_equal(lambda: bridge.texts(customer), ["Welcome", "Answer", "Welcome"])
 
 
-@pytest.mark.slow
 def test_CE34_check_7_text_and_file_arrive_signed_and_are_retried_under_one_id(stack, centre, bridge):
     bridge.connect(queue := centre.queue())
     agent, customer, times = ChannelAgent(centre, queue), bridge.new_customer(), []

@@ -77,9 +77,7 @@ def test_CE34_check_11_the_centre_writes_first_only_after_an_opt_in(centre, brid
     until_equal(lambda: bridge.texts(customer), ["Your tent has arrived."])
 
 
-@pytest.mark.parametrize(
-    "messenger", [OpenMessaging, *(pytest.param(one, marks=pytest.mark.slow) for one in (Telegram, Matrix))]
-)
+@pytest.mark.parametrize("messenger", [OpenMessaging, Telegram, Matrix])
 def test_CE34_check_12_the_hand_over_from_a_bot_keeps_the_thread(centre, messenger):
     billing, fallback = centre.queue("Billing"), centre.queue()
     options = [{"label": "Orders", "next": "other"}, {"label": "Billing", "next": "billing"}]

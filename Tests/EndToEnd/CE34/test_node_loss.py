@@ -1,11 +1,7 @@
 """CE34, messaging: a thread outlives the node that holds it."""
 
-import pytest
-
 from support.fixtures import own_stack
 from support.shards import leader_of, move_leader
-
-pytestmark = pytest.mark.slow
 
 stack = own_stack(nodes=3, test_clock=True)
 

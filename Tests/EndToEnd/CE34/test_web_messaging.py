@@ -26,7 +26,7 @@ def next_shift(desktop):
     desktop.go_on_queue()
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_CE34_check_1_a_first_message_reaches_an_agent_and_the_reply_appears_on_the_page(centre, people):
     queue = centre.queue()
     widget = write_first_message(people, centre.deployment(queue, mode="messaging"), "Can I change my order?")
@@ -43,7 +43,6 @@ def test_CE34_check_1_a_first_message_reaches_an_agent_and_the_reply_appears_on_
     widget.expect_messages(["Can I change my order?", "Yes, until it is packed."])
 
 
-@pytest.mark.slow
 def test_CE34_check_2_the_thread_is_shown_after_a_reload_and_within_72_hours(
     stack, centre, messaging_queue, finished_thread
 ):
@@ -58,7 +57,6 @@ def test_CE34_check_2_the_thread_is_shown_after_a_reload_and_within_72_hours(
     expect(widget.composer).to_be_editable()
 
 
-@pytest.mark.slow
 def test_CE34_check_3_a_later_message_goes_to_the_last_agent_if_available(
     stack, centre, people, messaging_queue, finished_thread
 ):
@@ -91,7 +89,6 @@ def test_CE34_check_3_a_later_message_goes_to_the_last_agent_if_available(
     assert centre.conversations(queue, 1) == [thread.id]
 
 
-@pytest.mark.slow
 def test_CE34_check_4_after_the_window_routing_starts_again_but_the_customer_keeps_the_thread(
     stack, centre, messaging_queue, finished_thread
 ):
@@ -112,7 +109,6 @@ def test_CE34_check_4_after_the_window_routing_starts_again_but_the_customer_kee
     widget.open().expect_messages(["Question", "Answer", "New question", "New answer"])
 
 
-@pytest.mark.slow
 def test_CE34_check_5_after_72_hours_the_customer_has_a_new_session(stack, centre, messaging_queue, finished_thread):
     queue = messaging_queue()
     thread = finished_thread(queue, centre.agent("Ann Lee", queue))

@@ -31,6 +31,7 @@ def fill_cart(visitor):
     return visitor.view("/cart")
 
 
+@pytest.mark.main_path
 def test_CE37_check_3_a_cart_abandoner_whose_score_drops_gets_an_offer_on_that_page(shop, engagement):
     offer = engagement.action_map("Free returns", trigger=doubting_cart(engagement), text="You have sixty days.")
     without_cart = engagement.visitor(origin={"utmSource": "newsletter"})
@@ -87,7 +88,6 @@ def test_CE37_check_5_without_an_agent_a_bot_or_content_is_offered_but_no_chat(s
     until_equal(lambda: engagement.visitor().view("/cart")["offer"]["title"], "Chat")
 
 
-@pytest.mark.slow
 def test_CE37_check_6_an_accepted_offer_has_a_known_customers_details_filled_in(shop, engagement, centre, free_agent):
     topics = [{"id": id, "label": id.title(), "queue": centre.queue(id)} for id in ["orders", "returns"]]
     centre.deployment(topics=topics, askName=True, askEmail=True)
@@ -116,7 +116,6 @@ def test_CE37_check_6_an_accepted_offer_has_a_known_customers_details_filled_in(
     expect(stranger.widget.panel.get_by_role("textbox", name="Email")).to_have_value("")
 
 
-@pytest.mark.slow
 def test_CE37_check_7_the_agent_sees_the_segment_the_score_and_the_last_pages(shop, engagement, centre, people):
     engagement.action_map("Chat", "chat", trigger=doubting_cart(engagement))
     desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", engagement.queue))).go_on_queue()
@@ -133,7 +132,6 @@ def test_CE37_check_7_the_agent_sees_the_segment_the_score_and_the_last_pages(sh
         expect(panel).to_contain_text(text)
 
 
-@pytest.mark.slow
 def test_CE37_check_8_a_high_lifetime_value_leads_to_the_named_queue(shop, engagement, centre, free_agent):
     premium = centre.queue("Premium")
     centre.admin.put(f"/queues/{premium}/members/{free_agent.id}", {})
@@ -164,7 +162,6 @@ def test_CE37_check_9_a_declined_offer_counts_as_qualified_and_offered_but_not_a
     until_equal(lambda: stages(engagement, offer), {"qualified": 1, "offered": 1, "declined": 1})
 
 
-@pytest.mark.slow
 def test_CE37_check_10_the_funnel_of_100_scripted_visits_equals_the_script(engagement, centre):
     flow = publish_flow(centre, step("hello", "say", text="Hello"), step("end", "end"))
     goal = engagement.outcome()

@@ -2,7 +2,7 @@
 
 import pytest
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_CE37_check_1_a_returning_cookie_has_its_earlier_journey(shop, engagement, stack):

@@ -4,14 +4,11 @@ import json
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import refused
 from support.engagement import TrackedVisitor, event, view
 from support.waiting import until, until_equal
 
 
-@pytest.mark.slow
 def test_CE37_check_2_a_submitted_address_joins_two_devices_and_a_typed_one_is_not_captured(shop, engagement, centre):
     email, typed = centre.email("robin"), centre.email("undecided")
     for first_page in ["/tents", "/returns"]:

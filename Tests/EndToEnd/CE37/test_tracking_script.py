@@ -10,8 +10,6 @@ from support.engagement import on
 from support.processes import WEB
 from support.waiting import until, until_equal
 
-slow = pytest.mark.slow
-
 
 def types(shop, engagement):
     return [type for visit in engagement.visits() for type, _ in shop.events(visit)]
@@ -21,7 +19,6 @@ def test_the_script_is_at_most_5_kb_gzipped():
     assert len(gzip.compress((WEB / "tracking.js").read_bytes())) <= 5_000
 
 
-@slow
 def test_automatic_events_carry_no_query_and_no_field_values(shop, engagement, centre):
     visitor = shop.browser().view("/?utm_source=newsletter&token=secret-1#secret-2")
     page = visitor.page
@@ -56,7 +53,6 @@ def test_automatic_events_carry_no_query_and_no_field_values(shop, engagement, c
     assert "secret" not in json.dumps(visitor.requests)
 
 
-@slow
 def test_idle_is_reported_once_for_each_page(shop, engagement):
     visitor = shop.browser()
     visitor.page.clock.install()
@@ -72,7 +68,6 @@ def test_idle_is_reported_once_for_each_page(shop, engagement):
     assert types(shop, engagement) == ["pageView", "idle", "pageView", "idle", "done"]
 
 
-@slow
 def test_events_arrive_once_and_in_order_after_a_lost_response(shop, engagement):
     visitor = shop.browser().view("/")
 
@@ -89,7 +84,6 @@ def test_events_arrive_once_and_in_order_after_a_lost_response(shop, engagement)
     assert shop.events(engagement.visits()[0])[1:] == [*steps, ("done", {"text": "a b"})]
 
 
-@slow
 def test_waiting_events_are_sent_when_the_page_is_left(shop, engagement):
     visitor = shop.browser().view("/")
 
@@ -98,7 +92,6 @@ def test_waiting_events_are_sent_when_the_page_is_left(shop, engagement):
     until_equal(lambda: types(shop, engagement).count("step"), 70)
 
 
-@slow
 def test_a_reset_starts_a_new_visitor_and_a_withdrawal_stops_every_tab(shop, engagement):
     visitor = shop.browser().view("/")
     other_tab = visitor.new_tab().view("/tents")
@@ -120,7 +113,6 @@ def test_a_reset_starts_a_new_visitor_and_a_withdrawal_stops_every_tab(shop, eng
     assert [visit["pageViews"] for visit in engagement.visits()] == [2]
 
 
-@slow
 def test_a_site_that_needs_no_consent_tracks_unless_the_page_refuses(shop, engagement):
     engagement.track(requireConsent=False)
     refusing = shop.browser(consents=False)
@@ -133,7 +125,6 @@ def test_a_site_that_needs_no_consent_tracks_unless_the_page_refuses(shop, engag
     assert refusing.page.context.cookies() == []
 
 
-@slow
 @pytest.mark.usefixtures("free_agent")
 def test_a_chat_is_offered_once_a_late_widget_has_loaded(shop, engagement, site):
     engagement.action_map("Chat", "chat")
@@ -150,7 +141,6 @@ def test_a_chat_is_offered_once_a_late_widget_has_loaded(shop, engagement, site)
     assert types(shop, engagement) == ["pageView", "offerShown"]
 
 
-@slow
 def test_an_ordinary_chat_names_its_visit_and_gets_no_offer_of_another(shop, engagement, centre, free_agent):
     engagement.action_map("Chat", "chat")
     visitor = shop.browser().view("/tents")
@@ -163,7 +153,6 @@ def test_an_ordinary_chat_names_its_visit_and_gets_no_offer_of_another(shop, eng
     assert free_agent.api.get(f"/conversations/{conversation}/visit")["detail"]["visit"]["page"] == "/cart"
 
 
-@slow
 def test_the_card_loads_on_demand_and_works_by_keyboard(shop, engagement):
     tents = engagement.action_map("Tents", link="/tents", button="See <b>tents</b>")
     engagement.action_map("Hint", trigger={"events": [on("hint")]})

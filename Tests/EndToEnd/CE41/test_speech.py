@@ -34,7 +34,6 @@ def test_speech_stops_the_prompt_before_the_caller_has_finished(ivr, airline):
     assert caller.expect(ASK_FLIGHT).heard() == [QUESTION, ASK_FLIGHT]
 
 
-@pytest.mark.slow
 def test_with_a_dead_speech_server_espeak_speaks_and_the_call_takes_the_failure_path(ivr, airline):
     dead = ivr.speech.speech_provider("Dead", url=f"http://127.0.0.1:{reserve_port()}/v1")
     caller = ivr.call(ivr.line(*airline.steps(), provider=dead))
@@ -47,9 +46,7 @@ def test_with_a_dead_speech_server_espeak_speaks_and_the_call_takes_the_failure_
     assert caller.transcript() == [QUESTION, FAILURE] and "The transcription has failed" in str(caller.run())
 
 
-@pytest.mark.parametrize(
-    "fault", ["error", *(pytest.param(each, marks=pytest.mark.slow) for each in ("slow", "malformed"))]
-)
+@pytest.mark.parametrize("fault", ["error", "slow", "malformed"])
 def test_a_failed_transcription_takes_the_failure_path(ivr, airline, fault):
     ivr.speech.fault, ivr.speech.faulty_path = fault, "/audio/transcriptions"
     ivr.provider = ivr.speech.speech_provider(timeoutSeconds=3)
@@ -59,7 +56,6 @@ def test_a_failed_transcription_takes_the_failure_path(ivr, airline, fault):
     caller.expect(FAILURE).queued("help")
 
 
-@pytest.mark.slow
 def test_a_dialog_with_whisper_and_piper(centre, ivr, airline, crm, tmp_path):
     models = {"transcriptionModel": "whisper-base.en", "speechModel": "piper"}
     with (

@@ -30,7 +30,7 @@ def sessions(api, caller):
     return until(ended, "the bot's sessions to end")
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_CE41_check_1_the_back_end_is_queried_once_and_its_answer_is_spoken(airline, crm):
     caller = airline.call()
 
@@ -47,7 +47,6 @@ def test_CE41_check_2_a_slot_in_the_first_sentence_is_not_asked_for(airline):
     assert caller.expect(ANYTHING_ELSE).heard() == [QUESTION, ON_TIME, ANYTHING_ELSE]
 
 
-@pytest.mark.slow
 def test_CE41_check_3_a_request_for_an_agent_queues_the_call_with_transcript_and_slots(centre, calls, airline):
     caller = airline.call().expect(QUESTION).say(IN_ONE_SENTENCE)
 
@@ -72,7 +71,6 @@ def test_CE41_check_4_silence_beyond_the_retries_takes_the_configured_action(cen
     assert [session["reason"] for session in sessions(centre.admin, caller)] == ["notUnderstood"]
 
 
-@pytest.mark.slow
 def test_CE41_check_5_another_question_in_mid_task_is_answered_and_the_task_resumes(airline):
     caller = airline.call().expect(QUESTION).say("Status of my flight.")
 
@@ -92,7 +90,6 @@ def test_CE41_check_6_the_second_invocation_has_the_second_greeting(airline):
     assert [visit["step"] for visit in caller.run()["path"]] == ["bot", "find", "tell", "bot"]
 
 
-@pytest.mark.slow
 def test_CE41_check_7_a_callback_is_offered_while_all_agents_are_busy(centre, calls, ivr, airline):
     number = ivr.line(*airline.steps())
     queue = calls.queue("agent", {"offersCallback": True})
@@ -131,7 +128,6 @@ def test_CE41_check_9_an_engine_that_disconnects_leads_to_the_failure_path(airli
     assert "Status of my flight." in engine.texts()
 
 
-@pytest.mark.slow
 def test_CE41_check_10_the_outcomes_of_20_calls_equal_their_script(centre, ivr, airline):
     tasks = [{"intent": "flight-status", "next": "start"}, {"intent": "ticket-counter", "next": "goodbye"}]
     flow = publish_flow(

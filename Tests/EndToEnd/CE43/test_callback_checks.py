@@ -37,6 +37,7 @@ def outcomes(centre, callback):
     return [attempt["outcome"] for attempt in centre.conversation(callback)["callback"]["attempts"]]
 
 
+@pytest.mark.main_path
 def test_CE43_check_7_a_caller_who_accepts_a_callback_is_called_before_later_callers(calls, centre, outside):
     skill, caller_id = centre.skill("Invoices"), calls.outside_number()
     queue = offering_queue(calls, callerId=caller_id)
@@ -66,7 +67,6 @@ def test_CE43_check_7_a_caller_who_accepts_a_callback_is_called_before_later_cal
     assert centre.conversation(later)["state"] == "waiting"
 
 
-@pytest.mark.slow
 def test_a_caller_types_another_number_and_keeps_waiting_if_the_queue_refuses_it(calls):
     calls.prompt("Sorry, we cannot call that number back. Please hold the line.", Tone.COLLEAGUE)
     call, other = calls.call(calls.number(queue=offering_queue(calls))), calls.outside_number()

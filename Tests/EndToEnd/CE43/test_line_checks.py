@@ -48,7 +48,7 @@ def line(calls):
 
 
 # A special day and an emergency share their code, so CI takes one.
-for_both_causes = pytest.mark.parametrize("cause", ["emergency", pytest.param("specialDay", marks=pytest.mark.slow)])
+for_both_causes = pytest.mark.parametrize("cause", ["emergency", "specialDay"])
 
 
 def test_CE43_check_10_an_emergency_comes_before_the_menu_and_a_special_day_before_the_hours(calls, line):
@@ -79,7 +79,6 @@ def test_CE43_check_10_the_action_forwards_to_an_outside_number(calls, line, cau
     assert outside.wait_call().called == number
 
 
-@pytest.mark.slow
 @for_both_causes
 def test_CE43_check_10_the_action_takes_a_callback(calls, line, cause):
     calls.prompt("If you would like us to call you back, press 1.", Tone.COLLEAGUE, seconds=60)
@@ -95,7 +94,6 @@ def test_CE43_check_10_the_action_takes_a_callback(calls, line, cause):
     assert Tone.SUPERVISOR in call.heard_tones()
 
 
-@pytest.mark.slow
 @for_both_causes
 def test_CE43_check_10_the_action_ends_the_call_or_selects_a_queue(calls, centre, line, cause):
     calls.prompt("Please call again.", Tone.COLLEAGUE)

@@ -23,6 +23,7 @@ def funnel(centre, customers):
     return Journey(centre, chain(FLOW, BOT, QUEUE))
 
 
+@pytest.mark.main_path
 def test_CE45_check_1_counts_and_conversion_at_each_step(funnel):
     result = funnel.calculate()
 
@@ -64,7 +65,6 @@ def test_CE45_check_5_equal_events_count_once(centre, customers):
     assert Journey(centre, chain(FLOW, BOT)).counts() == [1, 1]
 
 
-@pytest.mark.slow
 def test_CE45_check_6_numbers_and_percentages(centre, people, funnel):
     funnel.calculate()
     page = people.signed_in(centre.user("Ada", ["analyst"]), f"{funnel.path}?show=percentages")
@@ -86,7 +86,6 @@ def test_CE45_check_6_numbers_and_percentages(centre, people, funnel):
     ]
 
 
-@pytest.mark.slow
 def test_CE45_check_7_view_only_rights(centre, people, funnel):
     viewer, analyst = centre.user("Vic", ["reporting"]), centre.user("Ada", ["analyst"])
     analyst.api.put(funnel.path, funnel.document | {"name": "By the analyst"})

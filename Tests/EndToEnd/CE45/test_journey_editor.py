@@ -1,13 +1,11 @@
 """Building a journey in the browser, and selecting a path."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.journeys import BOT, FLOW, QUEUE, event, population, send, tile
 
 
-@pytest.mark.slow
 def test_an_analyst_builds_a_journey_with_branches_and_selects_a_path(stack, centre, people):
     everyone = population(stack)[:5]
     sessions = zip(everyone, [1, 1, 1, 90], ["de", "fr", "en", "de"], strict=False)

@@ -14,7 +14,6 @@ from support.waiting import until_equal
 BATCH = "/analysis-events/batch"
 
 
-@pytest.mark.slow
 def test_a_conversation_is_recorded_from_the_feed_and_follows_its_customer(centre):
     code = centre.wrap_up_code("Solved")
     queue = centre.queue(wrapUpCodes=[code], afterContactWork="mandatory")
@@ -109,7 +108,7 @@ COMPARISONS = [
 ]
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 10))])
+@pytest.mark.parametrize("seed", range(1, 10))
 def test_every_path_equals_a_search_of_all_event_sequences(stack, centre, seed):
     rng = random.Random(seed)
     kinds = [rng.choice([FLOW, BOT]) for _ in COMPARISONS]
@@ -157,7 +156,6 @@ def test_every_path_equals_a_search_of_all_event_sequences(stack, centre, seed):
     assert Counter(found) == expected and max(map(len, expected)) >= 3
 
 
-@pytest.mark.slow
 def test_a_large_store_is_counted_in_slices(stack, centre):
     load = f"""
         INSERT INTO journey_events (person, division, type, time, properties)

@@ -1,7 +1,5 @@
 """Nightly calculation, and the retention of events."""
 
-import pytest
-
 from support.feed import postgres_client, wait_for_consumers
 from support.fixtures import own_stack
 from support.journeys import DAY, FLOW, Journey, chain, counts, event, send
@@ -10,7 +8,6 @@ from support.waiting import until, until_equal
 stack = own_stack(test_clock=True)
 
 
-@pytest.mark.slow
 def test_a_journey_is_calculated_at_night_and_old_events_are_deleted(stack, centre):
     wait_for_consumers(centre.admin)
     ann = centre.customer("Ann")

@@ -1,6 +1,5 @@
 """Service lines, treatments and lease holders that route by a table."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import save
@@ -64,7 +63,6 @@ def test_a_line_cannot_use_a_draft_or_a_table_of_another_division(table, centre)
     assert pointers(centre.admin.request("PUT", path, line | {"division": "elsewhere"})) == ["/table"]
 
 
-@pytest.mark.slow
 def test_the_form_offers_the_table_and_the_receipt_shows_each_decision(table, centre, people):
     table.publish([["> 100", "9"], ["-", "1"]], then="priority")
     table.evaluate({"amount": 1}, test=True)

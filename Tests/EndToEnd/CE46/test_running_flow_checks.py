@@ -29,6 +29,7 @@ def test_CE46_check_7_without_a_match_the_no_match_path_runs(centre, call):
     assert caller.exits() == {"decide": "noMatch", "general": None}
 
 
+@pytest.mark.main_path
 def test_CE46_check_11_the_api_gives_the_flows_result_to_callers_with_the_right(stack, centre, call):
     path, body = f"/decision-tables/{centre.id('Levels')}/evaluate", {"inputs": {"level": "Gold"}}
     routed, result = call("Gold").ended(), centre.integration.post(path, body)

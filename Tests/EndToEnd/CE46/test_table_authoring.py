@@ -133,8 +133,7 @@ def test_a_batch_publishes_a_table_with_its_schema_and_queue_or_nothing(table, c
     assert table.api.get(f"{table.path}/versions/2")["schemaVersion"] == 3
 
 
-@pytest.mark.parametrize("count", [pytest.param(10_000, marks=pytest.mark.slow), 300])
-@pytest.mark.slow
+@pytest.mark.parametrize("count", [10_000, 300])
 def test_a_table_of_several_chunks_survives_cleanup_a_kill_and_a_restore(tmp_path, count):
     def rows(edition):
         width = max(100, 150_000 // count)

@@ -3,8 +3,6 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import Api, pointers, refused
 from support.decision_tables import Table
 from support.nodes import Nodes
@@ -17,7 +15,6 @@ def test_CE46_check_1_hit_policies_choose_the_first_the_last_or_all_rows(table):
         assert [result["tier"] for result in table.evaluate({"amount": 150})["results"]] == tiers
 
 
-@pytest.mark.slow
 def test_CE46_check_3_a_published_edit_reaches_every_node_and_earlier_decisions_stay():
     with Nodes(3, shards=2) as nodes:
         admin = nodes.apis["n1"]

@@ -22,7 +22,6 @@ def visit(centre: Centre, people: People, path: str, role: str = "rulesAuthor", 
     return TablePage(people.signed_in(centre.user("Rita Shah", [role]), f"/automation/{path}", **options))
 
 
-@pytest.mark.slow
 def test_a_new_user_gets_from_nothing_to_a_published_table(centre: Centre, people: People) -> None:
     vip, general = centre.queue("VIP desk"), centre.queue("General")
     editor = visit(centre, people, "tables")
@@ -57,7 +56,6 @@ def test_a_new_user_gets_from_nothing_to_a_published_table(centre: Centre, peopl
     assert centre.admin.get(f"{path}/test-cases")["items"][0]["expected"] == [{"queue": general}]
 
 
-@pytest.mark.slow
 def test_the_sheet_works_like_a_spreadsheet(centre: Centre, people: People, table: Table) -> None:
     editor = visit(centre, people, f"tables/{table.id}")
     editor.cell(3, 1).click()
@@ -81,7 +79,6 @@ def test_the_sheet_works_like_a_spreadsheet(centre: Centre, people: People, tabl
     expect(editor.grid).not_to_be_focused()
 
 
-@pytest.mark.slow
 def test_a_schema_is_found_edited_and_published(centre: Centre, people: People, table: Table) -> None:
     editor = visit(centre, people, f"schemas?q={table.id}")
     editor.page.get_by_role("link", name="Orders").click()
@@ -98,7 +95,6 @@ def test_a_schema_is_found_edited_and_published(centre: Centre, people: People, 
     assert attributes[-1] == {"name": "language", "type": "enum", "values": ["en", "de"], "default": "de"}
 
 
-@pytest.mark.slow
 def test_findings_hits_comparison_and_rollback(centre: Centre, people: People, table: Table) -> None:
     table.evaluate({"amount": 150})
     until_equal(lambda: table.usage()["hits"], [1, 0])
@@ -128,7 +124,6 @@ def test_findings_hits_comparison_and_rollback(centre: Centre, people: People, t
     assert table.evaluate({"amount": 150})["version"] == 3
 
 
-@pytest.mark.slow
 def test_columns_policy_and_a_failing_test_case(centre: Centre, people: People, table: Table) -> None:
     table.save(testCases=[{"name": "Large", "inputs": {"amount": 150}, "expected": [{"tier": "Gold"}]}])
     editor = visit(centre, people, f"tables/{table.id}")
@@ -148,7 +143,6 @@ def test_columns_policy_and_a_failing_test_case(centre: Centre, people: People, 
     assert table.evaluate({"amount": 150})["outputs"] == {"priority": 3, "tier": "Gold"}
 
 
-@pytest.mark.slow
 def test_export_import_copy_and_delete(centre: Centre, people: People, table: Table, tmp_path: Path) -> None:
     editor = visit(centre, people, f"tables?q={table.id}")
     page = editor.page
@@ -184,7 +178,6 @@ def test_export_import_copy_and_delete(centre: Centre, people: People, table: Ta
     expect(page.get_by_role("link", name=centre.division)).to_have_text([centre.id("csv"), centre.id("dmn")])
 
 
-@pytest.mark.slow
 def test_a_supervisor_on_a_phone_edits_and_sees_a_conflict(centre: Centre, people: People, table: Table) -> None:
     editor = visit(centre, people, f"tables/{table.id}", "supervisor", viewport=PHONE, color_scheme="dark")
     editor.cell(1, 2).click()
@@ -196,7 +189,6 @@ def test_a_supervisor_on_a_phone_edits_and_sees_a_conflict(centre: Centre, peopl
     editor.expect_column(2, ["Theirs"])
 
 
-@pytest.mark.slow
 def test_ten_thousand_rows_are_pasted_searched_and_published(centre: Centre, people: People, table: Table) -> None:
     editor = visit(centre, people, f"tables/{table.id}")
     editor.cell(1, 1).click()

@@ -6,7 +6,7 @@ from support.ivr import PATIENT
 from support.knowledge import ANYTHING_ELSE, GOODBYE, QUESTION
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_CE47_check_11_the_same_task_completes_by_voice_and_by_chat(ivr, knowledge):

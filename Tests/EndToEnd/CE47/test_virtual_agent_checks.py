@@ -27,6 +27,7 @@ PRODUCTS += ["ladder", "mirror", "needle", "oven", "pillow", "quilt", "rocket", 
 PRODUCTS += ["violin", "wallet", "yacht", "zipper"]
 
 
+@pytest.mark.main_path
 def test_CE47_check_1_the_highlight_contains_the_right_sentence(knowledge):
     base = knowledge.base()
     chat = knowledge.chat(knowledge.flow(knowledge.bot(knowledgeBases=[base])))
@@ -103,7 +104,6 @@ def test_CE47_check_6_a_summary_and_only_an_allowed_code_are_stored(centre, know
     assert knowledge.statistics(bot)["wrapUpCodes"] == {other: 1, refund: 1}
 
 
-@pytest.mark.slow
 def test_CE47_check_7_after_a_timeout_of_the_model_the_flow_falls_back_in_time(knowledge, model):
     provider, base = model.provider(timeoutSeconds=2), knowledge.base()
     bot = knowledge.bot(knowledgeBases=[base], provider=provider, recognition="languageModel", answerMode="generate")
@@ -156,7 +156,6 @@ def test_CE47_check_9_seven_of_ten_answered_queries_are_70_percent(knowledge):
     ]
 
 
-@pytest.mark.slow
 def test_CE47_check_10_of_25_used_articles_the_top_list_shows_20_in_order(knowledge):
     base = knowledge.base(articles={name: (f"Cleaning the {name}", "Use a damp cloth.") for name in PRODUCTS})
     chat = knowledge.chat(knowledge.flow(knowledge.bot(intents=[], knowledgeBases=[base])))

@@ -8,7 +8,6 @@ from support.waiting import until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_CE48_check_10_utilization_holds_for_a_real_call_and_a_case(calls, centre, cases):
     queue = calls.queue()
     number = calls.number(queue=queue)

@@ -69,7 +69,6 @@ def workspace(office):
     expect(office.page.offers).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_CE48_check_1_a_case_alerts_a_qualified_agent_in_the_inbox(office, workspace):
     workspace.set_presence("Away")
     office.set_presence(office.bob, "available")
@@ -96,6 +95,7 @@ def test_CE48_check_2_reject_means_not_responding_and_the_front_of_the_queue(off
     until_equal(lambda: [office.conversation(id).get("position") for id in (rejected, urgent)], [1, 2])
 
 
+@pytest.mark.main_path
 def test_CE48_check_3_after_accept_both_systems_show_the_same_agent_and_state(office, workspace):
     id = workspace.create("Late parcel", "chat")
 
@@ -106,7 +106,6 @@ def test_CE48_check_3_after_accept_both_systems_show_the_same_agent_and_state(of
     until_equal(lambda: office.conversation(id).get("owner"), office.ann.id)
 
 
-@pytest.mark.slow
 def test_CE48_check_4_parking_frees_capacity_and_the_agent_resumes(office, workspace):
     parked = workspace.create("Awaiting a photo")
     workspace.answer("Awaiting a photo")
@@ -142,7 +141,6 @@ def test_CE48_check_5_away_stops_offers_and_available_routes_at_once(office, wor
     expect(workspace.presence).to_have_value("Lunch")
 
 
-@pytest.mark.slow
 def test_CE48_check_6_the_cluster_follows_hold_transfer_and_disconnect(office, workspace):
     id = workspace.create("Call about an invoice", "voice")
     workspace.answer("Call about an invoice")
@@ -184,7 +182,6 @@ def test_CE48_check_8_work_for_a_missing_skill_waits_and_is_visible(office, work
     assert office.conversation(id)["id"] in [each["conversation"] for each in waiting]
 
 
-@pytest.mark.slow
 def test_CE48_check_9_an_undelivered_assignment_is_retried_then_requeued_with_an_alarm(office, workspace):
     def retry_for(seconds):
         entry = {"kind": "case-systems", "id": office.id, "document": {"assignmentRetrySeconds": seconds}}
@@ -216,7 +213,6 @@ def test_CE48_check_9_an_undelivered_assignment_is_retried_then_requeued_with_an
     until_equal(lambda: office.offers(id), [(office.ann.id, "withdrawn"), (office.ann.id, "connected")])
 
 
-@pytest.mark.slow
 def test_CE48_check_10_utilization_holds_for_a_call_and_a_case(office, workspace):
     workspace.create("First call", "voice")
     workspace.answer("First call")
@@ -257,7 +253,6 @@ def test_CE48_check_12_a_cancel_withdraws_the_alert(office, workspace):
     until_equal(lambda: (office.centre.offers(office.ann), office.agent()["routingStatus"]), ([], "idle"))
 
 
-@pytest.mark.slow
 def test_casebook_follows_its_embedded_desktop(office, workspace, people):
     page = CasebookPage(people.signed_in(office.ann, "/readyz"), office.casebook)
     page.desktop.get_by_role("button", name="Sign in").click()

@@ -6,7 +6,6 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
-import pytest
 
 from support.api import Api
 from support.fixtures import own_stack
@@ -14,7 +13,6 @@ from support.marker import traces
 from support.receiver import Reply
 from support.waiting import TIMEOUT_SECONDS, until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 
 

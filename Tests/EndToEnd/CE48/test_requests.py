@@ -11,8 +11,7 @@ from support.receiver import Reply
 from support.waiting import until, until_equal
 
 
-@pytest.mark.parametrize("kind", ["typed", *(pytest.param(kind, marks=pytest.mark.slow) for kind in ("case", "chat"))])
-@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["typed", "case", "chat"])
 def test_controls_can_repeat_and_callbacks_are_signed_and_ordered(centre, cases, receiver, kind):
     if kind == "typed":
         attributes = [{"name": "amount", "type": "number"}, {"name": "note", "type": "text"}]
@@ -94,7 +93,6 @@ def test_presence_is_not_echoed_in_either_direction(centre, cases):
     assert cases.set_presence("Away")["status"] == centre.admin.get(f"/agents/{agent}")["presence"] == "meal"
 
 
-@pytest.mark.slow
 def test_a_withdrawal_names_its_agent_and_reason(cases):
     cases.set_presence("Available")
     for id, action in {"rejected": "reject", "cancelled": "cancel"}.items():
@@ -110,7 +108,6 @@ def test_a_withdrawal_names_its_agent_and_reason(cases):
     assert [each["externalId"] for each in first["items"] + second["items"]] == ["cancelled", "rejected"]
 
 
-@pytest.mark.slow
 def test_a_paused_agent_who_chooses_away_stays_off_queue(centre, cases, receiver):
     cases.configure(assignmentRetrySeconds=1)
     receiver.respond = lambda _: Reply(500)

@@ -1,13 +1,10 @@
 """The administration of case systems."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import confirm, save
 from support.browser import PHONE, assert_accessible
 from support.receiver import Reply
-
-pytestmark = pytest.mark.slow
 
 
 def test_the_page_tests_the_connection_fixes_queues_and_shows_requests(centre, people, cases, receiver):

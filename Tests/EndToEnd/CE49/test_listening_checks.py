@@ -34,6 +34,7 @@ def test_CE49_check_2_net_sentiment_leaves_out_unknown_posts(listening, network)
     assert total["netSentiment"] == 40
 
 
+@pytest.mark.main_path
 def test_CE49_check_4_negative_posts_and_keywords_escalate(centre, listening, network, care):
     escalated = ["brandX is awful", "How do I get a refund from brandX?"]
     for text in ["I love brandX", "Another firm is awful", *escalated]:

@@ -11,7 +11,7 @@ from support.images import png
 from support.marker import traces
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 def subscriptions(agent):

@@ -1,7 +1,5 @@
 """Rules, queries and the open social interface beyond the acceptance checks."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.channels import ChannelAgent
 from support.flow_runs import publish_flow, step
@@ -51,7 +49,6 @@ def test_a_found_post_that_arrives_again_as_addressed_is_routed_and_counts_once(
     until_equal(lambda: [post.get("conversation") for post in listening.posts()], conversations)
 
 
-@pytest.mark.slow
 def test_only_a_rules_flow_answers_an_author_who_did_not_write_to_us(centre, listening, network):
     queue = centre.queue()
     network.connect(queue, {"acknowledgement": "Thanks for writing"})
@@ -67,7 +64,6 @@ def test_only_a_rules_flow_answers_an_author_who_did_not_write_to_us(centre, lis
     assert centre.transcript(unanswered) == [("customer", "brandX refund")]
 
 
-@pytest.mark.slow
 def test_a_returning_author_is_escalated_to_the_rules_queue(centre, listening, network):
     agent, author, care = ChannelAgent(centre, centre.queue()), network.new_customer(), centre.queue("Care")
     network.connect(centre.queue(), {"lastAgent": False})
@@ -82,7 +78,6 @@ def test_a_returning_author_is_escalated_to_the_rules_queue(centre, listening, n
     assert (conversation["queue"], conversation["attributes"].get("category")) == (care, "Brand")
 
 
-@pytest.mark.slow
 def test_platforms_count_apart_and_an_edit_replaces_a_review(centre, listening):
     with FacebookPosts(centre) as page, GoogleBusiness(centre) as shop:
         page.connect(centre.queue()).write(page.new_customer(), "brandX is awful")

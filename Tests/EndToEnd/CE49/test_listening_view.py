@@ -40,7 +40,6 @@ def period(first, last):
     return f"period={days_ago(first).date()}..{days_ago(last).date()}"
 
 
-@pytest.mark.slow
 def test_CE49_check_3_only_unknown_posts_give_no_data(network, open_view):
     network.publish("brandX ist sehr teuer")
     page = open_view()
@@ -50,7 +49,6 @@ def test_CE49_check_3_only_unknown_posts_give_no_data(network, open_view):
     expect(figure(page, "Net sentiment over time")).to_have_text("No data")
 
 
-@pytest.mark.slow
 def test_CE49_check_9_day_buckets_follow_the_time_zone(network, open_view):
     for hour in (2, 12, 20):
         network.publish("brandX", time=days_ago(3, hour).isoformat())
@@ -67,7 +65,6 @@ def test_CE49_check_9_day_buckets_follow_the_time_zone(network, open_view):
     expect(page.get_by_label("Time zone")).to_have_value("America/New_York")
 
 
-@pytest.mark.slow
 def test_CE49_check_10_a_saved_view_restores_filters_and_columns(network, open_view):
     network.publish("I love brandX")
     network.publish("brandX is awful")
@@ -91,7 +88,6 @@ def test_CE49_check_10_a_saved_view_restores_filters_and_columns(network, open_v
     )
 
 
-@pytest.mark.slow
 def test_CE49_check_11_a_filter_stops_the_automatic_refresh(network, open_view):
     page = open_view()
     page.clock.install()
@@ -117,7 +113,6 @@ def test_CE49_check_11_a_filter_stops_the_automatic_refresh(network, open_view):
     expect(mentions).to_have_text("2")
 
 
-@pytest.mark.slow
 def test_charts_show_their_figures_and_lead_to_the_posts(network, open_view):
     author = network.new_customer()
     network.publish("<b>brandX</b> is awful", time=days_ago(3).isoformat(), contentType="image")
@@ -153,7 +148,6 @@ def test_charts_show_their_figures_and_lead_to_the_posts(network, open_view):
         page.go_back()
 
 
-@pytest.mark.slow
 def test_posts_are_paged_searched_and_erased(centre, listening, network, open_view):
     network.publish("The first brandX post", name="Omar Aziz")
     for _ in range(50):
@@ -175,7 +169,6 @@ def test_posts_are_paged_searched_and_erased(centre, listening, network, open_vi
     assert listening.counts()["mentions"] == 50
 
 
-@pytest.mark.slow
 def test_a_rule_author_edits_a_rule(centre, people, listening, network):
     path = f"/social-ingestion-rules/{centre.id('Brand')}"
     page = people.signed_in(centre.user("Rita Moss", ["rulesAuthor"]), f"/admin{path}")
@@ -187,7 +180,6 @@ def test_a_rule_author_edits_a_rule(centre, people, listening, network):
     assert centre.admin.get(path)["accounts"] == [f"{network.kind}/{network.id}"]
 
 
-@pytest.mark.slow
 def test_an_agent_sees_a_subscription_and_ends_it(centre, people, network):
     agent = ChannelAgent(centre, centre.queue())
     page = people.signed_in(agent.user)
@@ -202,7 +194,6 @@ def test_an_agent_sees_a_subscription_and_ends_it(centre, people, network):
     assert agent.user.api.get("/social-subscriptions")["items"] == []
 
 
-@pytest.mark.slow
 def test_the_empty_view_leads_to_a_first_post(centre, people):
     page, name = (
         people.signed_in(centre.user("Rita Moss", ["rulesAuthor", "reporting"]), "/listening"),

@@ -19,7 +19,6 @@ NOTE_FIRST_SUGGESTION = """() => new MutationObserver(() => {
 }).observe(document.body, { childList: true, subtree: true })"""
 
 
-@pytest.mark.slow
 def test_EE31_check_1_a_matching_article_is_suggested_within_two_seconds(assisted, people):
     assisted.copilot()
     chat = assisted.chat("Hello")
@@ -39,6 +38,7 @@ def test_EE31_check_1_a_matching_article_is_suggested_within_two_seconds(assiste
     assert_accessible(desktop.page)
 
 
+@pytest.mark.main_path
 def test_EE31_check_3_one_click_puts_the_text_into_the_composer_without_sending_it(assisted, centre, people):
     copilot = assisted.copilot()
     chat = assisted.chat(RETURNS)
@@ -118,7 +118,6 @@ def test_EE31_check_7_the_agent_sees_the_intents_and_slots_of_the_bot(assisted, 
     expect(desktop.bot_summary).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.slow
 def test_EE31_check_8_the_dashboard_counts_presented_opened_and_copied_articles(assisted, centre, people):
     titles = ["Tents", "Boots", "Stoves", "Ropes", "Maps"]
     articles = {title.lower(): (title, f"{title} have a warranty of two years.") for title in titles}
@@ -161,7 +160,6 @@ def test_EE31_check_9_a_query_without_an_answer_is_in_the_unanswered_list(assist
     expect(unanswered).to_have_count(2)
 
 
-@pytest.mark.slow
 def test_EE31_check_12_the_suggestions_of_two_conversations_never_mix(assisted, people):
     assisted.copilot()
     zoe, tom = assisted.chat(RETURNS), assisted.chat(BAGGAGE, "Tom Becker")

@@ -14,7 +14,6 @@ pytestmark = pytest.mark.voice
 browser = browser_that_plays(None)
 
 
-@pytest.mark.slow
 def test_EE31_check_2_a_spoken_line_appears_in_the_transcript_and_brings_a_suggestion(calls, model, people):
     talk = TranscribedCall(calls, model, people)
     expect(talk.desktop.suggestions).to_contain_text("No suggestions yet")
@@ -40,7 +39,6 @@ def test_EE31_check_10_a_failed_transcription_shows_a_notice_and_the_call_goes_o
     assert not talk.call.has_ended()
 
 
-@pytest.mark.slow
 def test_EE31_check_11_spoken_card_numbers_are_masked_in_the_transcript(calls, centre, model, people):
     talk = TranscribedCall(calls, model, people)
 

@@ -14,7 +14,6 @@ browser = browser_that_plays(None)
 CARD, SSN = "4111 1111 1111 1111", "078-05-1120"
 
 
-@pytest.mark.slow
 def test_EE32_check_9_the_summary_of_a_call_has_no_card_number_or_social_security_number(calls, centre, model, people):
     text = f"Please charge my card {CARD} and note my SSN {SSN}."
     # Even a model that knows the numbers must not get them into the summary.

@@ -1,6 +1,5 @@
 """Acceptance checks of the copilot's rules."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.assist import BAGGAGE, Handled
@@ -18,7 +17,6 @@ CANCEL = intent(
 )
 
 
-@pytest.mark.slow
 def test_EE32_check_1_the_agent_who_receives_a_transfer_sees_the_script_of_the_rule(assisted, centre, people):
     billing = centre.queue("Billing")
     script = create_script(centre, page("invoice", text("Ask for the invoice number.")), name="Script B")

@@ -41,6 +41,7 @@ def test_EE32_check_4_an_editable_summary_appears_before_the_wrap_up_closes(assi
     assert [(each["text"], each["isEdited"]) for each in chat.summaries()] == [(summary, False)]
 
 
+@pytest.mark.main_path
 def test_EE32_check_5_an_edited_summary_is_stored_and_marked(assisted, people):
     copilot = assisted.copilot()
     chat = answered(assisted)
@@ -57,7 +58,6 @@ def test_EE32_check_5_an_edited_summary_is_stored_and_marked(assisted, people):
     assert assisted.statistics(copilot)["editedPercent"] == 100
 
 
-@pytest.mark.slow
 def test_EE32_check_6_the_agent_may_choose_another_code_and_only_that_is_stored(assisted, model, people):
     predict(model, assisted.codes["Refund"])
     assisted.copilot(provider=model.provider())
@@ -77,7 +77,6 @@ def test_EE32_check_6_the_agent_may_choose_another_code_and_only_that_is_stored(
     assert assisted.codes["Refund"] not in str(segment)
 
 
-@pytest.mark.slow
 def test_EE32_check_7_a_code_that_the_queue_does_not_allow_is_never_predicted(assisted, model):
     codes = assisted.codes
     assisted.copilot()
@@ -97,7 +96,6 @@ def test_EE32_check_7_a_code_that_the_queue_does_not_allow_is_never_predicted(as
     assert codes["Refund"] not in proposal["codes"]
 
 
-@pytest.mark.slow
 def test_EE32_check_8_the_wrap_up_works_while_the_model_is_down(assisted, model, people):
     assisted.copilot(provider=model.provider())
     model.fault = "down"

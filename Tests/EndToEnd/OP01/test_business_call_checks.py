@@ -17,6 +17,7 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
+@pytest.mark.main_path
 def test_OP01_check_1_a_call_to_a_direct_number_has_audio_both_ways(calls, colleagues):
     bob = colleagues.user("Bob")
 
@@ -30,7 +31,6 @@ def test_OP01_check_1_a_call_to_a_direct_number_has_audio_both_ways(calls, colle
     bob.phone.wait_ended()
 
 
-@pytest.mark.slow
 def test_OP01_check_2_an_unanswered_call_rings_the_forward_number_and_then_reaches_voicemail(calls, colleagues):
     outside, mobile = colleagues.outside(RING), calls.outside_number()
     bob = colleagues.user("Bob")
@@ -46,7 +46,6 @@ def test_OP01_check_2_an_unanswered_call_rings_the_forward_number_and_then_reach
     assert (message["kind"], message["number"]) == ("voicemail", call.caller)
 
 
-@pytest.mark.slow
 def test_OP01_check_3_a_voicemail_is_announced_and_playable(calls, centre, colleagues, ivr):
     ivr.speech.meanings[Tone.CALLER] = "Please call me about the invoice."
     bob = colleagues.user("Bob", None, email=centre.email("bob"))
@@ -88,7 +87,6 @@ def test_OP01_check_5_caller_agent_and_expert_speak_before_the_agent_leaves(call
     centre.wait_for_state(conversation, "ended")
 
 
-@pytest.mark.slow
 def test_OP01_check_6_presence_shows_an_expert_on_a_call(centre, colleagues):
     ann, bob = centre.agent("Ann"), colleagues.user("Bob")
 

@@ -16,7 +16,6 @@ QUESTION = "Who are you calling?"
 ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
 
-@pytest.mark.slow
 def test_OP01_check_4_a_search_by_skill_shows_the_expert_with_presence(centre, colleagues, people):
     bob = colleagues.user("Bob Meier", department="Finance", title="Adviser", expertise=["Tax", "Customs"])
     colleagues.user("Cleo Diaz", None, department="Legal", expertise=["Contracts"])
@@ -32,7 +31,6 @@ def test_OP01_check_4_a_search_by_skill_shows_the_expert_with_presence(centre, c
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_OP01_check_7_a_spoken_name_reaches_its_user_and_an_unknown_one_the_operator(colleagues, ivr):
     john, operator = colleagues.user("John Smith"), colleagues.user("Olga Berg", Tone.AGENT)
     colleagues.user("Joan Weber", None)

@@ -26,7 +26,6 @@ def shop(calls, centre, crm):
     return SimpleNamespace(gold=gold, standard=standard, ada=ada, number=number)
 
 
-@pytest.mark.slow
 def test_OP02_check_1_a_known_number_hears_its_name_and_the_record_opens(calls, centre, people, crm, shop):
     create_pop(centre, crm.origin, shop.gold)
     ann = calls.desk_phone(centre.agent("Ann Lee", shop.gold), Tone.AGENT)
@@ -53,6 +52,7 @@ def test_OP02_check_2_an_unknown_number_is_found_by_the_account_that_it_types(ca
     assert searches == [(call.caller, None), (None, "4711")]
 
 
+@pytest.mark.main_path
 def test_OP02_check_3_a_gold_caller_enters_the_gold_queue(calls, crm, shop):
     calls.prompt("Hello Ben Okri.")
     ben = crm.add_contact("Ben Okri", phone=calls.outside_number())
@@ -71,7 +71,6 @@ def test_OP02_check_4_a_caller_gets_five_of_six_skills(calls, centre, shop):
     assert conversation["attributes"]["skillsDropped"] == skills[5]
 
 
-@pytest.mark.slow
 def test_OP02_check_5_a_callers_data_survives_a_transfer_and_is_in_the_interaction_view(calls, centre, people, shop):
     ann, bob = calls.agent("Ann", shop.gold), calls.agent("Bob", shop.standard, tone=Tone.COLLEAGUE)
     data = {"crmId": shop.ada["id"], "customerName": "Ada Lovelace", "tier": "Gold"}
@@ -90,7 +89,6 @@ def test_OP02_check_5_a_callers_data_survives_a_transfer_and_is_in_the_interacti
         expect(shown).to_contain_text(value)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["error", "slow"])
 def test_OP02_check_7_a_call_continues_on_the_failure_path_when_the_crm_fails(calls, crm, shop, fault):
     crm.find_action(timeoutSeconds=0.5)

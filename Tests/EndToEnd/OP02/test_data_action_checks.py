@@ -44,7 +44,6 @@ def test_OP02_check_9_revoked_credentials_raise_an_alarm(centre, crm, authentica
     assert flow.succeeds() and open_alerts(centre) == []
 
 
-@pytest.mark.slow
 def test_OP02_check_10_the_test_panel_masks_secrets(centre, crm, people):
     crm.add_contact("Ada Lovelace", account="1001", cardNumber=CARDS[0])
     page = people.signed_in(centre.user("Admin", ["admin"]), f"/automation/actions/{crm.find_action()}")

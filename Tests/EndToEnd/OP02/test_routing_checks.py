@@ -35,6 +35,7 @@ def test_OP02_check_2_an_unknown_customer_is_found_by_the_typed_account(centre, 
 
 
 @on_both_channels
+@pytest.mark.main_path
 def test_OP02_check_3_the_level_gold_selects_the_gold_queue(centre, crm, shop, arrive):
     ben = crm.add_contact("Ben Okri", phone=new_phone(), email=centre.email("ben"))
     assert arrive(centre, shop.flow, shop.fallback, ben).ended()["queue"] == shop.standard
@@ -55,7 +56,6 @@ def test_OP02_check_4_five_of_six_skills_are_set_and_the_sixth_is_reported(centr
     assert "first 5 of 6 skills" in customer.run()["path"][-1]["detail"]
 
 
-@pytest.mark.slow
 def test_OP02_check_5_participant_data_survives_a_transfer_and_is_in_the_interaction_view(centre, shop, people):
     page = people.signed_in(centre.user("Sue", ["supervisor"]), "/alerts")
     shown = page.locator("section", has=page.get_by_role("heading", name="Participant data"))
@@ -81,7 +81,6 @@ def test_OP02_check_5_participant_data_survives_a_transfer_and_is_in_the_interac
             agent.api.put(f"/agents/{agent.id}/presence", {"presence": "away", "onQueue": False})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["error", "slow"])
 def test_OP02_check_7_a_failing_or_slow_crm_leads_to_the_failure_path_in_time(centre, crm, shop, fault):
     crm.find_action(timeoutSeconds=0.5)

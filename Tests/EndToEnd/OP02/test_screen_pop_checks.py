@@ -1,6 +1,5 @@
 """The agent's side of OP02: the record opens in the CRM that embeds the desktop, or from the desktop itself."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -11,7 +10,6 @@ from support.scripts import create_pop, create_script, field, page, text
 from support.waiting import until
 
 
-@pytest.mark.slow
 def test_OP02_check_1_a_known_caller_is_greeted_by_name_and_the_record_opens(centre, people, crm):
     gold, standard, skill = (
         centre.queue("Priority", alertSeconds={"voice": 600}),
@@ -40,7 +38,6 @@ def test_OP02_check_1_a_known_caller_is_greeted_by_name_and_the_record_opens(cen
     expect(host.desktop.get_by_role("log")).to_contain_text("Hello Ada Lovelace.")
 
 
-@pytest.mark.slow
 def test_OP02_check_6_two_matches_stay_unidentified_until_the_agent_chooses(centre, people, crm):
     gold, standard = centre.queue("Priority"), centre.queue()
     _, kim = (crm.add_contact(name, email=centre.email("walker"), level="Gold") for name in ["Jo Walker", "Kim Walker"])

@@ -2,7 +2,6 @@
 
 from datetime import datetime
 
-import pytest
 from playwright.sync_api import expect
 
 from support.author_page import AuthorPage
@@ -12,7 +11,6 @@ from support.report_api import wait_for_totals
 stack = own_stack(test_clock=True, voice=True)
 
 
-@pytest.mark.slow
 def test_OP04_check_10_service_level_and_speed_of_answer_equal_a_hand_calculation(stack, calls, centre, people):
     queue = calls.queue(serviceLevel={"voice": {"percent": 80, "seconds": 120}})
     ann, number = calls.agent("Ann Lee", queue, on_queue=False), calls.number(queue=queue)

@@ -12,7 +12,6 @@ from support.telephony.tones import Tone
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_OP04_check_9_the_details_page_lists_participants_and_segments(calls, centre, people):
     queue = calls.queue()
     ann, number = calls.agent("Ann Lee", queue), calls.number(queue=queue)

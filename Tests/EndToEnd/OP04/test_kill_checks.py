@@ -33,7 +33,6 @@ def ann(calls, queue):
     return calls.agent("Ann", queue)
 
 
-@pytest.mark.slow
 def test_OP04_check_12_calls_outlive_the_applications_and_new_calls_succeed(stack, calls, centre, number, ann):
     call, conversation = calls.connect(number, ann)
 
@@ -52,7 +51,6 @@ def test_OP04_check_12_calls_outlive_the_applications_and_new_calls_succeed(stac
     call.wait_hears({Tone.COLLEAGUE})
 
 
-@pytest.mark.slow
 def test_OP04_check_12_calls_end_with_asterisk_and_new_calls_succeed(stack, calls, centre, queue, number, ann):
     _, connected = calls.connect(number, ann)
     waiting = calls.wait_queued(calls.call(number))["id"]
@@ -69,7 +67,6 @@ def test_OP04_check_12_calls_end_with_asterisk_and_new_calls_succeed(stack, call
     calls.connect(calls.number("Sales", queue=sales), calls.agent("Bob", sales))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["flow", "serviceLine"])
 def test_a_caller_in_a_menu_is_asked_again(calls, centre, queue, kind):
     sales, question = calls.queue("Sales"), "For Sales, press 1."
@@ -94,7 +91,6 @@ def test_a_caller_in_a_menu_is_asked_again(calls, centre, queue, kind):
     assert calls.wait_queued(call)["queue"] == sales
 
 
-@pytest.mark.slow
 def test_a_waiting_caller_keeps_music_and_place_and_one_who_hangs_up_abandons(stack, calls, centre, queue, number):
     stayer, leaver = calls.call(number), calls.call(number)
     before, left = calls.wait_queued(stayer), calls.wait_queued(leaver)
@@ -111,7 +107,6 @@ def test_a_waiting_caller_keeps_music_and_place_and_one_who_hangs_up_abandons(st
     stayer.wait_hears({Tone.AGENT})
 
 
-@pytest.mark.slow
 def test_an_agent_who_picks_up_meanwhile_gets_the_caller(stack, calls, centre, number, ann):
     call = calls.call(number)
     ann.phone.wait_ringing()
@@ -132,7 +127,6 @@ def test_an_agent_who_picks_up_meanwhile_gets_the_caller(stack, calls, centre, n
     assert centre.conversation(calls.conversation_of(call))["owner"] == ann.id
 
 
-@pytest.mark.slow
 def test_a_recording_includes_the_time_without_the_applications(stack, calls, centre, queue, ann):
     calls.prompt("This call may be recorded.")
     call, conversation = calls.connect(calls.number(queue=queue, recording="announce"), ann)
@@ -149,7 +143,6 @@ def test_a_recording_includes_the_time_without_the_applications(stack, calls, ce
     assert tones.tones_in(tones.samples_of(audio), seconds=0.3) == {Tone.CALLER, Tone.AGENT, Tone.OUTSIDE}
 
 
-@pytest.mark.slow
 def test_a_caller_who_leaves_an_agent_meanwhile_is_cleared_up(stack, calls, centre, number, ann):
     call, conversation = calls.connect(number, ann)
 

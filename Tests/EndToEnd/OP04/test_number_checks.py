@@ -10,6 +10,7 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
+@pytest.mark.main_path
 def test_OP04_check_1_a_number_runs_its_flow_rings_its_user_or_is_unknown(calls, centre):
     fallback, sales = calls.queue("Fallback"), calls.queue("Sales")
     calls.prompt("Welcome.")
@@ -30,7 +31,6 @@ def test_OP04_check_1_a_number_runs_its_flow_rings_its_user_or_is_unknown(calls,
     assert len(centre.integration.get("/conversations")["items"]) == 1
 
 
-@pytest.mark.slow
 def test_OP04_check_7_a_reassigned_number_applies_to_new_calls_only(calls, centre):
     support, sales = calls.queue("Support"), calls.queue("Sales")
     ann, number = calls.agent("Ann", support), calls.number(queue=support)

@@ -83,7 +83,6 @@ def test_a_busy_number_is_not_tried_on_the_next_trunk(calls, ann):
     assert second.received == []
 
 
-@pytest.mark.slow
 def test_a_trunk_that_does_not_respond_is_given_up(calls, ann):
     silent = calls.trunk_to(SilentPeer(), "Silent")
     calls.route(silent, calls.trunk("Second", tone=Tone.OUTSIDE))
@@ -93,7 +92,6 @@ def test_a_trunk_that_does_not_respond_is_given_up(calls, ann):
     assert "INVITE" in silent.methods
 
 
-@pytest.mark.slow
 def test_a_trunk_that_fails_its_health_check_is_skipped_and_raises_an_alarm(calls, centre, ann):
     silent = calls.trunk_to(SilentPeer(), "Silent", checksHealth=True)
     healthy = calls.trunk("Healthy", tone=Tone.OUTSIDE, checksHealth=True)

@@ -116,7 +116,6 @@ def test_a_phone_with_tls_and_srtp_calls_out_over_an_encrypted_trunk(stack, call
     secure_carrier.wait_hears({Tone.AGENT})
 
 
-@pytest.mark.slow
 def test_a_trunk_registers_with_its_password(stack, calls, digest):
     username = digest["username"]
     registrar = calls.trunk_to(Registrar(username, PASSWORD), "Provider", **digest, registers=True)

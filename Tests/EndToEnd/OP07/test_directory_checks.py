@@ -14,6 +14,7 @@ def ann(centre):
     return centre.agent("Ann Lee")
 
 
+@pytest.mark.main_path
 def test_OP07_check_1_a_user_in_scim_is_found_by_name_after_one_sync(platform, ann):
     erin = platform.add("Erin Müller", department="Legal", title="Counsel")
     platform.add("Omar Haddad")

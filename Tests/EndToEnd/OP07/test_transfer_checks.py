@@ -51,7 +51,6 @@ def transfer_in_desktop(desktop, name):
     dialog.get_by_role("button", name="Transfer now").click()
 
 
-@pytest.mark.slow
 def test_OP07_check_3_a_flow_transfers_a_caller_to_the_other_system(calls, centre, pbx, queue):
     steps = step("expert", "forward", number=pbx.user_number, failure="agent"), step("agent", "transfer", queue=queue)
 
@@ -67,7 +66,6 @@ def test_OP07_check_3_a_flow_transfers_a_caller_to_the_other_system(calls, centr
     call.wait_ended()
 
 
-@pytest.mark.slow
 def test_OP07_check_3_a_user_of_the_other_system_transfers_warm_to_a_user(calls, colleagues, pbx, erin):
     bob = colleagues.user("Bob")
     call = pbx.carrier.call(calls.outside_number(), pbx.user_number)
@@ -86,7 +84,6 @@ def test_OP07_check_3_a_user_of_the_other_system_transfers_warm_to_a_user(calls,
     pbx.wait_idle()
 
 
-@pytest.mark.slow
 def test_OP07_check_3_the_other_systems_menu_leads_to_a_menu_and_an_agent(calls, centre, pbx, queue, ann):
     calls.prompt("Choose a team.", seconds=1)
     sales, options = calls.queue("Sales"), [{"label": "Sales", "next": "sales"}, {"label": "Support", "next": "agent"}]
@@ -108,7 +105,6 @@ def test_OP07_check_3_the_other_systems_menu_leads_to_a_menu_and_an_agent(calls,
     pbx.wait_idle()
 
 
-@pytest.mark.slow
 def test_OP07_check_3_an_agent_transfers_warm_to_the_other_system(calls, centre, pbx, erin, hotline, ann):
     call, conversation = calls.connect(hotline, ann)
 
@@ -125,7 +121,6 @@ def test_OP07_check_3_an_agent_transfers_warm_to_the_other_system(calls, centre,
     pbx.phone.wait_ended()
 
 
-@pytest.mark.slow
 def test_OP07_check_4_the_agent_is_told_of_a_busy_user_and_keeps_the_caller(
     calls, centre, people, pbx, erin, hotline, ann
 ):
@@ -141,7 +136,6 @@ def test_OP07_check_4_the_agent_is_told_of_a_busy_user_and_keeps_the_caller(
     expect_talk(ann.phone, call)
 
 
-@pytest.mark.slow
 def test_OP07_check_5_without_its_source_presence_is_unknown_and_transfers_work(
     calls, platform, pbx, erin, hotline, ann
 ):
@@ -169,6 +163,7 @@ def test_OP07_check_7_a_cancelled_warm_transfer_reunites_agent_and_caller(calls,
     centre.wait_for_state(conversation, "connected")
 
 
+@pytest.mark.main_path
 def test_OP07_check_8_the_interaction_shows_both_legs_of_a_transfer(calls, centre, pbx, erin, hotline, ann):
     supervisor = centre.user("Sam", ["supervisor"]).api
     call, conversation = calls.connect(hotline, ann)
@@ -195,7 +190,6 @@ def test_OP07_check_8_the_interaction_shows_both_legs_of_a_transfer(calls, centr
     until_equal(timeline, steps)
 
 
-@pytest.mark.slow
 def test_OP07_check_9_a_transfer_without_a_trunk_fails_with_a_clear_text(calls, centre, people, platform, hotline, ann):
     erin = platform.add("Erin Cole", calls.outside_number())
     platform.connect()

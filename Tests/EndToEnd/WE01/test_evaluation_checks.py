@@ -35,6 +35,7 @@ def test_WE01_check_6_a_failed_fatal_question_gives_0_and_not_applicable_leaves_
     assert score("Not applicable", verified=YES, solved=YES, tone=None) == (100, False)
 
 
+@pytest.mark.main_path
 def test_WE01_check_7_the_agent_is_notified_at_the_release_and_after_the_rescore(quality):
     agent, eve = quality.agent, quality.evaluator()
     path = quality.assign(quality.chat(), quality.form(), eve)

@@ -12,7 +12,7 @@ from support.recordings import recordings
 from support.telephony.tones import RATE, Tone, tone
 from support.waiting import until
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 browser = browser_that_plays(Tone.AGENT)
 
 PAUSE_SECONDS = 10

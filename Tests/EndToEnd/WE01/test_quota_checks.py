@@ -7,7 +7,6 @@ from support.waiting import until
 pytestmark = pytest.mark.moves_clock
 
 
-@pytest.mark.slow
 def test_WE01_check_8_five_a_week_of_40_interactions_are_assigned_and_not_the_first_five(stack, quality):
     eve = quality.evaluator()
     policy = quality.policy(evaluation={"form": quality.form(), "evaluators": [eve.id], "count": 5, "per": "week"})

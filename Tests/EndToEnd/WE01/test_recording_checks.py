@@ -11,7 +11,7 @@ from support.survey_links import survey_action
 from support.telephony.tones import Tone
 from support.waiting import until
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 BOTH_SIDES = [{Tone.CALLER}, {Tone.AGENT}]
 
@@ -27,6 +27,7 @@ def ann(calls, ivr):
     return calls.agent("Ann", ivr.queue)
 
 
+@pytest.mark.main_path
 def test_WE01_check_1_a_queue_call_is_recorded_but_internal_and_direct_calls_are_not(
     stack, centre, calls, ivr, quality, ann
 ):

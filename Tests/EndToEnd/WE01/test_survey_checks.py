@@ -1,6 +1,5 @@
 """The acceptance check of surveys, with real mail and a real browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -12,7 +11,6 @@ from support.waiting import until_equal
 mail = mailbox_fixture()
 
 
-@pytest.mark.slow
 def test_WE01_check_10_one_mail_has_a_link_whose_answer_is_on_the_interaction_and_in_the_queue_report(
     centre, quality, mail, people
 ):

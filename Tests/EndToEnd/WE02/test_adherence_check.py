@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.moves_clock
 
 
-@pytest.mark.slow
 def test_WE02_check_9_an_agent_who_is_ten_minutes_late_is_out_of_adherence(workforce, centre, people):
     ann = workforce.agent("Ann Lee")
     workforce.management_unit(adherence={"thresholdMinutes": 5})

@@ -10,7 +10,6 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_WE02_check_14_two_callbacks_and_a_voicemail_are_three_callbacks(workforce, calls, centre):
     calls.prompt("To leave a message, press 2.", seconds=60)
     calls.prompt("Please leave your message after the tone, and then hang up or press the hash key.", Tone.PHONE)

@@ -1,14 +1,11 @@
 """WE02's limits, on a stack of their own because of its 5,001 agents."""
 
-import pytest
-
 from support.api import refused
 from support.fixtures import own_stack
 
 stack = own_stack()
 
 
-@pytest.mark.slow
 def test_WE02_check_1_the_agent_beyond_a_limit_is_refused_with_the_limit_named(workforce, centre):
     agents = [centre.id(f"Agent {number}") for number in range(5001)]
     entries = [{"kind": "agents", "id": id, "document": {"name": id, "division": centre.division}} for id in agents]

@@ -2,8 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
-
 from support.api import refused
 from support.workforce import OFFICE_SHIFT, notifications, offer_shift, request_time_off, time_off_states
 
@@ -25,7 +23,6 @@ def test_WE02_check_10_a_request_beyond_the_limit_waits_and_moves_up(workforce):
     assert workforce.own_schedule(bob)["daysOff"] == [str(workforce.start)]
 
 
-@pytest.mark.slow
 def test_WE02_check_11_only_a_trade_within_the_work_plan_is_approved_automatically(workforce):
     ann, bob = workforce.agent("Ann"), workforce.agent("Bob")
     workforce.management_unit(trading={"enabled": True})

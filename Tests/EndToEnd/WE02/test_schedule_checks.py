@@ -11,7 +11,6 @@ from support.work_plan_checker import WorkPlanChecker
 from support.workforce import OFFICE_SHIFT, WEEK, clock_changes, notifications, shift_end
 
 
-@pytest.mark.slow
 def test_WE02_check_5_rest_between_shifts_and_consecutive_days_hold(workforce):
     def late_then_early(day, hour):
         return 30 * (14 <= hour < 23 if day.toordinal() % 2 else 5 <= hour < 14)
@@ -45,7 +44,7 @@ def test_WE02_check_6_validation_names_the_contradictory_constraints(workforce, 
     centre.admin.put(path, plan | {"maximumWorkdays": 5})
 
 
-@pytest.mark.slow
+@pytest.mark.main_path
 def test_WE02_check_7_agents_see_only_what_is_published_and_are_notified(workforce, people):
     ann, monday = workforce.agent("Ann Lee"), workforce.start
     schedule = workforce.schedule()
@@ -89,7 +88,6 @@ def test_WE02_check_8_more_agents_are_scheduled_at_the_peak(workforce):
     assert scheduled("10:00") > scheduled("07:00") > 0
 
 
-@pytest.mark.slow
 def test_WE02_check_13_shifts_have_the_right_length_when_the_clocks_change(workforce):
     workforce.business_unit(timeZone="Europe/Berlin")
     ann = workforce.agent("Ann Lee")

@@ -11,7 +11,6 @@ from support.report_api import wait_for_totals
 from support.report_work import arrive, finish
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 
 ANY_WORK = {"handled": [{"points": 100}]}

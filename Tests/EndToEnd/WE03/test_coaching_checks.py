@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+import pytest
 from playwright.sync_api import expect
 
 from support.api import pointers, refused
@@ -42,6 +43,7 @@ def test_WE03_check_6_ten_slots_are_offered_when_both_are_free_or_else_fewer(per
     assert slots(performance, workforce, cleo, minutes=45) == []
 
 
+@pytest.mark.main_path
 def test_WE03_check_7_a_booking_is_in_both_schedules_and_both_inboxes(performance, workforce):
     ann = workforce.agent("Ann")
     workforce.published(workforce.shift(ann.id, workforce.start))

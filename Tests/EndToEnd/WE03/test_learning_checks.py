@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from playwright.sync_api import expect
 
 from support.api import pointers, refused
@@ -28,6 +29,7 @@ def test_WE03_check_10_a_rule_includes_a_queue_and_excludes_a_skill(centre, perf
     assert excluded.api.get("/learning-assignments")["items"] == inbox(excluded) == []
 
 
+@pytest.mark.main_path
 def test_WE03_check_12_a_completed_module_raises_the_completion(centre, performance):
     ann, ben, supervisor = centre.agent("Ann"), centre.agent("Ben"), performance.supervisor.api
     module = performance.module(questions=[{"text": "Who decides?", "options": ["I do", "The shop"], "correct": 1}])

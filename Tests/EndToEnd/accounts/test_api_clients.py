@@ -2,8 +2,6 @@
 
 import time
 
-import pytest
-
 from support.accounts import ApiClient
 from support.api import Api, count_until_limited, refused
 from support.instance import Instance
@@ -81,7 +79,6 @@ def test_rotation_and_each_kind_of_revocation(centre):
     assert status(new) == client.post().status_code == 401
 
 
-@pytest.mark.slow
 def test_revocation_ends_a_stream_at_another_instance(stack, centre):
     client = ApiClient(centre, roles=["integration"])
     with Instance(stack) as instance:

@@ -1,7 +1,6 @@
 """Tandem against other projects' implementations: oidc-provider-mock and scim2-tester."""
 
 import httpx2
-import pytest
 from oidc_provider_mock import User, run_server_in_thread
 from playwright.sync_api import expect
 from scim2_client.engines.httpx2 import SyncSCIMClient
@@ -9,8 +8,6 @@ from scim2_tester import check_server
 
 from support.browser import assert_accessible
 from support.ports import reserve_port
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_agent_signs_in_at_an_independent_provider(centre, people, sso, monkeypatch):

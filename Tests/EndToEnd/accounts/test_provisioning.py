@@ -1,7 +1,5 @@
 """SCIM users and groups, and what happens when a user loses access."""
 
-import pytest
-
 from support.accounts import USERS, ApiClient
 from support.api import Api, refused
 from support.waiting import until_equal
@@ -155,7 +153,6 @@ def test_groups_give_roles_divisions_and_an_agent(centre, directory, sso):
     assert sso.failure() == "disabled"
 
 
-@pytest.mark.slow
 def test_deactivation_ends_session_and_stream_and_returns_the_work(centre, directory):
     queue = centre.queue()
     ann = centre.agent("Ann", queue, reconnectSeconds=1)

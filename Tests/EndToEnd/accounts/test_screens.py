@@ -1,13 +1,10 @@
 """The screens for single sign-on, provisioning and API clients."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import save
 from support.api import Api
 from support.browser import assert_accessible
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_administrator_connects_a_directory(centre, people):

@@ -2,8 +2,6 @@
 
 import time
 
-import pytest
-
 from support.api import Api, pointers, refused
 from support.identity_provider import CLIENT_SECRET, base64url
 from support.instance import Instance
@@ -79,7 +77,6 @@ def test_an_existing_user_is_linked_only_on_evidence_and_only_once(centre, sso):
     assert user_id(sso.sign_in(sub=centre.id("successor"))) == user.id
 
 
-@pytest.mark.slow
 def test_bad_tokens_are_refused_and_new_keys_work_at_once(sso):
     now = int(time.time())
     faults = {
@@ -178,7 +175,6 @@ def test_mistakes_in_the_settings_are_named(stack, centre, sso):
     assert api.http.get(callback).headers["Location"] == "/sign-in?error=unavailable"
 
 
-@pytest.mark.slow
 def test_another_instance_finishes_the_sign_in_under_the_public_url(stack, sso):
     public = stack.url.replace("http:", "https:")
     settings = {"publicUrl": public, "outbound": {"allowedNetworks": ["127.0.0.1"]}}

@@ -42,7 +42,6 @@ def link_to(page, kind):
     return page.get_by_role("navigation", name="Administration").locator(f'[href="/admin/{kind["id"]}"]')
 
 
-@pytest.mark.slow
 def test_every_kind_that_the_servers_list_has_a_page(centre, open_page):
     kinds = kinds_of(centre)
     assert {"queues", "utilization", "users", "webhooks"} < {kind["id"] for kind in kinds}
@@ -52,7 +51,6 @@ def test_every_kind_that_the_servers_list_has_a_page(centre, open_page):
         expect(page.get_by_role("heading", level=1)).to_have_text(link_to(page, kind).inner_text())
 
 
-@pytest.mark.slow
 def test_every_list_and_form_is_accessible(centre, open_page):
     centre.queue()
     page = open_page("organization")
@@ -66,7 +64,6 @@ def test_every_list_and_form_is_accessible(centre, open_page):
         assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_queue_gets_rings_and_members_and_keeps_everything_else(centre, open_page):
     settings = {"routing": {"stages": {"lastAgent": {"waitSeconds": 7.5}}}, "spread": False}
     queue = centre.queue(**settings)
@@ -99,7 +96,6 @@ def test_a_queue_gets_rings_and_members_and_keeps_everything_else(centre, open_p
     expect(page.get_by_role("dialog", name="Support cannot be deleted")).to_contain_text(f"web deployment {shop}")
 
 
-@pytest.mark.slow
 def test_a_bulk_edit_warns_of_a_topic_that_no_agent_could_take(centre, open_page):
     queue, french = centre.queue(), centre.skill("French")
     skills = [{"skill": french, "proficiency": 4}]
@@ -128,7 +124,6 @@ def test_a_bulk_edit_warns_of_a_topic_that_no_agent_could_take(centre, open_page
     assert exported(centre, "agents", outsider)["skills"] == skills
 
 
-@pytest.mark.slow
 def test_weekly_hours_open_a_line_and_other_rules_stay(centre, open_page):
     monthly = {"start": "2024-01-01T10:00", "end": "2024-01-01T11:00", "recurrence": "FREQ=MONTHLY;BYDAY=1MO"}
     schedule = centre.create("schedules", "Nights", timeZone="Europe/Zurich", openings=[monthly])
@@ -149,7 +144,6 @@ def test_weekly_hours_open_a_line_and_other_rules_stay(centre, open_page):
         assert centre.admin.post(f"/service-lines/{line}/evaluate", {"at": f"2030-01-{time}Z"})["state"] == state
 
 
-@pytest.mark.slow
 def test_a_queue_an_agent_a_skill_and_a_login_are_created_from_nothing(centre, open_page):
     queue, zoe, skill = (centre.id(name) for name in ("sales", "zoe", "tents"))
     group, ann = centre.create("groups", "Helpers"), add_agent(centre, "Ann")
@@ -200,7 +194,6 @@ def test_a_queue_an_agent_a_skill_and_a_login_are_created_from_nothing(centre, o
     assert rings(centre, queue) == {ann: 1}
 
 
-@pytest.mark.slow
 def test_the_default_form_changes_only_what_was_edited(centre, open_page):
     queue = centre.queue()
     day = {"name": " Eve ", "start": "2030-12-24T12:00", "end": "2030-12-25T00:00", "action": {"kind": "end"}}
@@ -221,7 +214,6 @@ def test_the_default_form_changes_only_what_was_edited(centre, open_page):
     expect(page.get_by_text("There are no changes to save.")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_supervisor_changes_only_the_members_of_own_queues(centre, other_centre, people):
     queue, foreign = centre.queue(), other_centre.queue()
     guest, ann = add_agent(other_centre, "Guest", queue), add_agent(centre, "Ann")
@@ -238,7 +230,6 @@ def test_a_supervisor_changes_only_the_members_of_own_queues(centre, other_centr
     expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_role_starts_from_a_built_in_one(centre, open_page):
     role = centre.id("lead")
     page = open_page("roles/~new")

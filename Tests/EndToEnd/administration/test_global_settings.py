@@ -1,12 +1,10 @@
 """The forms of the kinds that apply to all divisions, on an installation of their own."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import confirm, review, save
 from support.fixtures import own_stack
 
-pytestmark = pytest.mark.slow
 stack = own_stack()
 
 

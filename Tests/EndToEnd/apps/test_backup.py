@@ -66,7 +66,6 @@ def lost(site, tmp_path_factory):
         return SimpleNamespace(folder=folder, chat=chat, ann=ann, ben=ben, file=file, photo=photo, rows=contents(old))
 
 
-@pytest.mark.slow
 def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lost, tmp_path):
     part = lost.folder / "backup.applications"
     assert lost.ann in part.read_text() and part.stat().st_mode & 0o777 == 0o600
@@ -112,7 +111,6 @@ def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lo
     until(lambda: agent.request("GET", "/session").status_code == 401, "the session to end")
 
 
-@pytest.mark.slow
 def test_a_restore_sends_a_running_flow_to_its_fallback_queue_and_repeats_no_action(site, tmp_path):
     with Stack() as old, Centre(old, site.origin) as centre, Crm(centre) as crm, Stack() as new:
         case = {"action": crm.case_action(), "inputs": {"contactId": "c1", "subject": "{{topic}}"}}
@@ -131,7 +129,6 @@ def test_a_restore_sends_a_running_flow_to_its_fallback_queue_and_repeats_no_act
         assert len(crm.cases) == 1
 
 
-@pytest.mark.slow
 def test_channel_threads_continue_after_a_restore(site, tmp_path):
     with Stack() as old, Centre(old, site.origin) as centre, Stack() as new, OpenMessaging(centre) as bridge:
         agent, (erased, kept, stopped) = ChannelAgent(centre, centre.queue()), (bridge.new_customer() for _ in "abc")
@@ -180,7 +177,6 @@ def slow_link(stack):
     return Relay(int(stack.url.rpartition(":")[2]), bytes_per_second=2 << 20)
 
 
-@pytest.mark.slow
 def test_a_mail_of_25_megabytes_survives_a_restore_over_a_slow_link(site, tmp_path):
     content = png(1) + os.urandom(19 << 20)
     with Stack() as old, Centre(old, site.origin) as centre, Stack() as new, Mail(centre) as mail:

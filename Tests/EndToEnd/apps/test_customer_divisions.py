@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from support.api import Api, Json, pointers, refused
 from support.centre import Centre
 from support.nodes import Nodes
@@ -103,7 +101,6 @@ def test_a_created_customer_has_the_divisions_of_its_creator(centre, other_centr
     assert centre.integration.get(f"/customers/{shared}")["name"] == "Imported"
 
 
-@pytest.mark.slow
 def test_a_customer_keeps_its_division_when_retention_deletes_the_conversation():
     with Nodes(1, shards=2, test_clock=True, evictAfterSeconds=0, conversationDays=1) as nodes:
         api = nodes.apis["n1"]

@@ -90,7 +90,6 @@ def test_a_session_is_honoured_unchecked_for_12_hours(stack, centre, postgres):
         refused(ann.api.request("GET", f"/agents/{ann.id}"), 503)
 
 
-@pytest.mark.slow
 def test_the_applications_restart_their_own_postgresql(stack, site):
     with Centre(stack, site.origin) as centre:
         chat = centre.chat()

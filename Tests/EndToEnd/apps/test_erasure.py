@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from support.api import pointers, refused
 from support.feed import consumer_states, postgres_client, wait_for_consumers
 from support.fixtures import own_stack
@@ -108,7 +106,6 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     assert not any(marker.encode() in request.body for request in receiver.requests)
 
 
-@pytest.mark.slow
 def test_an_erasure_waits_for_all_participants_and_survives_a_gap_in_the_feed(stack, shared_stack, centre, receiver):
     def set_positions(position):
         postgres_client(stack, "psql", "-c", f"UPDATE feed_positions SET position = '{position}'")

@@ -48,7 +48,6 @@ def test_a_users_session_ends_after_12_hours_without_use(stack, centre):
     refused(session.request("GET", "/session"), 401)
 
 
-@pytest.mark.slow
 def test_sign_in_works_again_after_the_time_that_the_limit_names(stack, centre):
     ann, api = centre.agent("Ann Lee"), Api(centre.url)
 

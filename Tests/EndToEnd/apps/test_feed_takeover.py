@@ -12,7 +12,7 @@ from support.postgres import Postgres
 from support.receiver import Receiver
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_every_event_is_queued_once_across_a_kill(stack, site):

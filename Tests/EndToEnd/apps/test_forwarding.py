@@ -110,7 +110,6 @@ def test_a_forwarded_stream_is_the_agents_session_and_ends_with_the_client(stack
     until_equal(lambda: centre.offers_made(conversation)[:1], [(ann.id, "withdrawn")])
 
 
-@pytest.mark.slow
 def test_a_dead_node_is_passed_over_and_without_any_node_the_caller_gets_503(stack, site):
     dead = f"http://127.0.0.1:{reserve_port()}"
     with (

@@ -53,7 +53,6 @@ def same_session(user, url):
     return api
 
 
-@pytest.mark.slow
 def test_typing_messages_read_marks_notes_and_files_cross_instances(centre, second):
     chat = centre.chat()
     visitor = chat.visitor.connect()
@@ -107,7 +106,6 @@ def test_a_sign_out_and_a_change_of_configuration_reach_the_other_instance(centr
     refused(visitor.api.request("POST", "/widget/messages", message("Hello")), 403, "origin-not-allowed")
 
 
-@pytest.mark.slow
 def test_each_job_runs_once(stack, centre, second, node):
     deployment = centre.deployment(centre.queue(), disconnectSeconds=600)
     urls = [centre.url, second] * 10

@@ -203,11 +203,6 @@ def examples(stack, site):
         examples.case_system.remove()
 
 
-def quick_only(roles, quick):
-    """`make test` covers one role, and `make test-full` all."""
-    return [role if role == quick else pytest.param(role, marks=pytest.mark.slow) for role in roles]
-
-
 def assert_as_documented(document, operation, response):
     assert str(response.status_code) in operation.spec["responses"], f"{operation}: {response.text}"
     content = operation.spec["responses"][str(response.status_code)].get("content", {})
@@ -216,7 +211,6 @@ def assert_as_documented(document, operation, response):
         jsonschema.Draft202012Validator(schema).validate(response.json())
 
 
-@pytest.mark.slow
 def test_the_document_is_valid(document):
     openapi_spec_validator.validate(document)
 
@@ -251,7 +245,7 @@ def test_the_documented_rights_are_the_intended_ones(operations):
             assert set(operation.spec["x-roles"]) == ROLES_BY_PERMISSION[permission], operation
 
 
-@pytest.mark.parametrize("role", quick_only(ROLES, "agent"))
+@pytest.mark.parametrize("role", ROLES)
 def test_each_role_can_use_exactly_its_routes(document, user_operations, examples, role):
     user = examples.chat.agent if role == "agent" else examples.centre.user(role, [role])
 
@@ -280,7 +274,6 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
         examples.centre.connect(user)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("role", "permissions"), PERMISSIONS_BY_EXTRA_ROLE.items())
 def test_each_extra_role_has_exactly_its_permissions(document, user_operations, examples, role, permissions):
     user = examples.centre.user(role, [role])
@@ -295,7 +288,7 @@ def test_each_extra_role_has_exactly_its_permissions(document, user_operations, 
             assert_as_documented(document, operation, user.api.request(**examples.request(operation, user)))
 
 
-@pytest.mark.parametrize("role", quick_only([*ROLES[1:], *PERMISSIONS_BY_EXTRA_ROLE], "supervisor"))
+@pytest.mark.parametrize("role", [*ROLES[1:], *PERMISSIONS_BY_EXTRA_ROLE])
 def test_no_role_reaches_into_another_division(user_operations, examples, other_centre, role):
     outsider = other_centre.agent("Outsider", roles=[role]).api
 
@@ -328,7 +321,7 @@ def test_no_protected_route_works_without_its_credentials(stack, operations, exa
             refused(api.request(**request), 401)
 
 
-@pytest.mark.parametrize("role", quick_only(ROLES, "agent"))
+@pytest.mark.parametrize("role", ROLES)
 def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations, role):
     user = centre.user(role, [role]).api
 
@@ -337,7 +330,6 @@ def test_forwarding_gives_no_role_more_than_the_cluster_does(centre, operations,
             refused(user.request(operation.method, re.sub("{.*?}", "1", operation.path), {}), 403)
 
 
-@pytest.mark.slow
 def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, operations, centre, receiver):
     with OpenMessaging(centre) as account:
         examples = Examples(centre, receiver, account)

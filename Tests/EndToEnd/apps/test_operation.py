@@ -3,8 +3,6 @@
 import re
 import stat
 
-import pytest
-
 from support.api import Api, refused
 from support.centre import Centre
 from support.instance import Instance
@@ -12,8 +10,6 @@ from support.processes import WEB
 from support.stack import Stack
 from support.users import PASSWORD
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def metrics(api):

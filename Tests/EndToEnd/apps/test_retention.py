@@ -11,7 +11,7 @@ from support.receiver import new_secret
 from support.tokens import sign_token
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_a_deleted_conversation_loses_its_notes_and_files_and_is_named_in_a_later_erasure(stack):

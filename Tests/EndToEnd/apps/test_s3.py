@@ -15,8 +15,6 @@ from support.processes import Child
 from support.relay import Relay
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 REGION = "eu-west-1"
 BUCKET = "tandem-files"
 CONTENT = b"%PDF-" + bytes(range(256)) * 8192

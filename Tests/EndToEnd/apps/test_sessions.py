@@ -94,7 +94,6 @@ def test_signing_out_ends_that_session_even_for_a_copy_of_its_cookie(centre, ann
 
 
 @pytest.mark.parametrize("change", ["disabled", "deleted"])
-@pytest.mark.slow
 def test_a_user_who_is_disabled_or_deleted_loses_session_and_socket(centre, ann, change):
     socket = centre.connect(ann)
 

@@ -35,7 +35,6 @@ def test_the_subscribed_events_of_the_division_arrive_signed_and_in_order(centre
     assert sorted(each["messageId"] for each in listed) == sorted({r.headers["webhook-id"] for r in receiver.requests})
 
 
-@pytest.mark.slow
 def test_a_failing_event_is_retried_under_its_id_and_holds_back_only_its_own_entity(centre, receiver):
     receiver.subscribe(paused=True)
     stuck, *others = [centre.abandoned() for _ in range(8)]
@@ -53,7 +52,6 @@ def test_a_failing_event_is_retried_under_its_id_and_holds_back_only_its_own_ent
     assert len({(request.headers["webhook-id"], request.body) for request in attempts}) == 1
 
 
-@pytest.mark.slow
 def test_dead_letters_can_be_sent_again_or_discarded(centre, receiver):
     receiver.respond = lambda _: Reply(500)
     path = receiver.subscribe(retryHours=0)
@@ -72,7 +70,6 @@ def test_dead_letters_can_be_sent_again_or_discarded(centre, receiver):
     assert centre.admin.post(f"{path}/redeliver", {}) == {"queued": 0}
 
 
-@pytest.mark.slow
 def test_410_stops_a_webhook_and_a_full_backlog_drops_events_and_says_so(centre, receiver):
     receiver.respond = lambda _: Reply(410)
     path = receiver.subscribe(backlogLimit=2)
@@ -90,7 +87,6 @@ def test_410_stops_a_webhook_and_a_full_backlog_drops_events_and_says_so(centre,
     assert {r.event["data"]["reason"] for r in receiver.requests if r.name == "webhook.eventsMissed"} == {"backlogFull"}
 
 
-@pytest.mark.slow
 def test_receivers_that_hang_time_out_and_delay_no_other(centre, receiver):
     release = threading.Event()
     with Receiver(centre) as slow:

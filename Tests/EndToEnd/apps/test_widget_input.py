@@ -179,7 +179,6 @@ def test_new_sessions_are_rate_limited_by_address(centre, deployment):
     assert centre.visitor(deployment).say("Another address is not affected")
 
 
-@pytest.mark.slow
 def test_messages_and_uploads_are_rate_limited_by_session(centre, deployment, visitor):
     accepted = count_until_limited(lambda: visitor.api.request("POST", "/widget/messages", message("Hi")), 201, 300)
 

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.assist import BAGGAGE, PASSWORD, RETURNS, Assisted
@@ -11,8 +10,6 @@ from support.crm_host import CrmHost
 from support.knowledge import REFUND_SENTENCE
 from support.scripts import create_script, page, text
 from support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 
 def fail(route):

@@ -1,6 +1,5 @@
 """The bot's editor and report, its step in the flow editor, and the test of a model provider."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.author_page import AuthorPage
@@ -10,7 +9,6 @@ from support.knowledge import HOURS, QUESTION
 from support.waiting import until
 
 
-@pytest.mark.slow
 def test_an_author_builds_and_tries_a_bot(centre, open_as):
     editor = open_as("rulesAuthor", "bots/~new")
     page = editor.page
@@ -51,7 +49,6 @@ def test_an_author_builds_and_tries_a_bot(centre, open_as):
     assert stored["slots"][0]["values"] == [{"value": "large", "synonyms": ["big", "family size"]}]
 
 
-@pytest.mark.slow
 def test_unmatched_messages_are_assigned_with_one_click(centre, knowledge, open_as):
     bot = knowledge.bot(retries=5)
     chat = knowledge.chat(knowledge.flow(bot))
@@ -79,7 +76,6 @@ def test_unmatched_messages_are_assigned_with_one_click(centre, knowledge, open_
     assert_accessible(report.page)
 
 
-@pytest.mark.slow
 def test_any_of_many_intents_takes_a_group_with_one_click(centre, knowledge, open_as):
     topics = [
         "Refund",
@@ -118,7 +114,6 @@ def test_any_of_many_intents_takes_a_group_with_one_click(centre, knowledge, ope
     assert examples["Café"] == ["Café please", "Sing us some opera"]
 
 
-@pytest.mark.slow
 def test_old_transcripts_become_examples_of_an_intent(centre, knowledge, open_as):
     bot, queue = knowledge.bot(), centre.queue("Sales")
     conversation = centre.visitor(centre.deployment(queue)).say("Is the shop open on holidays?")
@@ -133,7 +128,6 @@ def test_old_transcripts_become_examples_of_an_intent(centre, knowledge, open_as
     assert centre.admin.get(f"/bots/{bot}")["intents"][-1]["examples"][-1] == "Is the shop open on holidays?"
 
 
-@pytest.mark.slow
 def test_a_save_does_not_overwrite_that_of_another_author(knowledge, open_as):
     editor = open_as("rulesAuthor", f"bots/{knowledge.bot()}")
     editor.field("Label").fill("Flights")
@@ -143,7 +137,6 @@ def test_a_save_does_not_overwrite_that_of_another_author(knowledge, open_as):
     expect(editor.field("ID")).to_have_value("opening-hours")
 
 
-@pytest.mark.slow
 def test_the_flow_editor_offers_the_intents_of_a_bot(knowledge, open_as):
     flow = knowledge.flow(knowledge.bot(), tasks=[{"intent": "balance", "next": "goodbye"}])
     editor = FlowEditorPage(open_as("rulesAuthor", f"flows/{flow}").page)
@@ -156,7 +149,6 @@ def test_the_flow_editor_offers_the_intents_of_a_bot(knowledge, open_as):
     expect(editor.chat).to_contain_text("Goodbye.")
 
 
-@pytest.mark.slow
 def test_an_administrator_tests_a_model_provider(centre, model, people):
     admin = centre.user("Ada Admin", ["admin"])
     form = AuthorPage(people.signed_in(admin, f"/admin/model-providers/{model.provider()}"))

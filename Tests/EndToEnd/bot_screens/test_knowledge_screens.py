@@ -1,13 +1,11 @@
 """The screens of knowledge bases and copilots."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.knowledge import REFUND_SENTENCE
 
 
-@pytest.mark.slow
 def test_an_unanswered_query_becomes_an_article(knowledge, open_as):
     base = knowledge.base()
     for query in ["do you sell umbrellas?", "reset my password"]:
@@ -40,7 +38,6 @@ def test_an_unanswered_query_becomes_an_article(knowledge, open_as):
     assert knowledge.found(base, "umbrellas") == []
 
 
-@pytest.mark.slow
 def test_each_imported_file_has_its_result(knowledge, open_as):
     editor = open_as("rulesAuthor", f"knowledge/{knowledge.base(articles={})}")
     page = editor.page
@@ -66,7 +63,6 @@ def test_each_imported_file_has_its_result(knowledge, open_as):
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_rule_is_flagged_when_its_article_is_deleted(centre, knowledge, open_as):
     base, bot, queue, copilot = knowledge.base(), knowledge.bot(), centre.queue("Sales"), centre.id("Sales help")
     editor = open_as("rulesAuthor", "copilots/~new")

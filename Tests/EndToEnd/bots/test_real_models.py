@@ -1,7 +1,5 @@
 """Search, recognition and generated answers with the models of `make models`."""
 
-import pytest
-
 from support.knowledge import ANYTHING_ELSE, ARTICLES, HOURS, REFUND_QUESTION, UNKNOWN
 from support.real_models import real_models
 from support.waiting import until, until_equal
@@ -9,7 +7,6 @@ from support.waiting import until, until_equal
 PARAPHRASE = "luggage weight limit"
 
 
-@pytest.mark.slow
 def test_real_models_find_paraphrases_and_add_no_facts(centre, knowledge):
     with real_models(chat=True) as models:
         names = {"embeddingModel": models.embedding_model, "chatModel": models.chat_model}

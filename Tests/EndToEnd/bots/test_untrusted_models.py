@@ -60,7 +60,6 @@ def test_an_answer_that_reverses_the_article_is_not_sent(knowledge, model):
 
 
 @pytest.mark.parametrize("fault", OUTAGES)
-@pytest.mark.slow
 def test_a_bot_works_without_its_failing_model(stack, centre, knowledge, model, fault):
     model.fault, code, marker = fault, centre.wrap_up_code("Other"), centre.division[::-1]
     provider = model.provider(embeddings=True, timeoutSeconds=1)

@@ -112,7 +112,6 @@ def test_failed_rows_can_be_downloaded_corrected_and_imported_again(capture, wor
     assert work.read(task["item"])["name"] == "=1+1"
 
 
-@pytest.mark.slow
 def test_a_running_import_delays_no_other_task_and_can_be_stopped(capture, work, crm):
     capture.save(lookups=[capture.lookup()])
     crm.fault = "slow"
@@ -129,7 +128,7 @@ def test_a_running_import_delays_no_other_task_and_can_be_stopped(capture, work,
     assert {item["id"] for item in work.listed()} == {other["id"], later["id"]}
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))])
+@pytest.mark.parametrize("seed", range(12))
 def test_written_dates_and_numbers_read_back_and_noise_gets_a_result(capture, work, seed):
     capture.save()
     chance = random.Random(seed)

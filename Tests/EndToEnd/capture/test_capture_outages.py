@@ -1,13 +1,10 @@
 """An acknowledged task becomes exactly one item, whichever process dies."""
 
-import pytest
-
 from support.api import pointers
 from support.feed import postgres_client
 from support.fixtures import own_stack
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 
 

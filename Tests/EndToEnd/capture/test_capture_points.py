@@ -3,8 +3,6 @@
 import json
 import uuid
 
-import pytest
-
 from support.api import pointers, refused
 from support.feed import postgres_client
 from support.json_server import Reply
@@ -129,7 +127,6 @@ def test_a_task_is_held_if_a_failure_leaves_it_incomplete_or_its_worktype_is_gon
     assert capture.resolve("retry", task)["state"] == "created"
 
 
-@pytest.mark.slow
 def test_an_erasure_reaches_tasks_with_and_without_an_item(capture, centre, crm, stack):
     marker = capture.vip["level"] = uuid.uuid4().hex
     contact = {"email": centre.email(marker)}
@@ -152,7 +149,6 @@ def test_an_erasure_reaches_tasks_with_and_without_an_item(capture, centre, crm,
     until_equal(lambda: traces(stack, marker), [])
 
 
-@pytest.mark.slow
 def test_an_erasure_reaches_pending_tasks_and_those_older_than_their_customer(capture, centre, crm, stack):
     marker = uuid.uuid4().hex
     email, number = centre.email(marker), f"{int(marker, 16) % 10**4:04}"

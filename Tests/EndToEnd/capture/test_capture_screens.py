@@ -1,11 +1,8 @@
 """The capture point editor, the import page and the log of captured tasks."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
-
-pytestmark = pytest.mark.slow
 
 
 def press(place, name):

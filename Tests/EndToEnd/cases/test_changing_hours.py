@@ -64,7 +64,6 @@ class Line:
         until_equal(lambda: self.admin.get(path)["state"], state)
 
 
-@pytest.mark.slow
 def test_longer_hours_keep_a_waiting_chat_through_a_change_of_priority_and_a_restart(nodes, admin):
     line = Line(admin, -1, 1)
     chat = line.arrive("chat")

@@ -1,7 +1,5 @@
 """Deleting an agent ends their access in both planes."""
 
-import pytest
-
 from support.api import Api, refused
 from support.centre import Centre
 from support.nodes import Nodes
@@ -9,7 +7,6 @@ from support.tokens import sign_token
 from support.waiting import until_equal
 
 
-@pytest.mark.slow
 def test_token_and_streams_end_and_statistics_stay_in_the_division() -> None:
     with Nodes(count=1, shards=2) as nodes:
         admin = nodes.apis["n1"]

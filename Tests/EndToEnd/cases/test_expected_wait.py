@@ -54,7 +54,6 @@ def scenario(centre: str) -> Json:
     return {"queues": [queue], "agents": agents, "interactions": sorted(calls, key=lambda call: call["at"])}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("centre", CENTRES)
 def test_mean_estimate_of_each_class(centre: str, tmp_path: Path) -> None:
     document = scenario(centre)

@@ -121,7 +121,7 @@ def spellings(country):
     "countries",
     [
         pytest.param(["AR", "AU", "BR", "CA", "DE", "GB", "HU", "IN", "IT", "JP", "MX", "RU"], id="some"),
-        pytest.param(sorted(phonenumbers.SUPPORTED_REGIONS), id="all", marks=pytest.mark.slow),
+        pytest.param(sorted(phonenumbers.SUPPORTED_REGIONS), id="all"),
     ],
 )
 def test_numbers_are_read_as_libphonenumber_reads_them(admin, countries):

@@ -66,7 +66,6 @@ def test_the_next_message_of_a_thread_has_the_same_customer(admin, stored):
     assert write(admin, {"phone": "+525555550142"}, threadKey="+5215555550142")["customerId"] == before
 
 
-@pytest.mark.slow
 def test_a_callback_shows_the_right_number_and_blocks_a_duplicate(admin, stored):
     path = f"/callbacks/{stored['callback']}"
     until(lambda: "position" in admin.get(path), "the callback to wait")

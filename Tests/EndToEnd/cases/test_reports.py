@@ -12,7 +12,6 @@ CASES = sorted((Path(__file__).parent / "reports").glob("*.json"))
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda path: path.stem)
-@pytest.mark.slow
 def test_report(case: Path) -> None:
     with ZoneNodes() as nodes, CaseRunner(nodes) as runner:
         for step in json.loads(case.read_text())["steps"]:

@@ -17,8 +17,6 @@ from support.tokens import sign_token
 from support.waiting import until_equal
 from support.zones import ZONEINFO, ZoneNodes, clock_of
 
-pytestmark = pytest.mark.slow
-
 ALL = sorted(set((ZONEINFO.parent / "zones").read_text().split()) - {"Factory"})
 UNUSUAL = ["Africa/Casablanca", "America/Havana", "America/Nuuk", "Asia/Gaza", "Australia/Lord_Howe", "Europe/Dublin"]
 WITHOUT_SLASH = ["CET", "GMT", "Israel", "Japan", "Singapore"]
@@ -46,7 +44,7 @@ def noons_around_changes(file):
     [
         pytest.param(ZONEINFO, UNUSUAL + WITHOUT_SLASH, id="some"),
         pytest.param(Path("/usr/share/zoneinfo"), UNUSUAL, id="system"),
-        pytest.param(ZONEINFO, ALL, id="all", marks=pytest.mark.slow),
+        pytest.param(ZONEINFO, ALL, id="all"),
     ],
 )
 def test_hours_agree_with_zoneinfo(directory, names):

@@ -9,8 +9,6 @@ from support.providers.open_messaging import OpenMessaging
 from support.providers.smpp import new_mobile
 from support.receiver import new_secret
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def page(centre, people):

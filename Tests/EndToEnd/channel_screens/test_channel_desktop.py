@@ -28,7 +28,6 @@ def desktop(centre, people, queue):
     return DesktopPage(people.signed_in(centre.agent("Ann Lee", queue))).go_on_queue()
 
 
-@pytest.mark.slow
 def test_an_sms_is_answered_until_the_customer_opts_out(centre, queue, desktop):
     with Twilio(centre) as sms:
         sms.connect(queue, {"keywordRules": [{"keywords": ["parcel"], "category": "Delivery"}]}, mms=False)
@@ -57,7 +56,6 @@ def test_an_sms_is_answered_until_the_customer_opts_out(centre, queue, desktop):
         until(lambda: notices.count() < count, "the opt-in to reach the desktop")
 
 
-@pytest.mark.slow
 def test_a_public_reply_is_deliberate_and_goes_to_the_chosen_post(centre, people, queue, desktop):
     with FacebookPosts(centre) as facebook:
         facebook.connect(queue).comment(customer := facebook.new_customer(), "My <b>jacket</b> is late")
@@ -87,7 +85,6 @@ def test_a_public_reply_is_deliberate_and_goes_to_the_chosen_post(centre, people
         expect(page.locator(".message .ui-badge")).to_have_text(labels)
 
 
-@pytest.mark.slow
 def test_writing_first_needs_an_opt_in_and_a_template(centre, queue, desktop):
     with WhatsApp(centre, "Care") as whatsapp:
         customer = whatsapp.connect(queue).new_customer()
@@ -132,7 +129,6 @@ def test_writing_first_needs_an_opt_in_and_a_template(centre, queue, desktop):
         expect(dialog.get_by_role("checkbox")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_a_review_shows_its_stars_and_has_no_private_reply(centre, queue, desktop):
     with GoogleBusiness(centre) as google:
         google.connect(queue).write(google.new_customer(), "A long wait at the till", stars=2)
@@ -150,7 +146,6 @@ def voice_message():
     return {"name": "voice.wav", "contentType": "audio/wav", "content": base64.b64encode(content.getvalue()).decode()}
 
 
-@pytest.mark.slow
 def test_files_follow_the_account_and_a_refused_reply_can_be_edited(centre, queue, desktop):
     with OpenMessaging(centre) as bridge:
         bridge.connect(queue, content={"textLength": 200, "fileTypes": ["image/png"]})
@@ -176,7 +171,6 @@ def test_files_follow_the_account_and_a_refused_reply_can_be_edited(centre, queu
         expect(desktop.log).to_contain_text("The phone is off.")
 
 
-@pytest.mark.slow
 def test_a_denied_offer_waits_in_the_panel_queue_without_opening(centre, queue, desktop):
     request = {"mediaType": "social", "queue": queue, "routing": {"subscriber": centre.id("Ann Lee")}}
     centre.integration.post("/conversations", request)

@@ -11,7 +11,7 @@ from support.providers.twilio import Twilio
 from support.report_api import all_rows, figures, report, wait_for_roll_ups, wait_for_totals
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.slow, pytest.mark.moves_clock]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_messages_count_by_channel_agent_and_interaction(stack, centre, other_centre, people):

@@ -157,7 +157,6 @@ def test_a_started_conversation_is_its_agents_and_the_answer_returns_there(centr
     assert centre.transcript(ann.accept())[-1] == ("customer", "Thanks")
 
 
-@pytest.mark.slow
 def test_an_erasure_leaves_no_trace_even_after_a_redelivery_but_keeps_the_opt_out(
     stack, centre, account, customer, agent
 ):
@@ -181,7 +180,6 @@ def test_an_erasure_leaves_no_trace_even_after_a_redelivery_but_keeps_the_opt_ou
     refused(start(agent, account, customer), 409, "opted-out")
 
 
-@pytest.mark.slow
 def test_a_file_that_was_on_its_way_to_an_erased_conversation_opens_a_new_one(stack, centre, account, customer, agent):
     erased = agent.conversation
     agent.end()
@@ -198,7 +196,6 @@ def test_a_file_that_was_on_its_way_to_an_erased_conversation_opens_a_new_one(st
     until_equal(lambda: [len(message["attachments"]) for message in agent.messages()], [0, 1])
 
 
-@pytest.mark.slow
 def test_an_escalation_takes_precedence_over_the_last_agent(centre):
     ann, ben = ChannelAgent(centre, centre.queue()), ChannelAgent(centre, legal := centre.queue("Legal"), name="Ben")
     Listening(centre).topic("Brand", "brandX")
@@ -213,7 +210,6 @@ def test_an_escalation_takes_precedence_over_the_last_agent(centre):
         assert ben.accept() == ann.conversation
 
 
-@pytest.mark.slow
 def test_odd_texts_and_names_block_no_thread(centre, account):
     texts = ["\x01\x1b\x7f", "\x85\u2028a", "\u200b\ufeff", "\x1c", "\u0301", "\uffff", "😀" * 32_768, "\x01" * 32_768]
     for text in texts:

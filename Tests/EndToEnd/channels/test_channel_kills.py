@@ -13,7 +13,7 @@ from support.providers.open_messaging import OpenMessaging
 from support.providers.smpp import Smsc
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 stack = own_stack(nodes=3)
 
 CUSTOMERS, ROUNDS = 10, 100

@@ -60,7 +60,6 @@ def test_text_passes_both_ways_once_and_in_order(centre, provider, customer, age
     assert conversation["customerId"]
 
 
-@pytest.mark.slow
 def test_images_pass_as_the_capabilities_declare(provider, customer, agent):
     if provider.receives_files:
         provider.write(customer, "A photo", image=png(1))
@@ -76,7 +75,6 @@ def test_images_pass_as_the_capabilities_declare(provider, customer, agent):
         refused(response, 422, "not-sendable")
 
 
-@pytest.mark.slow
 def test_an_outage_delays_replies_and_a_rejection_fails_only_one(provider, customer, agent):
     with provider.failing():
         first, second = agent.reply("One"), agent.reply("Two")
@@ -92,7 +90,6 @@ def test_an_outage_delays_replies_and_a_rejection_fails_only_one(provider, custo
     until_equal(lambda: provider.status()["faults"], [])
 
 
-@pytest.mark.slow
 def test_the_connection_test_notices_wrong_credentials(centre, provider):
     result = centre.admin.post(f"{provider.path}/test")
     assert result["succeeded"], result
@@ -105,7 +102,6 @@ def test_the_connection_test_notices_wrong_credentials(centre, provider):
         assert not result["succeeded"] and wrong not in result["detail"], result
 
 
-@pytest.mark.slow
 def test_the_reply_to_an_integrations_message_is_private(centre, provider, customer):
     message = {"channel": provider.channel, "to": provider.id, "from": customer, "externalId": "crm-1", "text": "Hi"}
     response = centre.integration.request("POST", "/inbound-messages", message)

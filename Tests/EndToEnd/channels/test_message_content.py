@@ -113,7 +113,6 @@ def test_bad_content_is_refused_at_its_field(channel, messages):
         assert pointers(channel.request("POST", messages, {"text": "Yes", "choice": choice})) == [pointer]
 
 
-@pytest.mark.slow
 def test_self_service_content_survives_a_kill_eviction_and_restore_and_is_erased(tmp_path):
     bounce = {"state": "failed", "reason": "Mailbox qzx81 is full"}
 

@@ -9,8 +9,6 @@ from support.browser_chat import connect_chat
 from support.processes import ROOT
 from support.widget_page import WidgetPage
 
-pytestmark = pytest.mark.slow
-
 REPLIES = [{"label": "Show me gear", "payload": "gear"}, {"label": "Returns <b>& refunds</b>", "payload": "returns"}]
 
 

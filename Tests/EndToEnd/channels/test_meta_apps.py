@@ -10,7 +10,7 @@ from support.providers.whatsapp import WhatsApp
 from support.waiting import until, until_equal
 
 
-@pytest.fixture(params=[WhatsApp, *(pytest.param(kind, marks=pytest.mark.slow) for kind in (Facebook, Instagram))])
+@pytest.fixture(params=[WhatsApp, Facebook, Instagram])
 def provider(request, centre):
     with request.param(centre) as provider:
         yield provider.connect(centre.queue())
@@ -66,7 +66,6 @@ def test_the_connection_test_names_what_would_stop_webhooks(centre, provider):
     assert "app secret" in failure()
 
 
-@pytest.mark.slow
 def test_a_rate_limit_and_an_expired_token_only_delay_a_reply(centre, provider):
     agent, customer = ChannelAgent(centre, centre.queue()), provider.new_customer()
     provider.write(customer, "Hello")

@@ -9,7 +9,7 @@ from support.providers.facebook import FacebookPosts
 from support.providers.instagram import InstagramPosts
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 @pytest.fixture(params=[FacebookPosts, InstagramPosts])

@@ -36,7 +36,6 @@ def template(name, parameters, language="en_US"):
     return {"name": name, "language": language, "parameters": parameters}
 
 
-@pytest.mark.slow
 def test_statuses_reach_the_agent(whatsapp, agent):
     agent.expect_delivery(number := agent.reply("Hi"), "sent")
     for status in ("delivered", "read"):
@@ -48,7 +47,6 @@ def test_statuses_reach_the_agent(whatsapp, agent):
     assert "cannot reach this number" in agent.expect_delivery(number, "failed")["reason"]
 
 
-@pytest.mark.slow
 def test_a_late_webhook_call_neither_opens_nor_closes_the_window(centre, whatsapp, maria):
     def write_late():
         entry = whatsapp.message(maria, "text", {"body": "Yesterday"})
@@ -84,13 +82,12 @@ def test_after_24_hours_only_approved_templates_can_be_sent(stack, whatsapp, mar
     until_equal(lambda: whatsapp.texts(maria), [*expected, "You are welcome"])
 
 
-@pytest.mark.slow
 def test_a_failure_that_overtakes_the_response_reaches_the_agent(whatsapp, agent):
     whatsapp.windows.clear()
     assert "only a template" in agent.expect_delivery(agent.reply("Hi"), "failed")["reason"]
 
 
-@pytest.mark.parametrize(("count", "type"), [(3, "button"), pytest.param(10, "list", marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("count", "type"), [(3, "button"), (10, "list")])
 def test_a_menu_has_buttons_or_a_list(centre, whatsapp, maria, agent, count, type):
     replies = [{"label": f"Topic {index}", "payload": f"topic-{index}"} for index in range(count)]
     centre.admin.post(f"{agent.path}/messages", {"from": "system", "text": "Which topic?", "quickReplies": replies})
@@ -103,7 +100,6 @@ def test_a_menu_has_buttons_or_a_list(centre, whatsapp, maria, agent, count, typ
     until_equal(lambda: agent.messages()[-1].get("choice", {}).get("payload"), "topic-2")
 
 
-@pytest.mark.slow
 def test_keywords_decide_whether_an_agent_can_write_first(centre, whatsapp, maria):
     agent = ChannelAgent(centre, centre.queue())
 
@@ -121,7 +117,6 @@ def test_keywords_decide_whether_an_agent_can_write_first(centre, whatsapp, mari
     until_equal(lambda: whatsapp.texts(maria)[2:], ["Hello Maria, your order 1042 is on its way."])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sender", "field", "identifier"), [("+52155", "phones", "+5255"), ("DE.", "handles", "whatsapp:DE.")]
 )
@@ -136,7 +131,6 @@ def test_an_older_or_hidden_number_is_identified_and_answered(centre, whatsapp, 
     until_equal(lambda: whatsapp.texts(sender + digits), ["Hola Maria"])
 
 
-@pytest.mark.slow
 def test_documents_pass_and_odd_items_block_nothing(whatsapp, maria, agent):
     pdf = b"%PDF-1.4 invoice"
     document = {"id": whatsapp.host(pdf), "mime_type": "application/pdf", "filename": "Rechnung März.pdf"}

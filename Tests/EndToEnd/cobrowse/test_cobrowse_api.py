@@ -1,6 +1,5 @@
 """Co-browse on the server: keys, rights, instances, erasure and the report; and its settings."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import save
@@ -11,8 +10,6 @@ from support.instance import Instance
 from support.report_api import report, wait_for_totals
 from support.sockets import EventSocket
 from support.waiting import until, until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_key_cannot_be_found_by_trying_or_used_on_another_divisions_site(centre, other_centre):

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from support.cobrowse_pages import AgentSide, CustomerSide, open_shop
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_a_caller_shares_a_page_from_the_sites_own_button_until_the_call_ends(centre, people, calls):

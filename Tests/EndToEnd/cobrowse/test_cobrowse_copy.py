@@ -1,6 +1,5 @@
 """The agent's copy follows a real page, and withstands a hostile one."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -60,7 +59,6 @@ def test_a_hostile_page_runs_no_script_and_loads_no_document(centre, people, rec
         expect(agent.copy.get_by_text("Well again")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_the_copy_follows_styles_scrolling_dialogs_and_size(centre, people):
     pair = connect(centre, people, CHECKOUT + PARTS)
     page, agent, copy = pair.customer.page, pair.agent, pair.agent.copy
@@ -90,7 +88,6 @@ def test_the_copy_follows_styles_scrolling_dialogs_and_size(centre, people):
     expect(agent.pane).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_both_sides_see_pointers_and_marks_and_are_accessible(centre, people):
     pair = connect(centre, people)
     agent, customer = pair.agent, pair.customer
@@ -124,7 +121,6 @@ def test_both_sides_see_pointers_and_marks_and_are_accessible(centre, people):
     expect(customer.bar).to_contain_text("Sharing has ended")
 
 
-@pytest.mark.slow
 def test_sharing_continues_across_pages_reloads_and_a_lost_connection(centre, people):
     pair = connect(centre, people).share().give_control()
     page, agent, copy = pair.customer.page, pair.agent, pair.agent.copy
@@ -164,7 +160,6 @@ def test_sharing_continues_across_pages_reloads_and_a_lost_connection(centre, pe
     until_equal(lambda: pair.session.get("endReason"), "customer")
 
 
-@pytest.mark.slow
 def test_a_page_that_is_too_large_is_reported_on_both_sides_until_it_shrinks(centre, people):
     pair = connect(centre, people, "<div id='big' hidden></div>").share()
 

@@ -5,8 +5,6 @@ from playwright.sync_api import expect
 
 from support.cobrowse_pages import CHECKOUT, Traffic, connect
 
-pytestmark = pytest.mark.slow
-
 SECRETS = """
 <div class="private Secret1" id="Secret2" title="Secret3" aria-label="Secret4" data-x="Secret5">
   <span id="moved">Secret6</span><a href="/Secret7">link</a><img alt="Secret8" src="data:,Secret9"></div>

@@ -6,7 +6,7 @@ from support.colleagues import new_extension
 from support.flow_runs import step
 from support.telephony.tones import Tone
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 QUESTION = "Who are you calling?"
 

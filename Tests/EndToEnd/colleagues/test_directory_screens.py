@@ -1,14 +1,11 @@
 """The directory, the app of a business user, and the administration's pages for colleagues."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support import admin_page
 from support.author_page import AuthorPage
 from support.browser import PHONE, assert_accessible
 from support.colleagues import new_extension
-
-pytestmark = pytest.mark.slow
 
 
 def entries(page):

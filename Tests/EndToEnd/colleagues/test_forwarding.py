@@ -7,7 +7,7 @@ from support.colleagues import forwards, wait_together
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 @pytest.fixture

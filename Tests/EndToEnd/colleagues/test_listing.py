@@ -1,7 +1,5 @@
 """Whom a user finds in the directory, and with which presence. None of this needs calls."""
 
-import pytest
-
 from support.api import refused
 from support.calls import Calls
 from support.colleagues import Colleagues
@@ -29,7 +27,6 @@ def test_users_find_those_of_their_divisions_and_those_listed_for_everyone(centr
     centre.admin.delete(f"/users/{users[1].id}")
 
 
-@pytest.mark.slow
 def test_a_search_matches_every_word_in_any_field(centre, colleagues):
     jorg = colleagues.user("Jörg Müller", None, department="Finance", title="Adviser", expertise=["Tax"])
     ann = centre.agent("Ann Taxis", skills=[{"skill": centre.skill("Spanish"), "proficiency": 3}])
@@ -48,7 +45,6 @@ def test_a_search_matches_every_word_in_any_field(centre, colleagues):
         assert names(ann, q=words, users=ours) == expected, words
 
 
-@pytest.mark.slow
 def test_presence_follows_the_users_own_status_and_an_agents_presence(centre, colleagues):
     ann, bob = centre.agent("Ann"), colleagues.user("Bob", None)
     assert colleagues.entry(bob, ann)["presence"] == "offline"

@@ -6,7 +6,7 @@ from support.colleagues import forwards
 from support.flow_runs import publish_flow, step
 from support.telephony.tones import Tone
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_a_loop_of_two_users_forwards_ends_in_voicemail(calls, colleagues, pbx):

@@ -9,7 +9,7 @@ from support.recordings import recordings, unstored_files
 from support.telephony.tones import RATE, Tone
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 @pytest.fixture

@@ -8,7 +8,6 @@ from support.api import pointers, refused
 from support.phone_systems import ScimPlatform, Teams, Zoom
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.slow
 signs_in = pytest.mark.parametrize("each", [Teams, Zoom], indirect=True)
 
 

@@ -7,7 +7,6 @@ from support.fixtures import own_stack
 from support.telephony.tones import Tone
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 

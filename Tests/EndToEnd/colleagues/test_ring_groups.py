@@ -7,7 +7,7 @@ from support.colleagues import BRIEF, new_extension, wait_together
 from support.telephony.tones import Tone
 from support.waiting import until
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 @pytest.fixture

@@ -4,7 +4,6 @@ import json
 import re
 from datetime import UTC, datetime, timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.api import refused
@@ -17,7 +16,6 @@ def press(scope, name):
     scope.get_by_role("button", name=name, exact=True).click()
 
 
-@pytest.mark.slow
 def test_a_supervisor_finds_edits_merges_and_separates(centre, people):
     email, other_email = centre.email("rene"), centre.email("r.fournier")
     customer = centre.customer(
@@ -70,7 +68,6 @@ def test_a_supervisor_finds_edits_merges_and_separates(centre, people):
     expect(profile).to_contain_text("Nora Vik")
 
 
-@pytest.mark.slow
 def test_an_officer_holds_exports_and_erases(centre, people):
     customer = centre.customer("Tomas Hruby")
     wait_for_search(centre.integration, "hruby", [customer])
@@ -97,7 +94,6 @@ def test_an_officer_holds_exports_and_erases(centre, people):
     wait_for_search(centre.integration, "hruby", [])
 
 
-@pytest.mark.slow
 def test_an_agent_schedules_a_callback_and_a_supervisor_moves_and_cancels_it(centre, people):
     number, day = new_number(), (datetime.now(UTC) + timedelta(days=3)).date()
     chat, customer = centre.chat(), centre.customer("Inês Magalhães")

@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from support.api import pointers, refused
 from support.customers import new_number, search, wait_for_search
 from support.feed import postgres_client
@@ -54,7 +52,6 @@ def test_results_are_ranked_and_follow_changes_and_merges(centre):
     assert entries == {(centre.division, "customer.found"), (centre.division, "customer.changed")}
 
 
-@pytest.mark.slow
 def test_divisions_bound_the_search_also_after_a_rebuild(stack, centre, other_centre):
     api, word, email = centre.integration, centre.division, centre.email("guest")
     hidden, guest = other_centre.customer(f"A {word}"), other_centre.customer(f"B {word}", emails=[email])

@@ -1,6 +1,5 @@
 """The screens of integrations and data actions."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.action_flow import ActionFlow
@@ -18,7 +17,6 @@ def click(page, name, role="button"):
     page.get_by_role(role, name=name, exact=True).click()
 
 
-@pytest.mark.slow
 def test_a_template_creates_an_integration_with_working_actions(centre, people):
     page = people.signed_in(centre.user("Admin", ["admin"]), "/automation/integrations")
     expect(page.locator(".ui-table, .ui-state")).to_be_visible()
@@ -44,7 +42,6 @@ def test_a_template_creates_an_integration_with_working_actions(centre, people):
         assert try_action(centre, centre.id("sf-find-by-email"), email="ann@example.com")["values"]["name"] == "Ann Lee"
 
 
-@pytest.mark.slow
 def test_an_action_is_built_tested_and_saved(centre, crm, people):
     crm.add_contact("Ada Lovelace", account="1")
     integration, path = crm.integration, f"/data-actions/{centre.id('find')}"
@@ -75,7 +72,6 @@ def test_an_action_is_built_tested_and_saved(centre, crm, people):
     expect(page.get_by_label("Retries")).to_have_value("3")
 
 
-@pytest.mark.slow
 def test_a_supervisor_sees_a_paused_action_and_cannot_change_it(centre, crm, people):
     crm.fault = "error"
     assert not ActionFlow(centre, crm.find_action(breakerFailures=1)).succeeds()

@@ -1,6 +1,5 @@
 """The sample's CRM and its actions."""
 
-import pytest
 import yaml
 from playwright.sync_api import expect
 
@@ -9,7 +8,6 @@ from support.crm import try_action
 from support.fixtures import own_stack
 from support.processes import ROOT
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True)
 
 

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from support.browser import PHONE, assert_accessible
 
 
-@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("theme", ["light", "dark"])
 def test_the_desktop_is_accessible(open_desk, centre, theme):
     desk = open_desk(page_options={"color_scheme": theme}, wrapUpCodes=[centre.wrap_up_code("Solved")])
     centre.standard_response("Greeting", "Hello!", shortcut="hi")
@@ -29,7 +29,6 @@ def test_the_desktop_is_accessible(open_desk, centre, theme):
     assert_accessible(desk.page)
 
 
-@pytest.mark.slow
 def test_a_phone_shows_one_pane_at_a_time(open_desk):
     desk = open_desk(page_options={"viewport": PHONE})
     desk.chat("A" * 200, email=desk.gold_customer())

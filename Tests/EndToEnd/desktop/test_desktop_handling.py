@@ -2,13 +2,11 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.waiting import until_equal
 
 
-@pytest.mark.slow
 def test_hold_and_park_by_button_shortcut_and_palette(desk, centre):
     _, conversation = desk.chat()
     desk.ui.act("Hold")
@@ -26,7 +24,6 @@ def test_hold_and_park_by_button_shortcut_and_palette(desk, centre):
     desk.ui.send("I am back.")
 
 
-@pytest.mark.slow
 def test_a_transfer_carries_the_notes_that_the_customer_never_sees(desk, centre):
     bob = desk.colleague()
     centre.agent("Cy Away", desk.queue)
@@ -58,7 +55,6 @@ def test_a_transfer_carries_the_notes_that_the_customer_never_sees(desk, centre)
     expect(bob.page.get_by_role("dialog")).to_contain_text("transferred or assigned to you by name")
 
 
-@pytest.mark.slow
 def test_a_consult_is_cancelled_then_talked_swapped_and_completed(desk, centre):
     bob = desk.colleague()
     visitor, _ = desk.chat()
@@ -87,7 +83,6 @@ def test_a_consult_is_cancelled_then_talked_swapped_and_completed(desk, centre):
     until_equal(visitor.texts, ["Hello", "Bob will help you.", "Bob here."])
 
 
-@pytest.mark.slow
 def test_a_consulted_agent_can_leave(desk):
     bob = desk.colleague()
     desk.chat()
@@ -99,7 +94,6 @@ def test_a_consulted_agent_can_leave(desk):
     expect(desk.ui.state).to_have_text("Active")
 
 
-@pytest.mark.slow
 def test_a_typed_email_is_unverified_and_an_anonymous_chat_can_be_linked(desk, centre):
     email = desk.gold_customer()
     _, first = desk.chat("Known", email=email)
@@ -119,7 +113,6 @@ def test_a_typed_email_is_unverified_and_an_anonymous_chat_can_be_linked(desk, c
     assert centre.conversation(second)["customerId"] == centre.conversation(first)["customerId"]
 
 
-@pytest.mark.slow
 def test_timed_wrap_up_counts_down_needs_a_code_and_keeps_its_notes_across_a_reload(open_desk, centre):
     codes = [centre.wrap_up_code("Solved"), centre.wrap_up_code("No outcome")]
     desk = open_desk(
@@ -142,7 +135,6 @@ def test_timed_wrap_up_counts_down_needs_a_code_and_keeps_its_notes_across_a_rel
     assert (segment["wrapUpCode"], segment["notes"]) == (codes[0], "Sent a new pole.")
 
 
-@pytest.mark.slow
 def test_the_default_code_can_be_corrected_after_the_time_has_run_out(open_desk, centre):
     codes = [centre.wrap_up_code("Solved"), centre.wrap_up_code("No outcome")]
     desk = open_desk(
@@ -156,7 +148,6 @@ def test_the_default_code_can_be_corrected_after_the_time_has_run_out(open_desk,
     assert centre.conversation(conversation)["segments"][0]["wrapUpCode"] == codes[0]
 
 
-@pytest.mark.slow
 def test_a_customer_who_writes_again_during_wrap_up_is_answered_while_the_code_is_still_owed(open_desk, centre):
     code = centre.wrap_up_code("Solved")
     desk = open_desk(wrapUpCodes=[code], afterContactWork={"kind": "mandatory"})

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.task_pages import TaskForm
@@ -22,7 +21,6 @@ RECORD_ALERTS = """() => {
 }"""
 
 
-@pytest.mark.slow
 def test_an_offer_rings_with_its_context_on_another_page_and_is_accepted_by_keyboard(desk):
     email = desk.gold_customer()
     desk.page.goto("/gallery")
@@ -45,7 +43,6 @@ def test_an_offer_rings_with_its_context_on_another_page_and_is_accepted_by_keyb
     expect(desk.ui.composer).to_be_focused()
 
 
-@pytest.mark.slow
 def test_presence_queues_declining_and_the_way_back_from_not_responding(open_desk):
     desk = open_desk(declineAction="notResponding")
 
@@ -67,7 +64,6 @@ def test_presence_queues_declining_and_the_way_back_from_not_responding(open_des
     expect(desk.ui.on_queue).to_be_checked()
 
 
-@pytest.mark.slow
 def test_auto_answered_work_opens_without_an_offer_to_accept(open_desk):
     desk = open_desk(autoAnswer=True)
     visitor, _ = desk.ring("Anybody there?")
@@ -77,7 +73,6 @@ def test_auto_answered_work_opens_without_an_offer_to_accept(open_desk):
     until_equal(visitor.texts, ["Anybody there?", "Yes."])
 
 
-@pytest.mark.slow
 def test_calls_callbacks_work_items_and_email_are_handled(open_desk, centre):
     desk = open_desk(callback={"enabled": True})
 

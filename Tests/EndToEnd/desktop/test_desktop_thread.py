@@ -3,7 +3,6 @@
 import base64
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.waiting import until, until_equal
@@ -23,7 +22,6 @@ def wait_for_requests(page, requests, count):
     until(lambda: page.title() and len(requests) >= count, f"{count} requests")
 
 
-@pytest.mark.slow
 def test_several_conversations_keep_their_unread_counts_and_drafts_across_a_reload(desk):
     zoe, first = desk.chat("First question")
     desk.ui.composer.fill("Half a reply to Zoe")
@@ -54,7 +52,6 @@ def test_several_conversations_keep_their_unread_counts_and_drafts_across_a_relo
     expect(desk.ui.composer).to_have_value("")
 
 
-@pytest.mark.slow
 def test_typing_and_read_marks_travel_both_ways(desk):
     visitor, _ = desk.chat()
     desk.ui.composer.press_sequentially("Hi")
@@ -69,7 +66,6 @@ def test_typing_and_read_marks_travel_both_ways(desk):
     expect(desk.ui.typing).to_have_text("Zoe Park is typing…")
 
 
-@pytest.mark.slow
 def test_older_history_loads_on_request(desk, centre):
     _, conversation = desk.chat("1")
     texts = [str(number) for number in range(1, 56)]
@@ -113,7 +109,6 @@ def test_replies_survive_lost_responses_and_a_reload_once_and_in_order(desk, cen
     desk.ui.expect_messages(["One", "Two", "Two"], "agent")
 
 
-@pytest.mark.slow
 def test_a_stalled_reply_is_retried_under_its_key_and_a_refused_one_says_why(desk, centre):
     visitor, conversation = desk.chat()
     keys = []
@@ -140,7 +135,6 @@ def test_a_stalled_reply_is_retried_under_its_key_and_a_refused_one_says_why(des
     assert [text for sender, text in centre.transcript(conversation) if sender == "agent"] == ["Still there?"]
 
 
-@pytest.mark.slow
 def test_files_are_picked_pasted_and_dropped_and_bad_ones_refused(desk):
     visitor, _ = desk.chat()
     desk.ui.attach({"name": "tool.exe", "mimeType": "application/octet-stream", "buffer": b"MZ"})
@@ -168,7 +162,6 @@ def test_files_are_picked_pasted_and_dropped_and_bad_ones_refused(desk):
     expect(desk.ui.log.get_by_role("img", name="damage.png")).to_have_js_property("naturalWidth", 1)
 
 
-@pytest.mark.slow
 def test_markup_stays_text_and_only_web_addresses_become_links(desk, centre):
     text = "<img src=x onerror=alert(1)> javascript:alert(1) https://shop.example/a?b=1."
     _, conversation = desk.chat(text, name="<b>Zoe</b>")
@@ -183,7 +176,6 @@ def test_markup_stays_text_and_only_web_addresses_become_links(desk, centre):
     expect(desk.ui.log.locator("img")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_a_standard_response_is_filled_in_and_an_unfilled_placeholder_is_not_sent(desk, centre):
     template = "Hi {{customer.firstName}}, {{agent.firstName}} of {{queue.name}} here. {{attributes.order}} is late."
     centre.standard_response("Late parcel", template, shortcut="zlate")
@@ -203,7 +195,6 @@ def test_a_standard_response_is_filled_in_and_an_unfilled_placeholder_is_not_sen
     until_equal(visitor.texts, ["Hello", "Hi Zoe, Ann of Support here. FW-1 is late."])
 
 
-@pytest.mark.slow
 def test_wrapping_up_keeps_a_note_that_is_not_saved_yet(open_desk, centre):
     desk = open_desk(wrapUpCodes=[centre.wrap_up_code("Solved")], afterContactWork={"kind": "mandatory"})
     _, conversation = desk.chat()

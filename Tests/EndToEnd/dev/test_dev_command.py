@@ -31,7 +31,6 @@ def supervisor(stack):
     return stack.process("dev")
 
 
-@pytest.mark.slow
 def test_every_topic_of_the_shop_reaches_the_agent_who_is_on_queue(stack, centre):
     sam = stack.sample_user("sam")
     centre.connect(sam)
@@ -47,7 +46,6 @@ def test_every_topic_of_the_shop_reaches_the_agent_who_is_on_queue(stack, centre
         assert "order.shipped" in [event["type"] for event in journey]
 
 
-@pytest.mark.slow
 def test_the_back_office_has_classified_items_and_offers_the_most_valuable_first(stack, centre):
     until(lambda: not stack.admin.get("/captured-tasks", state="pending")["items"], "the sample's tasks")
     tasks = stack.admin.get("/captured-tasks")["items"]
@@ -60,7 +58,6 @@ def test_the_back_office_has_classified_items_and_offers_the_most_valuable_first
     assert (item["externalTag"], item["attributes"]["customerName"]) == ("RT-5101", "Hannah Weiss")
 
 
-@pytest.mark.slow
 def test_the_shop_tracks_an_order_and_hands_a_stranger_over(stack, centre):
     visitor = Visitor(stack.url, stack.url, "demo-tracking")
     customer = Customer(centre, visitor.say("Hello"))
@@ -139,7 +136,6 @@ def test_a_voice_program_that_does_not_start_shows_its_log(tmp_path, broken_voic
     assert "is broken" in voice_refusal(tmp_path, reserve_port(range(4)), broken_voice_programs)
 
 
-@pytest.mark.slow
 def test_a_killed_supervisor_leaves_no_process_and_changes_survive(stack):
     logins = (stack.directory / "logins.json").read_text()
     stack.admin.delete("/standard-responses/goodbye")
@@ -157,7 +153,6 @@ def test_a_killed_supervisor_leaves_no_process_and_changes_survive(stack):
     assert stack.admin.get("/skills/orders")["name"] == "Parcels"
 
 
-@pytest.mark.slow
 def test_lost_logins_are_replaced_after_an_interrupt(stack):
     file = stack.directory / "logins.json"
     before = json.loads(file.read_text())

@@ -118,7 +118,6 @@ def test_a_mistake_is_named_and_nothing_is_written(init, tmp_path, options, caus
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_a_mistyped_machine_is_refused_or_gives_a_valid_node(init, tmp_path):
     generator = random.Random(1)
     statuses = set()

@@ -2,14 +2,11 @@
 
 import re
 
-import pytest
-
 from support.fixtures import own_stack
 from support.outbound import Campaign
 from support.telephony.tones import Tone
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True, voice=True)
 
 

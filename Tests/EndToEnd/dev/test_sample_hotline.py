@@ -1,12 +1,9 @@
 """The sample's hotline and extensions, on `tandemctl dev --sample --voice`."""
 
-import pytest
-
 from support.fixtures import own_stack
 from support.telephony.tones import Tone
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True, voice=True)
 
 HOTLINE = "+442079460000"

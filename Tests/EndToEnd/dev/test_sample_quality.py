@@ -1,12 +1,9 @@
 """The sample's quality management, on `tandemctl dev --sample`."""
 
-import pytest
-
 from support.fixtures import own_stack
 from support.visitor import Visitor
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True)
 
 

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -11,7 +10,6 @@ from support.fixtures import own_stack
 from support.tracked_shop import ShopPage
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True)
 
 

@@ -2,12 +2,9 @@
 
 from datetime import date, timedelta
 
-import pytest
-
 from support.fixtures import own_stack
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True)
 
 

@@ -1,11 +1,7 @@
 """Sites, segments, outcomes and action maps that the server must refuse."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.engagement import condition, on
-
-pytestmark = pytest.mark.slow
 
 CART = {"events": [on("pageView", path="/cart")]}
 

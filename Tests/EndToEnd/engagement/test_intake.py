@@ -25,7 +25,6 @@ def test_a_repeated_request_is_stored_once(engagement, records):
     until_equal(lambda: records.pages(record), ["/", "/cart", "/last"])
 
 
-@pytest.mark.slow
 def test_a_flood_on_one_site_does_not_refuse_another(engagement):
     engagement.track("Flooded", eventsPerSecond=1)
     flooder, events = engagement.visitor(), [view("/")] * 10
@@ -40,7 +39,6 @@ def test_a_flood_on_one_site_does_not_refuse_another(engagement):
     assert neighbour.request(*events).is_success
 
 
-@pytest.mark.slow
 def test_a_flood_from_one_visitor_does_not_refuse_another_at_the_same_address(engagement):
     flooder, neighbour = engagement.visitor(), engagement.visitor()
     neighbour.api = flooder.api
@@ -50,7 +48,6 @@ def test_a_flood_from_one_visitor_does_not_refuse_another_at_the_same_address(en
     assert neighbour.request(view("/")).is_success
 
 
-@pytest.mark.slow
 def test_the_control_group_gets_no_offer_and_shows_what_offers_add(engagement):
     action_map = engagement.action_map(goal=engagement.outcome(), controlPercent=30)
 
@@ -77,7 +74,6 @@ def test_the_control_group_gets_no_offer_and_shows_what_offers_add(engagement):
     assert 0 < effect["low"] < effect["difference"] < effect["high"] < 1
 
 
-@pytest.mark.slow
 def test_a_visitors_erasure_leaves_the_customer_and_their_other_browser(engagement, centre, records):
     email = centre.email("maria")
     customer = centre.customer("Maria Rossi", emails=[email])
@@ -98,7 +94,6 @@ def test_a_visitors_erasure_leaves_the_customer_and_their_other_browser(engageme
     assert [visit["page"] for visit in engagement.visits()] == ["/own"]
 
 
-@pytest.mark.slow
 def test_an_erasure_can_be_limited_to_a_record_that_is_not_merged(centre, records):
     customer, duplicate, single = map(centre.customer, ["Maria", "M. Rossi", "Omar"])
     centre.admin.post(f"/customers/{customer}/merge", {"customer": duplicate})

@@ -4,14 +4,12 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
-import pytest
 
 from support.engagement import view
 from support.fixtures import own_stack
 from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
-pytestmark = pytest.mark.slow
 
 VISITORS = 6
 

@@ -16,8 +16,6 @@ from support.centre import Centre
 from support.engagement import Engagement, event, journeys, on
 from support.processes import ROOT
 
-pytestmark = pytest.mark.slow
-
 PEER = [ROOT / ".build/scikit-learn/bin/python", Path(__file__).with_name("scikit_learn_peer.py")]
 TRAINING = journeys(4_000, seed=1)
 

@@ -3,15 +3,12 @@
 import re
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
 from support.desktop_page import DesktopPage
 from support.engagement import event, journeys, view
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def open_as(people, engagement, role, path, **options):

@@ -6,7 +6,7 @@ from support.api import refused
 from support.json_server import Reply
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_visits_expire_and_leave_their_counts_and_a_customers_journey(stack, centre, engagement, records):

@@ -55,7 +55,6 @@ def pdf_pages(content):
     return [" ".join(page.split()) for page in text.split("\f")[:-1]]
 
 
-@pytest.mark.slow
 def test_csv_has_the_reports_values_and_no_formula(api):
     export = ended(api, start(api, "csv", '../Größe "客户"', limit=1, **QUERY))
     response = api.request("GET", f"{path_of(export)}/file")
@@ -131,7 +130,6 @@ def test_a_wide_pdf_continues_sideways_and_an_empty_one_says_so(api):
     assert "No data" in page and "Total" not in page
 
 
-@pytest.mark.slow
 def test_every_view_and_a_drill_down_export_in_every_format(api):
     figure = {"metric": "offered", "key": all_rows(api, **QUERY)[0]["key"]}
     views = [view for view in api.get("/reports/views")["items"] if view["list"] == "interactions"]
@@ -149,7 +147,6 @@ def test_every_view_and_a_drill_down_export_in_every_format(api):
         assert page["title"] in pdf_pages(pdf)[0]
 
 
-@pytest.mark.slow
 def test_a_large_export_spans_pages_and_parts_and_is_refused_as_pdf(stack, centre):
     load_history(stack, [Team(centre.id("q"), centre.division, ["ann"])], 12_000, days=2, end=END, with_statuses=False)
     api = centre.user("Sue", ["supervisor"]).api

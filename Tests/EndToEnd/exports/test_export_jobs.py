@@ -89,7 +89,6 @@ def test_exports_in_progress_are_limited_and_can_be_cancelled(stack, centre):
     assert stored_files(stack) <= before
 
 
-@pytest.mark.slow
 def test_an_export_survives_the_loss_of_its_instance(stack, centre):
     sue = centre.user("Sue", ["supervisor"])
     with stalled_reports(stack):
@@ -103,7 +102,6 @@ def test_an_export_survives_the_loss_of_its_instance(stack, centre):
     assert own_alerts(sue) == ["Export ready: Example"]
 
 
-@pytest.mark.slow
 def test_a_schedule_runs_with_its_owners_current_rights(stack, centre, other_centre):
     zone = ZoneInfo("Asia/Kathmandu")
     teams = [Team(each.id("q"), each.division, ["ann"]) for each in (centre, other_centre)]

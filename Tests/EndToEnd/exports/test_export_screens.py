@@ -1,6 +1,5 @@
 """The export menu of a report, and the page of exports and schedules."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -13,7 +12,6 @@ def choose(page, menu, item):
     page.get_by_role("menuitem", name=item, exact=True).click()
 
 
-@pytest.mark.slow
 def test_a_supervisor_exports_and_schedules_a_report(stack, centre, people):
     sales, support = centre.id("sales"), centre.id("support")
     load_history(

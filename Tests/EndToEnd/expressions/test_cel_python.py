@@ -8,8 +8,6 @@ import pytest
 
 from support.expression_cases import Case, disagreements
 
-pytestmark = pytest.mark.slow
-
 VARIABLES = {"n": 7, "x": -2, "price": 2.5, "name": "Zoë", "items": [3, 0, -5], "order": {"a": 1, "b": 20}}
 
 # For each type, its leaves and its compound forms, separated by semicolons. <type> stands for a subexpression.

@@ -8,7 +8,6 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
-import pytest
 
 from support.events import bulky_conversation, has_feed_file, read_feed, resume_stream, routing_events, stream_id
 from support.nodes import Nodes
@@ -98,7 +97,6 @@ def check_against_acknowledgements(load):
     assert of_conversation == dict.fromkeys(load.conversations, [*range(1, MESSAGES + 1), "ended"])
 
 
-@pytest.mark.slow
 def test_a_consumer_receives_every_event_once_and_in_order_through_kills_and_moves():
     with Nodes(4, SHARDS, snapshotKiB=16) as nodes, ThreadPoolExecutor(7) as pool:
         load = Load(nodes)

@@ -2,8 +2,6 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import refused
 from support.events import bulky_conversation, has_feed_file, read_feed, resume_stream, routing_events, stream_id
 from support.nodes import Nodes
@@ -12,7 +10,6 @@ from support.waiting import until
 CONVERSATIONS = 260
 
 
-@pytest.mark.slow
 def test_events_survive_a_kill_until_their_retention_ends():
     # Frequent snapshots leave the restarted node without the events in its memory.
     with Nodes(1, shards=4, test_clock=True, snapshotKiB=4, feedDays=2) as nodes:

@@ -1,6 +1,5 @@
 """A flow as the visitor and then the agent see it."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -11,7 +10,6 @@ from support.widget_page import WidgetPage
 PIN = "secret 4711"
 
 
-@pytest.mark.slow
 def test_a_visitor_chooses_and_answers_in_private_and_the_agent_reads_the_transcript(centre, people):
     queue = centre.queue()
     flow = publish_flow(

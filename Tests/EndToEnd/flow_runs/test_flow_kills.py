@@ -133,12 +133,11 @@ def every_step(centre, crm, queue):
     ("moment", "pattern", "kills"),
     [
         pytest.param("after", r"PIN\?|CRM POST", 2, id="in-a-message-and-an-unsafe-action"),
-        pytest.param("before", COMMANDS, 23, id="before-each-command", marks=pytest.mark.slow),
-        pytest.param("after", COMMANDS, 25, id="after-each-command", marks=pytest.mark.slow),
-        pytest.param("waiting", "", 6, id="at-each-wait", marks=pytest.mark.slow),
+        pytest.param("before", COMMANDS, 23, id="before-each-command"),
+        pytest.param("after", COMMANDS, 25, id="after-each-command"),
+        pytest.param("waiting", "", 6, id="at-each-wait"),
     ],
 )
-@pytest.mark.slow
 def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, kills):
     crm.add_contact("Ada", account="4711", level="Gold")
     queue = centre.queue(callback={"enabled": True})
@@ -180,7 +179,6 @@ def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, 
     assert len(killer.events) >= kills, killer.events
 
 
-@pytest.mark.slow
 def test_a_burst_costs_one_retry_and_a_lapsed_lease_leads_to_the_fallback_queue(stack, apps, centre):
     def flow(seconds):
         fields = {"answer": "digits", "saveAs": "n", "retries": 1, "timeoutSeconds": seconds, "invalid": "end"}
@@ -206,7 +204,6 @@ def test_a_burst_costs_one_retry_and_a_lapsed_lease_leads_to_the_fallback_queue(
     assert invalid.run()["state"] == "running"
 
 
-@pytest.mark.slow
 def test_a_stalled_instance_that_was_overtaken_repeats_nothing(stack, apps, wire, centre, crm):
     case = {"action": crm.case_action(), "inputs": {"contactId": "c1", "subject": "{{conversation.id}}"}}
     flow = publish_flow(

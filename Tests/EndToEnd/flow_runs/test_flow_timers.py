@@ -42,7 +42,6 @@ def test_a_visitor_who_leaves_abandons_the_run(stack, centre, flow):
     assert chat.run()["step"] == "ask"
 
 
-@pytest.mark.slow
 def test_runs_are_deleted_after_400_days(stack, centre):
     flow, queue = publish_flow(centre, step("end", "end")), centre.queue()
     calls = {days: Caller(centre, flow, queue) for days in (399, 401)}

@@ -1,6 +1,5 @@
 """The flow list, editor, simulator and reports in a browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -26,7 +25,6 @@ def test_the_editor_is_not_in_the_script_that_agents_load():
     assert script.startswith("app-FlowPages-")
 
 
-@pytest.mark.slow
 def test_a_new_user_gets_from_nothing_to_a_flow_on_the_widget(centre, people):
     queue = centre.queue("Sales")
     editor = open_editor(centre, people, role="admin")
@@ -66,7 +64,6 @@ def test_a_new_user_gets_from_nothing_to_a_flow_on_the_widget(centre, people):
     expect(widget.page.get_by_role("log")).to_contain_text("Your order?")
 
 
-@pytest.mark.slow
 def test_the_report_shows_counts_outcomes_and_where_customers_left(centre, people):
     queue = centre.queue("Sales")
     options = [{"label": "Hours"}, {"label": "Agent", "next": "agent"}]
@@ -103,7 +100,6 @@ def test_the_report_shows_counts_outcomes_and_where_customers_left(centre, peopl
     )
 
 
-@pytest.mark.slow
 def test_the_keyboard_moves_renames_deletes_and_undoes(centre, people):
     flow = publish_flow(centre, *GREETING)
     editor = open_editor(centre, people, flow)
@@ -128,7 +124,6 @@ def test_the_keyboard_moves_renames_deletes_and_undoes(centre, people):
     assert centre.admin.get(f"/flows/{flow}/draft")["start"] == "bye"
 
 
-@pytest.mark.slow
 def test_yaml_shows_problems_at_their_lines_and_survives_a_reload(centre, people):
     flow = publish_flow(centre, *GREETING)
     editor = open_editor(centre, people, f"{flow}?view=yaml", color_scheme="dark")
@@ -152,7 +147,6 @@ def test_yaml_shows_problems_at_their_lines_and_survives_a_reload(centre, people
     assert first_text(centre, flow) == "Hi {{nme}}"
 
 
-@pytest.mark.slow
 def test_conflicts_versions_and_rollback(centre, people):
     flow = publish_flow(centre, *GREETING)
     editor = open_editor(centre, people, f"{flow}?step=hello")
@@ -176,7 +170,6 @@ def test_conflicts_versions_and_rollback(centre, people):
     expect(editor.step("hello")).to_contain_text("Hello")
 
 
-@pytest.mark.slow
 def test_a_lookup_is_built_from_contracts_simulated_and_tested(centre, people, crm):
     gold, standard = centre.queue("Gold"), centre.queue("Standard")
     crm.add_contact(name="Ada", email="ada@example.com", level="Gold")
@@ -218,7 +211,6 @@ def test_a_lookup_is_built_from_contracts_simulated_and_tested(centre, people, c
     assert len(crm.requests) == 1
 
 
-@pytest.mark.slow
 def test_the_simulator_asks_for_the_result_of_an_action_that_changes_data(centre, people, crm):
     inputs = {"contactId": "1", "subject": "Help"}
     create = step("case", "dataAction", action=crm.case_action(), inputs=inputs, saveAs="made", failure="bye")
@@ -230,7 +222,6 @@ def test_the_simulator_asks_for_the_result_of_an_action_that_changes_data(centre
     assert not crm.cases
 
 
-@pytest.mark.slow
 def test_flows_are_exported_imported_copied_and_deleted(centre, people):
     flow = publish_flow(centre, *GREETING)
     widget = centre.deployment(centre.queue("Sales"), flow=flow)
@@ -264,7 +255,6 @@ def test_flows_are_exported_imported_copied_and_deleted(centre, people):
     assert centre.admin.request("GET", f"/flows/{flow}-3").status_code == 404
 
 
-@pytest.mark.slow
 def test_a_supervisor_reads_a_flow_on_a_phone(centre, people):
     editor = open_editor(centre, people, publish_flow(centre, *GREETING), role="supervisor", viewport=PHONE)
     editor.step("hello").click()
@@ -278,7 +268,6 @@ def test_a_supervisor_reads_a_flow_on_a_phone(centre, people):
     assert_accessible(editor.page)
 
 
-@pytest.mark.slow
 def test_the_other_starters_can_be_published(centre, people):
     queue = centre.queue("Sales")
     line = centre.create("service-lines", "Hotline", division=centre.division, queue=queue)
@@ -296,7 +285,6 @@ def test_the_other_starters_can_be_published(centre, people):
         editor.page.get_by_role("link", name="Flows").click()
 
 
-@pytest.mark.slow
 def test_every_type_of_step_has_an_accessible_form(centre, people):
     editor = open_editor(centre, people, publish_flow(centre, *GREETING))
     for kind in centre.admin.get("/flow-steps")["items"]:
@@ -311,7 +299,6 @@ def test_every_type_of_step_has_an_accessible_form(centre, people):
         editor.button("Delete step").click()
 
 
-@pytest.mark.slow
 def test_a_run_that_reached_no_queue_leads_to_its_transcript(centre, people):
     flow = publish_flow(centre, *GREETING)
     customer = Chatter(centre, flow, centre.queue("Sales"))
@@ -328,7 +315,6 @@ def test_a_run_that_reached_no_queue_leads_to_its_transcript(centre, people):
     expect(page.get_by_text("Hello", exact=True)).to_be_visible()
 
 
-@pytest.mark.slow
 def test_the_graph_pans_zooms_and_fits(centre, people):
     editor = open_editor(centre, people, publish_flow(centre, *GREETING))
     hello, mouse = editor.step("hello"), editor.page.mouse
@@ -344,7 +330,6 @@ def test_the_graph_pans_zooms_and_fits(centre, people):
     until_equal(hello.bounding_box, start)
 
 
-@pytest.mark.slow
 def test_an_undo_during_a_save_is_saved_before_leaving(centre, people):
     flow = publish_flow(centre, *GREETING)
     editor = open_editor(centre, people, flow)

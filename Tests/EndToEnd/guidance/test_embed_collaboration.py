@@ -11,8 +11,6 @@ from support.team_page import TeamPage
 from support.waiting import until_equal
 from support.widget_page import WidgetPage
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def chat(centre, people, crm):

@@ -49,7 +49,6 @@ def test_signing_out_on_either_side_ends_both(centre):
             refused(client.request("GET", "/session"), 401)
 
 
-@pytest.mark.slow
 def test_the_frame_renews_its_token_on_the_open_connection(stack, centre, people, crm):
     queue, page, sockets = centre.queue(), people.anonymous(), []
     page.on("websocket", lambda socket: sockets.append(socket))

@@ -3,7 +3,6 @@
 import base64
 
 import httpx
-import pytest
 from playwright.sync_api import expect
 
 from support.api import pointers
@@ -14,7 +13,6 @@ from support.waiting import until
 PIXEL = base64.b64decode("R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7")
 
 
-@pytest.mark.slow
 def test_the_parent_controls_the_desktop(centre, people, crm):
     code = centre.wrap_up_code("Solved")
     queue, billing = centre.queue(wrapUpCodes=[code], afterContactWork={"kind": "mandatory"}), centre.queue("Billing")
@@ -56,7 +54,6 @@ def test_the_parent_controls_the_desktop(centre, people, crm):
     assert host.run("getState") == {"agent": None, "presence": None, "offers": [], "conversations": []}
 
 
-@pytest.mark.slow
 def test_files_replies_and_reloads_work_without_cookies(centre, people, crm):
     chat = centre.chat()
     chat.send_file("pixel.gif", PIXEL)
@@ -99,7 +96,6 @@ def test_only_an_allowed_parent_can_frame_and_only_the_embedded_desktop(centre, 
     assert len(pointers(response)) == len(parents)
 
 
-@pytest.mark.slow
 def test_a_failed_renewal_keeps_the_token(centre, people, crm):
     chat = centre.chat()
     host = CrmHost(centre, crm, people.anonymous()).open().sign_in(chat.agent)
@@ -113,7 +109,6 @@ def test_a_failed_renewal_keeps_the_token(centre, people, crm):
     people.errors[:] = [error for error in people.errors if "500" not in error]
 
 
-@pytest.mark.slow
 def test_the_parent_chooses_a_contact_parks_and_leaves_a_conference(centre, people, crm):
     queue = centre.queue()
     create_pop(centre, crm.origin, queue)

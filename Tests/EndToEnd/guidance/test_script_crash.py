@@ -2,8 +2,6 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import refused
 from support.fixtures import own_stack
 from support.scripts import case_button, create_script, field, page, ready_agent, start_chat
@@ -12,7 +10,6 @@ from support.waiting import until
 stack = own_stack(test_clock=True)
 
 
-@pytest.mark.slow
 def test_an_interrupted_action_becomes_unknown_and_is_not_repeated(stack, centre, crm):
     queue = centre.queue()
     create_script(centre, page("start", case_button(crm.case_action()), field("subject")), queues=[queue])

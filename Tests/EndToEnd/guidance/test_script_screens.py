@@ -1,13 +1,10 @@
 """The script panel of the desktop, and the editor."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
 from support.desktop_page import DesktopPage
 from support.scripts import button, case_button, create_script, field, page, start_chat, text
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_agent_works_through_a_script(centre, people, crm):

@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from support.api import Api, refused
 from support.nodes import Nodes
 from support.tokens import sign_token
@@ -29,7 +27,6 @@ def texts(api, path):
     return [message["text"] for message in api.get(f"{path}/messages")["items"]]
 
 
-@pytest.mark.slow
 def test_an_evicted_conversation_is_wrapped_up_backed_up_and_deleted_in_time(tmp_path):
     with Nodes(1, shards=2, evictAfterSeconds=0) as nodes:
         api = nodes.apis["n1"]

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -13,7 +12,6 @@ from support.mail_replies import ZOE, orders_mailbox, serve
 from support.providers.mail import parse, text_of
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.slow
 mailbox = orders_mailbox()
 MAX = "max@customer.example"
 HTML = """<style>@import "{url}/sheet"; p {{ color: rgb(0, 80, 0); background: url({url}/paper) }}</style>

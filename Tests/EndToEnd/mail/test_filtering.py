@@ -61,7 +61,6 @@ def test_a_bounce_from_postfix_marks_the_reply(stack, centre):
     assert inbox.threads() == [["Hello", "Hi"]]
 
 
-@pytest.mark.slow
 def test_lists_and_an_unmarked_responder_reach_agents_without_endless_acknowledgements(centre):
     with Mail(centre) as mail:
         mail.connect(centre.queue(), {"acknowledgement": "Thank you"}, spam="route")
@@ -75,7 +74,6 @@ def test_lists_and_an_unmarked_responder_reach_agents_without_endless_acknowledg
         until_equal(lambda: sorted(each.to for each in mail.sent()), sorted([robot] * 10 + [last]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_known_first", [True, False])
 def test_filtered_mail_is_exported_and_erased_with_its_sender(stack, centre, is_known_first):
     inbox, marker = Inbox(centre), uuid.uuid4().hex
@@ -102,7 +100,6 @@ def test_filtered_mail_is_exported_and_erased_with_its_sender(stack, centre, is_
     until_equal(lambda: traces(stack, marker), [])
 
 
-@pytest.mark.slow
 def test_spooled_mail_that_cannot_be_routed_is_kept_until_it_expires(stack, centre):
     inbox, marker = Inbox(centre), uuid.uuid4().hex
     content = base64.b64encode(raw_mail(Subject=marker)).decode()
@@ -119,7 +116,6 @@ def test_spooled_mail_that_cannot_be_routed_is_kept_until_it_expires(stack, cent
     until_equal(lambda: traces(stack, marker), [])
 
 
-@pytest.mark.slow
 def test_the_page_releases_and_deletes(centre, people):
     inbox = Inbox(centre)
     inbox.deliver(raw_mail("<b>Two tents</b>", X_Spam="Yes"), raw_mail(Subject="Automatic reply: Hi"))

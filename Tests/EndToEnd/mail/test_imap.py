@@ -12,8 +12,6 @@ from support.inbox import Inbox, raw_mail
 from support.instance import Instance
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 AUTHORITY = Certificate()
 LAST_WEEK = time.time() - 7 * 86_400
 

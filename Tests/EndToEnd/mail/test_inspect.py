@@ -47,7 +47,6 @@ def test_an_error_names_its_cause(tmp_path):
         assert (result.returncode, result.stdout) == (1, "") and cause in result.stderr
 
 
-@pytest.mark.slow
 @pytest.mark.skipif("MAIL_SAMPLES" not in os.environ, reason="MAIL_SAMPLES names no folder of .eml files")
 def test_every_sample_reaches_a_conversation_or_the_folder(stack, centre):
     inbox, files = Inbox(centre), sorted(Path(os.environ["MAIL_SAMPLES"]).rglob("*.eml"))

@@ -93,7 +93,6 @@ def test_the_original_and_its_attachment_are_stored_unchanged(centre, size):
     assert original.startswith(b"Return-Path: <sender@customer.example>\r\nReceived: ") and original.endswith(mail)
 
 
-@pytest.mark.slow
 def test_a_client_has_a_limit_on_connections_and_on_memory(stack, centre):
     inbox = Inbox(centre)
     with contextlib.ExitStack() as connections:
@@ -112,7 +111,6 @@ def test_a_client_has_a_limit_on_connections_and_on_memory(stack, centre):
     inbox.expect("Hello")
 
 
-@pytest.mark.slow
 def test_starttls_forgets_what_came_in_clear(stack, centre, tmp_path):
     inbox, authority, port = Inbox(centre), Certificate(), reserve_port()
     settings = {"smtp": {"port": port}, **Certificate(authority, "mail").write(tmp_path / "mail")}
@@ -129,7 +127,6 @@ def test_starttls_forgets_what_came_in_clear(stack, centre, tmp_path):
         assert second.returncode == 1 and f"mail.smtp: 127.0.0.1:{port} cannot be used" in second.stderr
 
 
-@pytest.mark.slow
 def test_mail_is_deferred_without_the_database(site):
     port = reserve_port()
     with (
@@ -151,7 +148,6 @@ def test_mail_is_deferred_without_the_database(site):
         inbox.expect("Hello")
 
 
-@pytest.mark.slow
 def test_postfix_refuses_unknown_recipients_with_the_manuals_settings(stack, centre):
     inbox = Inbox(centre)
     block = (ROOT / "docs/operator/mail.md").read_text().split("```ini\n")[1].split("```")[0]
@@ -164,7 +160,6 @@ def test_postfix_refuses_unknown_recipients_with_the_manuals_settings(stack, cen
         inbox.expect("Hello")
 
 
-@pytest.mark.slow
 def test_the_sample_receives_the_manuals_swaks_mail(site):
     command = (ROOT / "docs/administrator/email.md").read_text().split("```sh\n")[1].split("```")[0]
     with Stack(sample=True) as stack, Centre(stack, site.origin) as centre:

@@ -22,7 +22,6 @@ def open_alerts(user):
     return [alert["title"] for alert in user.api.get("/alerts")["items"] if not alert.get("resolvedAt")]
 
 
-@pytest.mark.slow
 def test_only_another_supervisor_of_the_division_approves_exactly_what_was_written(
     centre, other_centre, mailbox, supervisor
 ):
@@ -46,7 +45,6 @@ def test_only_another_supervisor_of_the_division_approves_exactly_what_was_writt
     assert open_alerts(supervisor) == []
 
 
-@pytest.mark.slow
 def test_a_share_is_held_and_all_mail_after_a_rejection(centre, mailbox, supervisor):
     agent = serve(mailbox, review=[{"percent": 100}, {"queue": centre.queue(), "percent": 50}])
 
@@ -70,7 +68,6 @@ def test_a_share_is_held_and_all_mail_after_a_rejection(centre, mailbox, supervi
     until_equal(lambda: open_alerts(agent.user), ["Sue Park rejected your mail"])
 
 
-@pytest.mark.slow
 def test_a_rejection_after_the_reply_window_returns_in_a_new_conversation(centre, mailbox, supervisor):
     question = mailbox.compose(ZOE, "Where is my parcel?")
     agent = serve(mailbox, question, review=[{}])
@@ -90,7 +87,6 @@ def test_a_rejection_after_the_reply_window_returns_in_a_new_conversation(centre
     assert (mail["In-Reply-To"], mail.sent.files) == (question["Message-ID"], [b"label"])
 
 
-@pytest.mark.slow
 def test_mail_and_drafts_are_private_exported_and_erased(stack, centre, other_centre, mailbox, supervisor):
     marker = uuid.uuid4().hex
     agent = serve(mailbox, mailbox.compose(centre.email(marker), marker, marker), review=[{}])

@@ -55,7 +55,6 @@ def test_no_text_adds_a_header_or_a_recipient(mailbox):
     assert text_of(mail) == text
 
 
-@pytest.mark.slow
 def test_a_forward_has_the_originals_files_and_the_agents_signature(mailbox):
     question, scan = mailbox.compose(ZOE, "See the scan."), bytes(range(256)) * 8_000
     question.add_attachment(scan, "application", "octet-stream", filename="Maße 世界.bin")
@@ -72,7 +71,6 @@ def test_a_forward_has_the_originals_files_and_the_agents_signature(mailbox):
     assert all(part in text_of(mail) for part in ["-- \nYours, Ann Lee\n", f"From: {ZOE}\n", "See the scan."])
 
 
-@pytest.mark.slow
 def test_a_new_mail_starts_a_thread_that_the_answer_joins(centre, mailbox):
     mailbox.connect(centre.queue())
     agent = ChannelAgent(centre, centre.queue())
@@ -91,7 +89,6 @@ def test_a_new_mail_starts_a_thread_that_the_answer_joins(centre, mailbox):
     until(lambda: ("customer", "I take it.") in centre.transcript(agent.conversation), "the answer")
 
 
-@pytest.mark.slow
 def test_an_acknowledgement_goes_only_to_the_sender_and_quotes_nothing(centre, mailbox):
     mailbox.connect(centre.queue(), {"acknowledgement": "Thank you."}, sending={"signature": "Orders", "review": [{}]})
 
@@ -101,7 +98,6 @@ def test_an_acknowledgement_goes_only_to_the_sender_and_quotes_nothing(centre, m
     assert (mail.envelope.rcpt_tos, text_of(mail), mail["X-Loop"]) == ([ZOE], "Thank you.", mailbox.address)
 
 
-@pytest.mark.slow
 def test_a_refused_recipient_fails_the_mail_and_a_deferred_one_delays_it(mailbox):
     agent = serve(mailbox, quoteHistory=False)
     mailbox.refusals |= {MAX: "550-5.1.1 No such user.\r\n550 5.1.1 Check the address.", DEPOT: "450 4.2.0 Greylisted"}
@@ -117,7 +113,6 @@ def test_a_refused_recipient_fails_the_mail_and_a_deferred_one_delays_it(mailbox
     assert mailbox.texts(ZOE) == ["Two"]
 
 
-@pytest.mark.slow
 def test_a_mail_whose_acceptance_is_lost_is_repeated_under_its_id(mailbox):
     agent = serve(mailbox)
     mailbox.loses_next_reply = True
@@ -128,7 +123,6 @@ def test_a_mail_whose_acceptance_is_lost_is_repeated_under_its_id(mailbox):
     assert first == second
 
 
-@pytest.mark.slow
 def test_settings_that_cannot_work_are_refused(centre, mailbox):
     document = {"name": "Orders", "routing": {"queue": centre.queue()}, **mailbox.settings()}
     for pointer, sending in {
@@ -141,7 +135,6 @@ def test_settings_that_cannot_work_are_refused(centre, mailbox):
         assert pointers(response) == [f"/sending/{pointer}"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("html", "ending", "files"),
     [("<p>It is <b>broken</b>.</p>", "It is broken.", []), ('<img src="scan.png">', "\n\n", ["original.eml"])],
@@ -156,7 +149,6 @@ def test_a_forward_of_html_has_its_text_or_else_the_original(mailbox, html, endi
     assert text_of(mail).endswith(ending) and [part.get_filename() for part in mail.iter_attachments()] == files
 
 
-@pytest.mark.slow
 def test_an_address_with_a_non_ascii_local_part_is_answered(mailbox):
     address = "zoë@customer.example"
 

@@ -15,7 +15,6 @@ from support.postgres import Postgres
 from support.providers.mail import parse, text_of
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack()
 mailbox = orders_mailbox()
 AUTHORITY = Certificate()

@@ -1,7 +1,5 @@
 """Mail from and to people other than the thread's customer."""
 
-import pytest
-
 from support.api import refused
 from support.channels import ChannelAgent
 from support.mail_replies import ZOE, orders_mailbox, serve
@@ -36,7 +34,6 @@ def test_the_answer_to_a_forward_neither_takes_replies_nor_reaches_the_customer(
     assert to_depot.envelope.rcpt_tos == [DEPOT] and "> We suspect fraud." in text_of(to_depot)
 
 
-@pytest.mark.slow
 def test_a_third_partys_mail_causes_no_acknowledgement(centre, mailbox):
     queue = centre.queue(threadingHours={"email": 0})
     mailbox.connect(queue, {"acknowledgement": "About {{subject}}"})
@@ -53,7 +50,6 @@ def test_a_third_partys_mail_causes_no_acknowledgement(centre, mailbox):
     assert mailbox.texts(ZOE) == ["About My order", "We are looking."]
 
 
-@pytest.mark.slow
 def test_a_copied_message_id_does_not_draw_the_customers_answer_away(centre, mailbox):
     agent = serve(mailbox)
     agent.expect_delivery(agent.reply("Which address?"), "sent")
@@ -66,7 +62,6 @@ def test_a_copied_message_id_does_not_draw_the_customers_answer_away(centre, mai
     until(lambda: ("customer", "1 Mill Lane") in centre.transcript(agent.conversation), "the answer")
 
 
-@pytest.mark.slow
 def test_reply_all_leaves_out_an_address_that_has_opted_out(centre, mailbox):
     other = mailbox.new_customer()
     centre.admin.post("/consents", {"channel": "email", "address": other, "state": "optedOut"})

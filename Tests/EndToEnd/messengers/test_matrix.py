@@ -11,8 +11,6 @@ from support.providers.matrix import Matrix
 from support.synapse import MatrixUser
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def provider(centre):

@@ -70,7 +70,6 @@ def test_buttons_arrive_and_a_choice_returns_its_payload(provider, customer, age
     assert until(lambda: agent.messages()[-1].get("choice"), "the choice")["payload"].startswith("sku-")
 
 
-@pytest.mark.slow
 def test_receipts_name_a_message_by_its_id_or_by_the_one_that_the_bridge_returned(provider, agent):
     agent.expect_delivery(first := agent.reply("One"), "sent")
     for state in ("delivered", "read"):
@@ -83,7 +82,6 @@ def test_receipts_name_a_message_by_its_id_or_by_the_one_that_the_bridge_returne
     assert agent.expect_delivery(second, "failed")["reason"] == "The app was removed."
 
 
-@pytest.mark.slow
 def test_files_are_fetched_from_their_urls_and_a_missing_one_is_named(provider, customer, agent, texts):
     provider.server.respond = lambda request: Reply(png(1), 200 if request.path == "/a.png" else 404)
     provider.write(customer, "", files=[{"name": name, "url": f"{provider.url}/{name}"} for name in ("a.png", "b.png")])

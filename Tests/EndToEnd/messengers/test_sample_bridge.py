@@ -6,7 +6,6 @@ import subprocess
 import sys
 
 import httpx
-import pytest
 
 from support.api import refused
 from support.channels import ChannelAgent
@@ -17,8 +16,6 @@ from support.processes import ROOT
 from support.providers.open_messaging import OpenMessaging
 from support.receiver import new_secret
 from support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 
 @contextlib.contextmanager

@@ -8,8 +8,6 @@ from support.images import png
 from support.providers.telegram import Telegram, error
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def provider(centre):

@@ -18,8 +18,6 @@ from support.processes import ROOT
 from support.real_models import COMMAND, NO_SPEECH, real_models
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 MINILM = "all-MiniLM-L6-v2"
 SMOLLM = "SmolLM2-135M-Instruct"
 JSON = {"Content-Type": "application/json"}

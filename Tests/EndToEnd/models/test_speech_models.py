@@ -14,8 +14,6 @@ import pytest
 from support.real_models import COMMAND, real_models
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
-
 WHISPER = "whisper-base.en"
 VOICE = "en_US-ljspeech-medium"
 SENTENCE = "I would like to change the address for my order."

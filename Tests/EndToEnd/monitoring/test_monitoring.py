@@ -14,8 +14,6 @@ from support.ports import reserve_port
 from support.processes import ROOT, Child
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
-
 FILES = ROOT / "packaging/monitoring"
 PROGRAMS = ROOT / ".build/prometheus/usr/bin"
 RULES = [rule for group in yaml.safe_load((FILES / "alerts.yml").read_text())["groups"] for rule in group["rules"]]
@@ -73,7 +71,7 @@ def test_requests_are_counted_by_template_and_clients_cannot_add_series(stack):
     assert total([node], series) == before + 2
 
 
-@pytest.mark.parametrize("count", [1, pytest.param(3, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("count", [1, 3])
 def test_the_nodes_count_each_queue_and_agent_once(count):
     with Nodes(count, shards=4) as nodes:
         api, apis = nodes.apis["n1"], nodes.apis.values()

@@ -43,7 +43,6 @@ def assert_allows_tls12(port):
         connect(port, tls12_ciphers="ECDHE-ECDSA-AES128-SHA256")
 
 
-@pytest.mark.slow
 def test_a_node_reloads_its_https_certificate_and_can_allow_tls12(node):
     node.configure(http=Certificate(node="web").write(node.directory / "web") | {"minimumTLS": 1.2})
     node.start("n1")
@@ -51,7 +50,6 @@ def test_a_node_reloads_its_https_certificate_and_can_allow_tls12(node):
     assert_allows_tls12(node.port)
 
 
-@pytest.mark.slow
 def test_the_applications_reload_their_certificate_and_keys(stack):
     apps = Instance(stack)
     apps.settings["listen"] |= Certificate(node="web").write(apps.directory / "web") | {"minimumTLS": 1.2}
@@ -73,7 +71,6 @@ def test_the_applications_reload_their_certificate_and_keys(stack):
     assert check.returncode == 1 and "has expired" in check.stderr
 
 
-@pytest.mark.slow
 def test_a_running_cluster_moves_to_an_intermediate_authority():
     with OperatedNodes(2) as nodes:
         nodes.start("n1", "n2")
@@ -91,7 +88,6 @@ def test_a_running_cluster_moves_to_an_intermediate_authority():
         until(lambda: "n2: its authority's certificate ends in 20 days" in nodes.doctor(), "the finding about n2")
 
 
-@pytest.mark.slow
 def test_doctor_reports_the_https_certificate_and_trusts_intermediate_or_system_authorities(node, monkeypatch):
     root = Certificate()
     issuing = Certificate(root)

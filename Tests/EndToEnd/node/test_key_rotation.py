@@ -20,7 +20,6 @@ def status(node, token):
     return Api(node.api.url, token).request("GET", "/whoami").status_code
 
 
-@pytest.mark.slow
 def test_a_key_file_is_reloaded_and_cached_tokens_are_dropped(node):
     old, new = SigningKey(), SigningKey()
     old_token, new_token = (key.sign({"roles": ["admin"]}) for key in (old, new))
@@ -51,7 +50,6 @@ def test_unusable_keys_are_skipped(node):
     assert node.check()[0] == 0
 
 
-@pytest.mark.slow
 def test_an_unknown_key_causes_a_fetch_at_a_bounded_rate(node):
     certificate = Certificate(node="provider").write(node.directory / "provider")
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -71,7 +69,6 @@ def test_an_unknown_key_causes_a_fetch_at_a_bounded_rate(node):
         assert provider.fetches < 10
 
 
-@pytest.mark.slow
 def test_an_outage_of_the_provider_keeps_the_last_keys(node):
     with TokenProvider() as provider:
         provider.status = 500
@@ -89,7 +86,6 @@ def test_an_outage_of_the_provider_keeps_the_last_keys(node):
         assert status(node, provider.token(sub="bob")) == 200
 
 
-@pytest.mark.slow
 def test_a_withdrawn_key_ends_with_the_next_refresh(node):
     with TokenProvider() as provider:
         node.configure(tokens=provider.settings(jwks=provider.jwks, refreshSeconds=1))

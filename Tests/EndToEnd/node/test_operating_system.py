@@ -50,7 +50,6 @@ def assert_writes_while_crowded(port, pid, token, limit):
         assert process.num_fds() < limit + 150
 
 
-@pytest.mark.slow
 def test_a_node_raises_its_file_limit_and_keeps_a_reserve(node):
     node.wrapper = FEW_FILES
     node.start("n1")
@@ -60,7 +59,6 @@ def test_a_node_raises_its_file_limit_and_keeps_a_reserve(node):
     assert "n1: can serve 200 connections" in node.doctor()
 
 
-@pytest.mark.slow
 def test_the_applications_raise_their_file_limit_and_keep_a_reserve(stack):
     class Limited(Instance):
         def command(self):
@@ -71,7 +69,6 @@ def test_the_applications_raise_their_file_limit_and_keep_a_reserve(stack):
         assert gauge(Api(apps.url, stack.token("admin")), "tandem_http_connection_limit") == 100
 
 
-@pytest.mark.slow
 def test_a_lack_of_descriptors_is_waited_out_and_the_directory_is_private(node, faults):
     node.wrapper = [*faults, "EMFILE_COUNT=3"]
     node.configure(data={"directory": "var/lib/n1/"})
@@ -80,7 +77,6 @@ def test_a_lack_of_descriptors_is_waited_out_and_the_directory_is_private(node, 
     assert stat.S_IMODE((node.directory / "var/lib/n1").stat().st_mode) == 0o700
 
 
-@pytest.mark.slow
 def test_a_step_of_the_wall_clock_is_reported(node, faults):
     node.wrapper = [*faults, "STEP_CLOCK_FILE=step"]
     node.start("n1")
@@ -108,7 +104,6 @@ def test_a_key_file_that_cannot_be_synced_is_removed(faults, tmp_path):
     assert "cannot sync" in done.stderr and not list(tmp_path.iterdir())
 
 
-@pytest.mark.slow
 def test_an_ipv6_address_is_read_and_shown_in_brackets(node):
     listen = node.settings["listen"] | {"host": "[::1]"}
     node.configure(peers=[{"node": "n1", **listen}])
@@ -131,7 +126,6 @@ def test_an_unknown_host_name_is_waited_for(node):
 
 
 @pytest.mark.parametrize("section", ["listen", "http"])
-@pytest.mark.slow
 def test_a_port_in_use_names_its_setting(node, section):
     port = node.settings[section]["port"]
     with socket.create_server(("127.0.0.1", port)):

@@ -168,7 +168,6 @@ def test_only_scopes_are_split_at_spaces(caller):
     assert_invalid(caller("partner", **claims, email_verified=False), "not verified")
 
 
-@pytest.mark.slow
 def test_tokens_work_at_the_address_of_the_applications(stack, node, caller):
     files = {"signing": "tokens.key", "jwks": "jwks.json", "secret": "secret.key"}
     with Instance(

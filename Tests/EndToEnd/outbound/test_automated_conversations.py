@@ -1,11 +1,7 @@
 """What the cluster offers to a dialer and to notifications."""
 
-import pytest
-
 from support.api import pointers
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def automated(queue, **fields):

@@ -43,7 +43,6 @@ def confirm(desktop, name):
     desktop.page.get_by_role("dialog").get_by_role("button", name=name).click()
 
 
-@pytest.mark.slow
 def test_an_agent_skips_one_preview_and_calls_the_next(dialer, desktop):
     maya, tom = contacts(dialer, "Maya", "Tom")
     campaign = dialer.campaign([maya, tom], "preview", {"previewSeconds": 600}).start()
@@ -65,7 +64,6 @@ def test_an_agent_skips_one_preview_and_calls_the_next(dialer, desktop):
     campaign.wait_results(declined=1, live=1)
 
 
-@pytest.mark.slow
 def test_a_preview_of_a_contact_who_was_made_uncallable_is_not_dialled(dialer, desktop):
     dialer.campaign(contacts(dialer, "Maya"), "preview").start()
     confirm(desktop, "Make uncallable")
@@ -78,7 +76,6 @@ def test_a_preview_of_a_contact_who_was_made_uncallable_is_not_dialled(dialer, d
     assert dialer.dialled() == []
 
 
-@pytest.mark.slow
 def test_a_progressive_call_connects_by_itself_and_comes_on_screen(dialer, desktop, outbound):
     [maya] = contacts(dialer, "Maya")
     opt_outs = outbound.do_not_contact("Opt-outs")
@@ -95,7 +92,6 @@ def test_a_progressive_call_connects_by_itself_and_comes_on_screen(dialer, deskt
     assert_accessible(desktop.page)
 
 
-@pytest.mark.slow
 def test_a_reply_names_the_campaign_or_the_api_message_that_it_answers(centre, people, outbound, smsc):
     queue = centre.queue("Messages")
     smsc.connect(queue)

@@ -48,7 +48,6 @@ def download(page, link):
     return list(csv.DictReader(io.StringIO(file.value.path().read_text(encoding="utf-8-sig"))))
 
 
-@pytest.mark.slow
 def test_a_supervisor_runs_a_campaign_and_sees_why_a_contact_was_skipped(centre, people, reminders):
     page = open_page(centre, people, "/outbound?tab=messages", "supervisor")
     row = rows(page, "Messages").filter(has_text=centre.division)
@@ -69,7 +68,6 @@ def test_a_supervisor_runs_a_campaign_and_sees_why_a_contact_was_skipped(centre,
     expect(button(page, "Save")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_a_refused_start_and_a_closed_schedule_are_explained(centre, people, outbound, sms):
     contacts = outbound.contact_list([sms.new_customer()])
     outbound.messaging(contacts, sms, "Hi", name="Past", schedule={"endsAt": "2020-01-01T00:00:00Z"})
@@ -92,7 +90,6 @@ def test_a_refused_start_and_a_closed_schedule_are_explained(centre, people, out
     assert future.status()["state"] in ("off", "paused")
 
 
-@pytest.mark.slow
 def test_an_administrator_recycles_and_deletes_a_campaign(centre, people, reminders):
     reminders.start().wait_complete()
     page = open_page(centre, people, f"/outbound/campaigns/{reminders.id}")
@@ -116,7 +113,6 @@ def test_an_administrator_recycles_and_deletes_a_campaign(centre, people, remind
     assert centre.admin.request("GET", reminders.path).status_code == 404
 
 
-@pytest.mark.slow
 def test_the_editor_shows_the_fields_of_the_mode_and_errors_at_them(centre, people, outbound):
     contacts = outbound.contact_list([{"name": "Ann", "phone": "+493012345"}])
     page = open_page(centre, people, "/outbound/campaigns/~new")
@@ -152,7 +148,6 @@ def test_the_editor_shows_the_fields_of_the_mode_and_errors_at_them(centre, peop
     assert saved["schedule"]["endsAt"].startswith("2099-")
 
 
-@pytest.mark.slow
 def test_the_editor_previews_the_message_of_the_first_contact(centre, people, outbound, sms):
     contacts = outbound.contact_list([{"name": "Ann", "phone": sms.new_customer(), "text": "Your code is 1."}])
     long = outbound.create("notification-templates", "Long", text="Hi {{name}}" + "!" * 155)
@@ -184,7 +179,6 @@ def test_the_editor_previews_the_message_of_the_first_contact(centre, people, ou
     assert (messaging["messageColumn"], messaging.get("template")) == ("text", None)
 
 
-@pytest.mark.slow
 def test_the_history_filters_by_its_url_and_leads_to_interactions_and_reports(centre, people, reminders, sms):
     reminders.start().wait_complete()
     customer = sms.new_customer()
@@ -213,7 +207,6 @@ def test_the_history_filters_by_its_url_and_leads_to_interactions_and_reports(ce
     expect(page.get_by_role("figure", name="Accepted", exact=True).first).to_contain_text("1")
 
 
-@pytest.mark.slow
 def test_the_menus_of_an_administrator_fit_a_low_window(centre, people):
     user = centre.agent("Ada", roles=["admin", "supervisor", "agent"])
     page = people.signed_in(user, "/admin/webhooks", viewport={"width": 1280, "height": 800})

@@ -104,7 +104,6 @@ def test_each_form_of_a_contact_file_loads_like_the_clean_one(outbound):
         assert stored(outbound, id) == values(ROWS), name
 
 
-@pytest.mark.slow
 def test_each_form_of_a_do_not_contact_file_loads_like_the_clean_one(outbound):
     addresses = sorted(cell for row in ROWS for cell in row[1:3] if cell)
     forms = forms_of(HEADER, ROWS) | {
@@ -117,7 +116,6 @@ def test_each_form_of_a_do_not_contact_file_loads_like_the_clean_one(outbound):
         assert (result["added"], result["problems"], outbound.entries(id)) == (5, [], addresses), name
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", ["clean", "Windows-1252", "UTF-16 with tabs", "a title row"])
 def test_a_file_of_several_pieces_loses_no_row_and_keeps_its_line_numbers(outbound, form):
     rows, id = many(8000), new_list(outbound)
@@ -134,7 +132,6 @@ def test_a_file_of_several_pieces_loses_no_row_and_keeps_its_line_numbers(outbou
     assert (blocked["added"], [problem["line"] for problem in blocked["problems"]]) == (len(rows), [last_line])
 
 
-@pytest.mark.slow
 def test_windows_1252_is_noticed_after_pieces_of_ascii(outbound):
     id, plain = new_list(outbound), [[f"Customer {n}", row[1], "", ""] for n, row in enumerate(many(8000))]
 
@@ -144,7 +141,6 @@ def test_windows_1252_is_noticed_after_pieces_of_ascii(outbound):
     assert [found["values"]] == values(ROWS[:1])
 
 
-@pytest.mark.slow
 def test_bad_rows_are_refused_with_line_and_reason_and_the_others_load(outbound):
     bad = [
         ("A,4.91E+11,,", "phone", "spreadsheet"),
@@ -166,7 +162,6 @@ def test_bad_rows_are_refused_with_line_and_reason_and_the_others_load(outbound)
         assert (problem["line"], problem.get("column")) == (line, column) and reason in problem["reason"], row
 
 
-@pytest.mark.slow
 def test_a_do_not_contact_file_has_expiries_and_reports_what_it_cannot_block(outbound):
     content = b"Number;Expires\n030 1234567;2099-12-31\n030 1234568;soon 31.12.2099\n4,91E+11;\n030 1234569;\n"
 
@@ -180,7 +175,6 @@ def test_a_do_not_contact_file_has_expiries_and_reports_what_it_cannot_block(out
     assert expiries(outbound, id) == expected
 
 
-@pytest.mark.slow
 def test_a_customer_export_blocks_no_postcode_and_may_have_german_dates(outbound):
     content = b"Name;Telefon;PLZ;Expires\nA;030 1234567;01067;31.12.2099\nB;0170 1234567;10115;\n"
 
@@ -189,7 +183,6 @@ def test_a_customer_export_blocks_no_postcode_and_may_have_german_dates(outbound
     assert (result["problems"], expiries(outbound, id)) == ([], {"+49301234567": "2100-01-01", "+491701234567": ""})
 
 
-@pytest.mark.slow
 def test_an_interrupted_or_unreadable_upload_stores_nothing(stack, outbound):
     id, content = new_list(outbound), saved([HEADER, *many(8000)])
     head = f"POST /api/v1/contact-lists/{id}/imports HTTP/1.1\r\nHost: 127.0.0.1:{stack.port}\r\n"
@@ -206,7 +199,6 @@ def test_an_interrupted_or_unreadable_upload_stores_nothing(stack, outbound):
     assert load(outbound, id, content) == (8000, 0, 0)
 
 
-@pytest.mark.slow
 def test_a_second_upload_adds_nothing_and_nobody_gets_a_second_message(centre, outbound, smsc):
     first, second = smsc.new_customer(), smsc.new_customer()
     id, rows = new_list(outbound), [HEADER, ["Jörg", first, "", ""]]
@@ -221,7 +213,6 @@ def test_a_second_upload_adds_nothing_and_nobody_gets_a_second_message(centre, o
     assert [message.to for message in smsc.sent()] == [first, second] and len(campaign.attempts()) == 2
 
 
-@pytest.mark.slow
 def test_a_key_updates_its_contact(outbound):
     id = new_list(outbound, types={"id": "key", "phone": "phone", "balance": "number"})
     load(outbound, id, b"id,phone,balance\n007,030 1234567,1.5\n")
@@ -231,7 +222,6 @@ def test_a_key_updates_its_contact(outbound):
     assert stored(outbound, id) == [{"id": "007", "phone": "+49301234568", "balance": "1234.50"}]
 
 
-@pytest.mark.slow
 def test_a_preview_proposes_columns_and_a_mapping_fits_other_headings(outbound):
     content = saved([["Voller Name", "Telefon", "E-Mail", "note"], *ROWS], delimiter=";")
     proposal = outbound.admin.call("POST", "/contact-file-previews", content=content)["columns"]
@@ -251,7 +241,6 @@ def test_a_preview_proposes_columns_and_a_mapping_fits_other_headings(outbound):
     assert stored(outbound, id) == values([*row[:3], ""] for row in ROWS)
 
 
-@pytest.mark.slow
 def test_exports_hold_no_formula_and_load_again(centre, outbound, smsc):
     names = ["=1+2", "+1", "-2", "@SUM(A1)", "'quoted", 'Two\nlines, "quoted"']
     contacts = [{"name": name, "phone": smsc.new_customer()} for name in names]
@@ -275,7 +264,6 @@ def test_exports_hold_no_formula_and_load_again(centre, outbound, smsc):
     assert outbound.entries(block(outbound, "Blocked", results)[0]) == sorted(each["phone"] for each in contacts)
 
 
-@pytest.mark.slow
 def test_the_api_names_each_bad_value_and_stores_none_of_the_request(outbound):
     id, good = new_list(outbound), {"phone": "030 1234567"}
 

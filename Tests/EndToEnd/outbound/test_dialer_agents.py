@@ -31,7 +31,6 @@ def test_an_entry_that_is_added_during_a_preview_stops_its_call(dialer, outbound
     assert dialer.dialled() == [free]
 
 
-@pytest.mark.slow
 def test_a_skipped_preview_is_no_attempt_and_an_agent_can_opt_a_contact_out(dialer, outbound):
     ann = dialer.agent("Ann")
     skipped, leaving = dialer.numbers(2, 200)
@@ -51,7 +50,6 @@ def test_a_skipped_preview_is_no_attempt_and_an_agent_can_opt_a_contact_out(dial
     assert (dialer.dialled(), outbound.entries(opt_outs)) == ([leaving], [leaving])
 
 
-@pytest.mark.slow
 def test_an_open_preview_of_a_stopped_campaign_is_not_dialled_and_keeps_its_contact(dialer):
     ann = dialer.agent("Ann")
     [number] = dialer.numbers(1)
@@ -68,7 +66,6 @@ def test_an_open_preview_of_a_stopped_campaign_is_not_dialled_and_keeps_its_cont
     campaign.wait_results(withdrawn=1, busy=1)
 
 
-@pytest.mark.slow
 def test_a_progressive_campaign_previews_marked_contacts_and_follows_its_rules_before_an_attempt(dialer, outbound):
     ann = dialer.agent("Ann")
     marked, gold, disputed, plain = dialer.numbers(4)
@@ -93,7 +90,6 @@ def test_a_progressive_campaign_previews_marked_contacts_and_follows_its_rules_b
     assert (sorted(dialer.dialled()), campaign.reasons()[disputed]) == ([marked, gold, plain], "rule")
 
 
-@pytest.mark.slow
 def test_rules_after_an_attempt_escalate_from_agentless_to_preview(dialer, outbound):
     ann = dialer.agent("Ann")
     [busy], [bad] = dialer.numbers(1), dialer.numbers(1, NOT_FOUND)
@@ -115,7 +111,6 @@ def test_rules_after_an_attempt_escalate_from_agentless_to_preview(dialer, outbo
     assert values == [{"label": "phone", "value": busy}, {"label": "name", "value": "Ben Okri"}]
 
 
-@pytest.mark.slow
 def test_wrap_up_codes_retry_opt_out_and_make_uncallable(dialer, outbound, calls, centre):
     later, stop, moved, sold = codes = [centre.wrap_up_code(name) for name in ("Later", "Stop", "Moved", "Sold")]
     dialer.queue = calls.queue(wrapUpCodes=codes, afterContactWork={"kind": "mandatory"})
@@ -145,7 +140,6 @@ def test_wrap_up_codes_retry_opt_out_and_make_uncallable(dialer, outbound, calls
     until(lambda: all(one.get("talkSeconds") and "wrapUpSeconds" in one for one in campaign.attempts()), "handle times")
 
 
-@pytest.mark.slow
 def test_a_call_shows_the_caller_id_and_the_campaigns_script_and_is_recorded(dialer, calls, centre):
     calls.prompt("This call may be recorded.")
     dialer.queue = calls.queue(calls={"recordsOutbound": True})
@@ -172,7 +166,6 @@ def test_a_call_shows_the_caller_id_and_the_campaigns_script_and_is_recorded(dia
     assert [(one["conversation"], one["agent"]) for one in campaign.attempts()] == [(conversation, ann.id)]
 
 
-@pytest.mark.slow
 def test_the_higher_priority_goes_first_and_equal_ones_take_turns(dialer):
     ann = dialer.agent("Ann", on_queue=False)
     first, second, urgent = (dialer.numbers(2) for _ in range(3))
@@ -190,7 +183,6 @@ def test_the_higher_priority_goes_first_and_equal_ones_take_turns(dialer):
     assert dialer.peak == 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["progressive", "preview"])
 def test_an_agent_whose_chat_forbids_a_call_gets_none(dialer, calls, centre, mode):
     chats = centre.queue("Chats")
@@ -208,7 +200,6 @@ def test_an_agent_whose_chat_forbids_a_call_gets_none(dialer, calls, centre, mod
     campaign.wait_results(busy=1)
 
 
-@pytest.mark.slow
 def test_a_reserved_agent_takes_an_inbound_call_during_a_campaign(dialer, calls):
     for name in ("Ann", "Bob"):
         dialer.agent(name)

@@ -8,7 +8,7 @@ from support.telephony.carrier import RING
 from support.telephony.tones import Tone
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_a_machine_is_hung_up_on_and_a_person_gets_the_agent(dialer):

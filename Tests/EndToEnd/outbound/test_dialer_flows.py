@@ -6,7 +6,7 @@ from support.dialer import OPT_OUT_OFFER
 from support.flow_runs import publish_flow, step
 from support.telephony.tones import Tone
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_a_flow_greets_by_name_and_opts_out_or_transfers(dialer, outbound, calls, centre):

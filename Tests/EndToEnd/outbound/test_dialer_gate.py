@@ -12,7 +12,6 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_nothing_is_dialled_while_a_provider_gives_no_usable_response(dialer, outbound, centre):
     blocked, free = dialer.numbers(2)
     with DoNotContactProvider(outbound) as provider:
@@ -60,7 +59,6 @@ def test_several_numbers_are_tried_in_turn_unless_a_list_has_one_of_them(dialer,
     assert [campaign.reasons()[number] for number in (unlisted, suppressed)] == ["doNotContact", "optedOut"]
 
 
-@pytest.mark.slow
 def test_a_providers_refusal_blocks_only_that_number(dialer, outbound):
     mobile, home = dialer.numbers(2)
     contacts = outbound.contact_list([{"phone": mobile, "home": home}], types={"home": "phone"})
@@ -72,7 +70,6 @@ def test_a_providers_refusal_blocks_only_that_number(dialer, outbound):
     assert dialer.dialled() == [home]
 
 
-@pytest.mark.slow
 def test_time_zones_come_from_the_contact_then_its_number_then_its_list(dialer, outbound, calls):
     day, night = zone_at(12), zone_at(2)
     area, unmapped = f"{calls.prefix}5", f"{calls.prefix}600"
@@ -99,7 +96,6 @@ def test_time_zones_come_from_the_contact_then_its_number_then_its_list(dialer, 
     dialer.call_to(unmapped)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_dynamic", [False, True])
 def test_contacts_are_filtered_and_sorted_and_a_new_lead_goes_first(dialer, outbound, is_dynamic):
     paid, small, large, medium, lead, later = dialer.numbers(6)
@@ -121,7 +117,6 @@ def test_contacts_are_filtered_and_sorted_and_a_new_lead_goes_first(dialer, outb
     assert campaign.reasons()[paid] == "filtered"
 
 
-@pytest.mark.slow
 def test_recycling_makes_skipped_unreached_or_all_contacts_ready_again(dialer, outbound, centre):
     blocked, unreached = dialer.numbers(2)
     [reached] = dialer.numbers(1, 200)
@@ -155,7 +150,6 @@ def test_recycling_makes_skipped_unreached_or_all_contacts_ready_again(dialer, o
     assert run() == [blocked]
 
 
-@pytest.mark.slow
 def test_a_campaign_stays_in_its_division(dialer, outbound, centre, other_centre):
     [number] = dialer.numbers(1)
     contacts, entries = outbound.contact_list([number]), outbound.do_not_contact("Internal")

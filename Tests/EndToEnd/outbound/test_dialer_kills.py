@@ -1,13 +1,10 @@
 """Repeated kills of the applications during a campaign."""
 
-import pytest
-
 from support.dialer import AT_ONCE
 from support.fixtures import own_stack
 from support.telephony.carrier import RING
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 

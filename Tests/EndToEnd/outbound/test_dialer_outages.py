@@ -2,8 +2,6 @@
 
 import signal
 
-import pytest
-
 from support.dialer import AT_ONCE, OPT_OUT_OFFER
 from support.fixtures import own_stack
 from support.postgres import frozen
@@ -11,7 +9,6 @@ from support.telephony.carrier import RING
 from support.telephony.tones import Tone
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 

@@ -3,8 +3,6 @@
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-import pytest
-
 from support.action_flow import open_alerts
 from support.api import refused
 from support.dialer import AT_ONCE, BUSY, zone_at
@@ -12,7 +10,6 @@ from support.do_not_contact_provider import DoNotContactProvider
 from support.fixtures import own_stack
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True, test_clock=True)
 
 

@@ -20,7 +20,6 @@ def open_page(centre, people):
     return lambda path, role="admin": ContactPages(people.signed_in(centre.user("Ada", [role]), path))
 
 
-@pytest.mark.slow
 def test_a_spreadsheet_is_adjusted_checked_and_imported(centre, open_page):
     pages = open_page("/outbound/lists/~file")
     pages.choose_file(f"{centre.id('May')}.csv", SPREADSHEET)
@@ -49,7 +48,6 @@ def test_a_spreadsheet_is_adjusted_checked_and_imported(centre, open_page):
     assert repeated.startswith('"6","",') and "repeats" in repeated
 
 
-@pytest.mark.slow
 def test_a_list_that_is_given_up_before_its_import_is_removed(centre, outbound, open_page):
     taken, id = outbound.contact_list(["+49301234567"]), centre.id("Draft")
     pages = open_page("/outbound/lists/~file")
@@ -69,7 +67,6 @@ def test_a_list_that_is_given_up_before_its_import_is_removed(centre, outbound, 
     assert centre.admin.get(f"/contact-lists/{taken}/size") == {"contacts": 1}
 
 
-@pytest.mark.slow
 def test_a_large_file_with_other_headings_updates_a_list(outbound, open_page):
     id = outbound.contact_list([{"id": "0", "phone": "+49301234567", "note": "Old"}], types={"id": "key"})
     rows = "".join(f"{number},+49170{1_000_000 + number}\n" for number in range(20_000))
@@ -87,7 +84,6 @@ def test_a_large_file_with_other_headings_updates_a_list(outbound, open_page):
     assert_accessible(pages.page)
 
 
-@pytest.mark.slow
 def test_the_page_is_turned_while_the_list_refreshes(outbound, open_page):
     contacts = [{"name": f"Person {number}", "phone": f"+4917155501{number:02}"} for number in range(52)]
     pages = open_page(f"/outbound/lists?q={outbound.contact_list(contacts, country='DE')}")
@@ -102,7 +98,6 @@ def test_the_page_is_turned_while_the_list_refreshes(outbound, open_page):
     expect(pages.rows("Contacts")).to_contain_text(["Person 50", "Person 51"])
 
 
-@pytest.mark.slow
 def test_contacts_are_paged_searched_changed_and_erased(centre, outbound, open_page):
     contacts = [{"name": f"Person {number}", "phone": f"+4917155500{number:02}"} for number in range(52)]
     id = outbound.contact_list(contacts, country="DE")
@@ -138,7 +133,6 @@ def test_contacts_are_paged_searched_changed_and_erased(centre, outbound, open_p
     expect(pages.page.get_by_text("No contacts yet")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_contact_that_is_put_first_is_tried_first(centre, outbound, smsc, open_page):
     smsc.connect(centre.queue())
     id, waiting, urgent = centre.id("Leads"), smsc.new_customer(), smsc.new_customer()
@@ -169,7 +163,6 @@ def test_a_contact_that_is_put_first_is_tried_first(centre, outbound, smsc, open
     assert centre.admin.get(f"/contact-lists/{id}")["columns"][0]["name"] == "fullName"
 
 
-@pytest.mark.slow
 def test_a_supervisor_reads_a_list_but_changes_nothing(outbound, open_page):
     id = outbound.contact_list(["+49301234567"])
 
@@ -180,7 +173,6 @@ def test_a_supervisor_reads_a_list_but_changes_nothing(outbound, open_page):
     expect(pages.button("Add a contact").or_(pages.link("Upload a file"))).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_a_compliance_officer_keeps_a_do_not_contact_list(centre, outbound, open_page):
     id = outbound.do_not_contact("Own", "old@example.org", expires_at="2020-01-01T00:00:00Z", country="DE")
     pages = open_page(f"/outbound/do-not-contact/{id}", "compliance")

@@ -1,7 +1,6 @@
 """DKIM signatures, as dkimpy verifies them with the DNS record that Tandem shows."""
 
 import dkim
-import pytest
 
 from support.api import pointers, refused
 from support.notifications import Notification, add_sending_domain, notification
@@ -51,7 +50,6 @@ def test_every_form_of_mail_has_a_valid_signature(centre):
         assert not verifies(first.envelope.content.replace(old, new), record)
 
 
-@pytest.mark.slow
 def test_signatures_survive_postfix(centre):
     with Mail(centre) as mail:
         mail.requires_login = False
@@ -62,7 +60,6 @@ def test_signatures_survive_postfix(centre):
     assert all("postfix.test" in received["Received"] for received in mail.outbox)
 
 
-@pytest.mark.slow
 def test_a_key_covers_subdomains_and_changes_only_with_its_selector(centre):
     with Mail(centre) as mail:
         mail.address = f"news@mail.{centre.division}.example"

@@ -8,7 +8,6 @@ from support.postfix import Postfix
 from support.providers.mail import text_of
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 mail = mailbox_fixture()
 
 ONE_CLICK = {"List-Unsubscribe": "One-Click"}

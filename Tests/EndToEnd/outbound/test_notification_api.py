@@ -34,7 +34,6 @@ def test_an_idempotency_key_sends_one_message_for_each_caller(centre, sms):
     until_equal(lambda: sorted(sms.texts(number)), ["Hello", "Hello", "Later"])
 
 
-@pytest.mark.slow
 def test_a_sensitive_text_reaches_only_its_recipient(stack, centre, sms):
     number, code = sms.new_customer(), f"secret{centre.division[::-1]}"
     with sms.failing():
@@ -49,7 +48,6 @@ def test_a_sensitive_text_reaches_only_its_recipient(stack, centre, sms):
     assert code not in str(attempt) and traces(stack, code) == []
 
 
-@pytest.mark.slow
 def test_a_sensitive_mail_keeps_a_code_in_its_subject_out_of_the_conversation(centre, mail):
     content = {"subject": "Your code is 905311", "text": "Enter 905311"}
 
@@ -59,7 +57,6 @@ def test_a_sensitive_mail_keeps_a_code_in_its_subject_out_of_the_conversation(ce
     assert "905311" not in str([centre.conversation(id := attempt["conversation"]), centre.transcript(id)])
 
 
-@pytest.mark.slow
 def test_values_stay_text_in_the_subject_the_body_and_html(outbound, mail):
     name = '<b>Tom & "Jerry\'s"</b> {{email}} =?utf-8?q?x?=\r\nBcc: other@customer.example'
     parts = {"subject": "For {{name}}", "text": "Hello {{name}}", "html": '<p title="{{name}}">{{name}}</p>'}
@@ -76,7 +73,6 @@ def test_values_stay_text_in_the_subject_the_body_and_html(outbound, mail):
     assert received.get_body(["html"]).get_content().split() == f'<p title="{escaped}">{escaped}</p>'.split()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("text", "parts"), [("a" * 160, 1), ("a" * 159 + "€", 2), ("ж" * 70, 1), ("ж" * 135, 3)])
 def test_the_preview_counts_the_parts_that_are_sent(centre, sms, text, parts):
     preview = centre.integration.post("/notification-previews", {"text": "{{body}}", "values": {"body": text}})
@@ -87,7 +83,6 @@ def test_the_preview_counts_the_parts_that_are_sent(centre, sms, text, parts):
     assert preview["parts"] == attempt["parts"] == len(sms.parts()) == parts
 
 
-@pytest.mark.slow
 def test_a_do_not_contact_list_applies_only_when_it_is_named(outbound, sms):
     number = sms.new_customer()
     blocked = outbound.do_not_contact("Marketing", number)
@@ -98,7 +93,6 @@ def test_a_do_not_contact_list_applies_only_when_it_is_named(outbound, sms):
     assert sms.texts(number) == ["Your code"]
 
 
-@pytest.mark.slow
 def test_a_bad_request_names_its_field_and_sends_nothing(centre, other_centre, outbound, sms, mail):
     number, address = sms.new_customer(), mail.new_customer()
     template = outbound.create("notification-templates", "Greeting", text="Hello {{name}}")

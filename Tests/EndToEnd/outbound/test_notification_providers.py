@@ -6,7 +6,6 @@ from support.notifications import Notification, delivery_of, mailbox_fixture, su
 from support.providers.twilio import Twilio, error
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 mail = mailbox_fixture()
 
 

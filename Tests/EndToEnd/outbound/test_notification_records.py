@@ -1,14 +1,11 @@
 """What remains of notifications: their figures, and nothing after the erasure of an address."""
 
-import pytest
-
 from support.api import refused
 from support.exports import download, start
 from support.notifications import Notification, mailbox_fixture, number_fixture
 from support.report_api import all_rows, columns_of, figures, report, wait_for_roll_ups, wait_for_totals
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 mail, sms = mailbox_fixture(), number_fixture()
 
 

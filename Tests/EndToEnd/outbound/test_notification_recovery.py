@@ -13,7 +13,6 @@ from support.stack import Stack
 from support.tandemctl import Tandemctl
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(nodes=3)
 
 VICTIMS = ["apps", "n1", "apps", "n2"]

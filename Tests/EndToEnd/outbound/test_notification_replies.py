@@ -1,13 +1,10 @@
 """Replies to notifications, and what their agent sees and can do."""
 
-import pytest
-
 from support.api import refused
 from support.channels import ChannelAgent
 from support.notifications import Notification, mailbox_fixture, suppression_of
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 mail = mailbox_fixture()
 
 

@@ -8,7 +8,7 @@ import pytest
 from support.notifications import Notification, delivery_of, number_fixture, wait_for_fault
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 sms = number_fixture()
 
 

@@ -7,8 +7,6 @@ from support import admin_page
 from support.browser import assert_accessible
 from support.contact_pages import ContactPages
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def pages(centre, people):

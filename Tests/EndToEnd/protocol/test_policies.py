@@ -53,7 +53,6 @@ def exhaust(api, path="/skills", status=200):
     return count_until_limited(lambda: api.request("GET", path), status, 200)
 
 
-@pytest.mark.slow
 def test_only_listed_origins_pass_the_preflight(new_client):
     def preflight(origin):
         headers = {"Origin": origin, "Access-Control-Request-Method": "PUT"}

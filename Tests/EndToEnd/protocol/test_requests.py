@@ -174,7 +174,6 @@ def test_an_oversized_head_is_refused(api):
         assert " 400 " in read_head(connection)
 
 
-@pytest.mark.slow
 def test_every_json_route_limits_size_and_nesting(api):
     checked = 0
     for template, operations in api.get("/openapi.json")["paths"].items():

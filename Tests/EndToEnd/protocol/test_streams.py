@@ -72,7 +72,6 @@ def test_a_ticket_has_only_its_topics_and_the_divisions_of_its_token(api, stack,
     refused(Api(api.url, ticket).request("GET", "/queues"), 401)
 
 
-@pytest.mark.slow
 def test_events_pass_nginx_with_its_default_http_1_0_and_buffering(api, stack, centre, tmp_path):
     address, queue = f"127.0.0.1:{reserve_port()}", centre.queue(mediaTypes=["chat"])
     folders = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
@@ -95,7 +94,6 @@ def test_events_pass_nginx_with_its_default_http_1_0_and_buffering(api, stack, c
         nginx.stop()
 
 
-@pytest.mark.slow
 def test_a_ticket_works_on_any_node_and_a_lost_quorum_makes_an_event_source_retry():
     with Nodes(3, shards=2) as nodes:
         api = nodes.apis["n1"]
@@ -111,7 +109,6 @@ def test_a_ticket_works_on_any_node_and_a_lost_quorum_makes_an_event_source_retr
             assert [(block["retry"], "id" in block) for block in blocks] == [("1000", False)]
 
 
-@pytest.mark.slow
 def test_a_ticket_expires_and_a_stream_reports_the_end_of_its_token():
     with Nodes(1, shards=1, test_clock=True) as nodes:
         admin = nodes.apis["n1"]
@@ -125,7 +122,6 @@ def test_a_ticket_expires_and_a_stream_reports_the_end_of_its_token():
             assert list(blocks) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shards", [128, 1024])
 def test_with_many_shards_ids_fit_a_proxy_and_are_sent_seldom(shards):
     with Nodes(1, shards=shards) as nodes:

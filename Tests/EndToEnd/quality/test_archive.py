@@ -14,7 +14,6 @@ from support.stack import Stack
 from support.telephony.tones import Tone
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 

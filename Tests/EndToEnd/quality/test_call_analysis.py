@@ -8,7 +8,7 @@ from support.recordings import recordings
 from support.telephony.tones import Tone, tone
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 CARD = "4111 1111 1111 1111"
 

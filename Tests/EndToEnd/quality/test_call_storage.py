@@ -4,8 +4,6 @@ import io
 import json
 import wave
 
-import pytest
-
 from support.api import refused
 from support.fixtures import own_stack
 from support.marker import stored_files
@@ -14,8 +12,6 @@ from support.recorded_calls import exported_files, recorded_call
 from support.recordings import listed, recordings
 from support.telephony.tones import Tone
 from support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 stack = own_stack(test_clock=True, voice=True)
 

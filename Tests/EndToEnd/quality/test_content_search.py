@@ -1,11 +1,7 @@
 """Search in transcripts, the strictness of topics, and the miner."""
 
-import pytest
-
 from support.api import pointers
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 SEARCH = "/quality-interactions/search"
 

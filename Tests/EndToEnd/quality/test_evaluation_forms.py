@@ -1,11 +1,7 @@
 """Versions, conditions and defaults of forms, and suggested answers."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.quality import NO, YES, group, question, sheet
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_evaluation_keeps_the_version_that_it_was_assigned_with(quality):

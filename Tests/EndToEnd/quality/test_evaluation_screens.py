@@ -1,6 +1,5 @@
 """Evaluators, agents and calibrations in the browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -18,7 +17,6 @@ def confirm(page, name):
     expect(page.get_by_role("dialog")).to_be_hidden()
 
 
-@pytest.mark.slow
 def test_an_evaluator_accepts_a_suggestion_resumes_a_draft_and_releases_the_running_score(quality, people):
     greeting = {"topic": quality.topic("Greeting", "good morning")}
     why = question("why", commentRequired=True, visibleIf={"question": "solved", "options": [NO]})
@@ -55,7 +53,6 @@ def test_an_evaluator_accepts_a_suggestion_resumes_a_draft_and_releases_the_runn
     assert released["sheet"]["answers"]["why"]["comment"] == "The part is sold out."
 
 
-@pytest.mark.slow
 def test_an_agent_acknowledges_and_disputes_on_a_phone_and_sees_the_new_score(quality, people):
     evaluator, form, interaction = quality.evaluator(), quality.form(), quality.chat("My tent leaks")
     quality.evaluate(interaction, form, evaluator, greeted=YES, solved=NO)
@@ -93,7 +90,6 @@ def test_an_agent_acknowledges_and_disputes_on_a_phone_and_sees_the_new_score(qu
     expect(agent.get_by_role("list", name="History").get_by_role("listitem")).to_contain_text(events)
 
 
-@pytest.mark.slow
 def test_a_draft_that_changed_in_another_tab_is_not_overwritten_unasked(quality, people):
     evaluator = quality.evaluator()
     path = quality.assign(quality.chat("Hello"), quality.form(), evaluator)
@@ -109,7 +105,6 @@ def test_a_draft_that_changed_in_another_tab_is_not_overwritten_unasked(quality,
     until_equal(lambda: evaluator.api.get(path)["scores"]["total"], 50)
 
 
-@pytest.mark.slow
 def test_an_interaction_is_assigned_evaluated_and_calibrated_from_its_page(quality, people):
     eve, omar = quality.evaluator(), quality.evaluator("Omar Haddad")
     form, interaction = quality.form(), quality.chat("Hello")

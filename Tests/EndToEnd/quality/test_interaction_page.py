@@ -7,7 +7,7 @@ from support.browser import assert_accessible
 from support.quality import NO, YES
 from support.quality_pages import PlayerPage
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_a_call_is_restored_and_protected_under_audit(calls, ivr, quality, people):

@@ -25,7 +25,6 @@ def test_a_legal_hold_stops_deletion_and_erasure(centre, quality):
     assert "legal hold" in detail and "Case 17" in detail
 
 
-@pytest.mark.slow
 def test_the_preview_shows_the_matches_of_each_criterion(centre, other_centre, quality):
     code = centre.wrap_up_code("Sold")
     queue = centre.queue("Sales", wrapUpCodes=[code], afterContactWork="mandatory")
@@ -49,7 +48,6 @@ def test_the_preview_shows_the_matches_of_each_criterion(centre, other_centre, q
     assert stranger.post("/quality-policy-previews", {"division": centre.division})["total"] == 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("action", [{"delete": True}, {"retain": {"days": 1}}], ids=["delete", "retain"])
 def test_a_policy_that_deletes_shows_its_count_and_needs_a_confirmation(centre, quality, action):
     earlier = quality.chats("Hello", "Hi")
@@ -66,7 +64,6 @@ def test_a_policy_that_deletes_shows_its_count_and_needs_a_confirmation(centre, 
     assert not any("deleteAt" in each for each in earlier)
 
 
-@pytest.mark.slow
 def test_an_invalid_policy_is_refused_with_its_place(centre, other_centre, quality):
     form, eve = quality.form(), quality.evaluator().id
     stranger = other_centre.user("Eve", ["qualityEvaluator"]).id
@@ -91,7 +88,6 @@ def test_an_invalid_policy_is_refused_with_its_place(centre, other_centre, quali
         ]
 
 
-@pytest.mark.slow
 def test_an_early_draw_fills_each_agents_quota_once_and_spreads_the_work(centre, quality):
     evaluators = [quality.evaluator(name).id for name in ("Eve", "Finn")]
     policy = quality.policy(evaluation={"form": quality.form(), "evaluators": evaluators, "count": 2, "per": "month"})
@@ -112,7 +108,6 @@ def test_an_early_draw_fills_each_agents_quota_once_and_spreads_the_work(centre,
     assert sorted(each["evaluator"] for each in assigned) == sorted(evaluators * 2)
 
 
-@pytest.mark.slow
 def test_a_policy_with_an_unpublished_form_alerts_the_quality_administrator(quality):
     form = quality.create("evaluation-forms", "Draft", groups=[group("A", question("a"))])
     quality.policy(evaluation={"form": form, "evaluators": [quality.evaluator().id]})
@@ -124,7 +119,6 @@ def test_a_policy_with_an_unpublished_form_alerts_the_quality_administrator(qual
     assert quality.evaluations() == []
 
 
-@pytest.mark.slow
 def test_only_the_right_roles_protect_an_interaction(centre, other_centre, quality):
     interaction, eve = quality.chat(), quality.evaluator()
     path = f"{path_of(interaction)}/protection"

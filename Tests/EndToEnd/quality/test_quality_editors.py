@@ -1,6 +1,5 @@
 """The editors of forms, policies, surveys, topics and programs in the browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -31,7 +30,6 @@ def create(page):
     expect(page.get_by_role("button", name="Save", exact=True)).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_deleting_policy_shows_its_count_and_asks_again_when_its_criteria_change(quality, people):
     quality.chat("Hello")
     id = quality.policy(delete=True, enabled=False, criteria={"mediaTypes": ["email"]})
@@ -57,7 +55,6 @@ def test_a_deleting_policy_shows_its_count_and_asks_again_when_its_criteria_chan
     assert stored() == (True, ["email"])
 
 
-@pytest.mark.slow
 def test_a_policy_with_a_quota_is_created_and_drawn(quality, people):
     form, evaluator = quality.form(), quality.evaluator()
     page, _ = open_new(people, quality, "policies", "Weekly")
@@ -79,7 +76,6 @@ def test_a_policy_with_a_quota_is_created_and_drawn(quality, people):
     assert [each["evaluator"] for each in quality.evaluations()] == [evaluator.id]
 
 
-@pytest.mark.slow
 def test_a_form_is_built_tried_published_and_rolled_back(quality, people):
     topic = quality.topic("Greeting", "good morning")
     page, id = open_new(people, quality, "forms", "Calls")
@@ -127,7 +123,6 @@ def test_a_form_is_built_tried_published_and_rolled_back(quality, people):
     assert versions[0][0]["questions"][0]["assistance"]["topic"] == topic
 
 
-@pytest.mark.slow
 def test_a_condition_keeps_its_answer_when_an_earlier_answer_is_removed(quality, people):
     options = [{"text": text, "value": value} for value, text in enumerate(["No", "Partly", "Fully"])]
     why = question("why", visibleIf={"question": "solved", "options": [1]})
@@ -143,7 +138,6 @@ def test_a_condition_keeps_its_answer_when_an_earlier_answer_is_removed(quality,
     assert [solved["options"][position]["text"] for position in why["visibleIf"]["options"]] == ["Partly"]
 
 
-@pytest.mark.slow
 def test_a_survey_form_is_sent_by_a_policy_and_its_response_is_listed(centre, quality, mail, people):
     account = survey_action(quality, mail)["account"]
     page, form = open_new(people, quality, "survey-forms", "After chats")
@@ -170,7 +164,6 @@ def test_a_survey_form_is_sent_by_a_policy_and_its_response_is_listed(centre, qu
     expect(page.get_by_text("No surveys")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_ready_made_and_mined_topics_join_a_program_and_apply_to_past_interactions(quality, people):
     refund = quality.topic("Refund", "my own phrase")
     interaction = quality.chats("My gift card is broken", "Is a gift card free?", "Lost gift card. Geld zurück!")[-1]

@@ -1,15 +1,11 @@
 """Policies and evaluations when the applications are killed."""
 
-import pytest
-
 from support.api import Api
 from support.fixtures import own_stack
 from support.notifications import mailbox_fixture
 from support.quality import NO, YES, sheet
 from support.survey_links import SurveyLink, survey_action
 from support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 stack = own_stack(test_clock=True)
 mail = mailbox_fixture()

@@ -1,14 +1,10 @@
 """The reports on evaluations, surveys and topics, and their exports."""
 
-import pytest
-
 from support.exports import csv_rows, download, start
 from support.notifications import mailbox_fixture
 from support.quality import NO, YES, group, question, sheet
 from support.report_api import figures, report, wait_for_roll_ups, wait_for_totals
 from support.survey_links import SurveyLink, survey_action
-
-pytestmark = pytest.mark.slow
 
 mail = mailbox_fixture()
 

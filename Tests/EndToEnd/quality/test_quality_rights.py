@@ -1,15 +1,11 @@
 """Who sees and changes evaluations, interactions and policies."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.notifications import mailbox_fixture
 from support.quality import NO, YES, Quality, path_of, sheet
 from support.report_api import figures
 from support.survey_links import survey_action
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 mail = mailbox_fixture()
 

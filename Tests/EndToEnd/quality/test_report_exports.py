@@ -1,11 +1,7 @@
 """Exports of the reports on quality."""
 
-import pytest
-
 from support.exports import download, start
 from support.marker import marked_chat
-
-pytestmark = pytest.mark.slow
 
 
 def test_each_report_on_quality_exports_in_every_format(centre):

@@ -10,7 +10,7 @@ from support.quality import NO, YES, path_of
 from support.survey_links import SurveyLink, survey_action
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.moves_clock, pytest.mark.slow]
+pytestmark = pytest.mark.moves_clock
 
 mail = mailbox_fixture()
 

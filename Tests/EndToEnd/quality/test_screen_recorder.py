@@ -22,7 +22,6 @@ def take_chat(quality, desktop, queue=None):
     return desktop.accept_offer()
 
 
-@pytest.mark.slow
 def test_a_shared_screen_is_recorded_until_a_pause(centre, quality, desktop):
     quality.policy(screens={})
     screen = ScreenBar(desktop.page)
@@ -41,7 +40,6 @@ def test_a_shared_screen_is_recorded_until_a_pause(centre, quality, desktop):
     expect(screen.bar).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_without_a_policy_one_request_is_all(quality, desktop):
     requests = []
     desktop.page.on("request", lambda request: requests.append(request.url))
@@ -53,7 +51,6 @@ def test_without_a_policy_one_request_is_all(quality, desktop):
     expect(ScreenBar(desktop.page).bar).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_two_monitors_play_in_step_and_download_by_right(centre, quality, desktop, people):
     quality.policy(screens={"monitors": 2})
     screen = ScreenBar(desktop.page)
@@ -91,7 +88,6 @@ def test_two_monitors_play_in_step_and_download_by_right(centre, quality, deskto
     assert (quality.admin.id, "download", False) in quality.audit(conversation)
 
 
-@pytest.mark.slow
 def test_the_next_conversation_is_recorded_through_an_outage(centre, quality, desktop, people):
     quality.policy(screens={})
     screen, page = ScreenBar(desktop.page), desktop.page
@@ -120,7 +116,6 @@ def test_the_next_conversation_is_recorded_through_an_outage(centre, quality, de
     assert player.video_seconds(conversation, part) > playable + 4
 
 
-@pytest.mark.slow
 def test_a_pause_in_a_conversation_without_a_policy_stops_the_screen(centre, quality, people):
     other = centre.queue("Billing")
     quality.policy(screens={}, criteria={"queues": [quality.queue]})

@@ -8,8 +8,6 @@ from support.api import pointers, refused
 from support.marker import stored_files
 from support.users import COOKIE
 
-pytestmark = pytest.mark.slow
-
 # The server checks only that a part starts with the magic number of WebM.
 FIRST, SECOND, THIRD = b"\x1a\x45\xdf\xa3" + b"first" * 200, b"second" * 200, b"third" * 200
 

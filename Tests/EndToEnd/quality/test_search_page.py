@@ -1,6 +1,5 @@
 """The quality search and its links, in a browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -9,7 +8,6 @@ from support.quality_pages import PlayerPage, SearchPage
 CANCEL, CANCELLED, THANKS = "This is terrible. I want to cancel.", "You cancelled my order.", "Thanks, that is great."
 
 
-@pytest.mark.slow
 def test_a_search_leads_to_the_line_in_the_transcript(quality, people):
     quality.program(quality.topic("Leaving", "want to cancel"))
     quality.chat("Hello", "Agent: How can I help?", CANCEL, THANKS)
@@ -35,7 +33,6 @@ def test_a_search_leads_to_the_line_in_the_transcript(quality, people):
     search.expect_passages(CANCEL)
 
 
-@pytest.mark.slow
 def test_filters_combine_and_can_be_saved(quality, people):
     quality.program(quality.topic("Leaving", "want to cancel"))
     for text in (CANCEL, CANCELLED, THANKS):
@@ -85,7 +82,6 @@ def test_filters_combine_and_can_be_saved(quality, people):
     expect(search.hits).to_have_count(3)
 
 
-@pytest.mark.slow
 def test_the_reports_lead_to_the_search_and_the_interaction(centre, quality, people):
     negative, _ = quality.chats(CANCEL, THANKS)
     page = people.signed_in(centre.user("Sue", ["supervisor"]), "/reports/analytics?groupBy=queue&columns=negative")
@@ -99,7 +95,6 @@ def test_the_reports_lead_to_the_search_and_the_interaction(centre, quality, peo
     expect(PlayerPage(page).lines).to_contain_text([CANCEL])
 
 
-@pytest.mark.slow
 def test_results_have_pages_and_a_new_search_starts_at_the_first(quality, people):
     quality.chats(*(f"Order {number}" for number in range(26)))
     search = SearchPage(people.signed_in(quality.admin, "/quality"))

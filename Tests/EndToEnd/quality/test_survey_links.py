@@ -2,8 +2,6 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import pointers
 from support.notifications import mailbox_fixture, number_fixture
 from support.quality import question
@@ -39,7 +37,6 @@ def test_a_link_works_once_and_a_wrong_one_never(centre, quality, mail):
     assert not any(token in text for each in conversations for _, text in centre.transcript(each["id"]))
 
 
-@pytest.mark.slow
 def test_invalid_answers_leave_the_link_usable(quality, mail):
     interaction, link = invite(quality, mail)
 
@@ -51,7 +48,6 @@ def test_invalid_answers_leave_the_link_usable(quality, mail):
     assert quality.detail(interaction)["survey"]["answers"] == [{"question": "Rating?", "answer": "4"}]
 
 
-@pytest.mark.slow
 def test_text_stays_text_and_card_numbers_are_masked(quality, mail):
     questions = [question("rating", type="satisfaction", required=True), question("remarks", type="text", text=MARKUP)]
     form = quality.survey_form("Markup", heading=MARKUP, thanks=MARKUP, button="<img src=x>", questions=questions)
@@ -65,7 +61,6 @@ def test_text_stays_text_and_card_numbers_are_masked(quality, mail):
     assert remarks.startswith(MARKUP) and "41111111" not in remarks
 
 
-@pytest.mark.slow
 def test_an_invitation_keeps_its_form(quality, mail):
     interaction, link = invite(quality, mail)
 
@@ -75,7 +70,6 @@ def test_an_invitation_keeps_its_form(quality, mail):
     assert quality.detail(interaction)["survey"]["satisfaction"] == 2
 
 
-@pytest.mark.slow
 def test_an_invitation_goes_by_sms_with_a_template(centre, quality, sms):
     def template(text):
         return centre.create("notification-templates", "Invitation", division=centre.division, text=text)
@@ -98,7 +92,6 @@ def test_an_invitation_goes_by_sms_with_a_template(centre, quality, sms):
     assert quality.detail(interaction)["survey"]["nps"] == 10
 
 
-@pytest.mark.slow
 def test_customers_who_are_unknown_recently_invited_or_opted_out_get_no_invitation(centre, quality, mail):
     quality.policy(survey=survey_action(quality, mail, quietDays=7))
     regular, opted_out, last = (mail.new_customer() for _ in range(3))

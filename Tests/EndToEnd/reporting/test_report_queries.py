@@ -49,14 +49,12 @@ def matches_facts(stack, view):
 
 
 @pytest.mark.parametrize("view", VIEWS)
-@pytest.mark.slow
 def test_every_metric_is_the_same_from_roll_ups_and_from_facts(stack, api, view):
     assert report(api, view, **PERIOD)["hasData"]
     assert matches_facts(stack, view)
     assert all(column["description"] for column in columns_of(api, view).values())
 
 
-@pytest.mark.slow
 def test_a_rebuild_repairs_damaged_roll_ups(stack, loaded):
     damage = f"UPDATE report_queue_quarters SET offered = 7 WHERE division = '{loaded.division}'"
     postgres_client(stack, "psql", "-c", damage)

@@ -16,7 +16,6 @@ from support.processes import ROOT, program
 from support.report_api import all_rows, columns_of, figures, report, wait_for_roll_ups, wait_for_totals
 from support.waiting import until
 
-pytestmark = pytest.mark.slow
 stack = own_stack(nodes=3, sample=True)
 
 # The whole morning by default. For a shorter one: DEMO='--interactions 200'.

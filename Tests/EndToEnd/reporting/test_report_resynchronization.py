@@ -8,7 +8,6 @@ from support.report_api import report, wait_for_totals
 from support.report_work import arrive, finish, working_agent
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 
 

@@ -56,7 +56,6 @@ def chat(centre):
     return chat
 
 
-@pytest.mark.slow
 def test_a_figure_leads_to_its_interactions_and_their_history(centre, people, chat):
     supervisor = centre.user("Sue Park", ["supervisor"])
     page = people.signed_in(supervisor, f"/reports/queues?{RECENT}")
@@ -87,7 +86,6 @@ def test_a_figure_leads_to_its_interactions_and_their_history(centre, people, ch
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_receipt_shows_the_work_that_a_candidate_already_had(centre, people):
     first, supervisor = centre.chat(), centre.user("Sue Park", ["supervisor"])
     centre.visitor(first.deployment).say("Hello")
@@ -100,7 +98,6 @@ def test_a_receipt_shows_the_work_that_a_candidate_already_had(centre, people):
     expect(column(table, 5)).to_have_text(["1"])
 
 
-@pytest.mark.slow
 def test_an_agent_sees_and_saves_only_their_own_performance(people, chat):
     page = people.signed_in(chat.agent, f"/reports?{RECENT}", viewport=PHONE, color_scheme="dark")
     expect(page.get_by_role("heading", level=1)).to_have_text("My performance")
@@ -128,7 +125,6 @@ def test_an_agent_sees_and_saves_only_their_own_performance(people, chat):
     until_equal(lambda: chat.agent.api.get("/saved-views")["items"][0]["document"]["query"].get("to"), "2020-03-01")
 
 
-@pytest.mark.slow
 def test_a_dashboard_highlights_figures_past_their_thresholds(centre, people, chat):
     page = people.signed_in(centre.user("Sue Park", ["supervisor"]), "/reports/dashboards/~new")
     button(page, "Start with an overview").click()
@@ -150,7 +146,6 @@ def test_a_dashboard_highlights_figures_past_their_thresholds(centre, people, ch
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_shared_dashboard_follows_the_queue_and_can_be_copied(centre, people):
     queue = centre.queue()
     page = people.signed_in(centre.user("Sue Park", ["supervisor"]), "/reports/dashboards/~new")
@@ -184,7 +179,6 @@ def test_a_shared_dashboard_follows_the_queue_and_can_be_copied(centre, people):
     expect(link(page, "Copy of Floor")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_every_view_has_details_filters_zones_and_pages(stack, centre, people):
     ann, skill, code = centre.agent("Ann Lee").id, centre.skill(centre.division), centre.wrap_up_code("Sold")
     teams = [Team(centre.queue(name), centre.division, [ann], ["chat", "voice"], [skill], [code]) for name in "AB"]

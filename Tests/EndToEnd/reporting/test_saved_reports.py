@@ -74,7 +74,6 @@ def test_an_invalid_widget_is_refused_at_its_field(centre, change, pointer):
     assert pointers(response) == [f"/widgets/0/{pointer}"]
 
 
-@pytest.mark.slow
 def test_a_user_has_at_most_a_hundred_documents_of_a_kind(centre):
     owner, empty = centre.user("Sue", ["supervisor"]).api, {"name": "Empty", "widgets": []}
     for number in range(100):

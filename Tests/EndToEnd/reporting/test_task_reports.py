@@ -72,7 +72,6 @@ def day(stack, site):
         )
 
 
-@pytest.mark.slow
 def test_process_volume(day):
     [row] = all_rows(day.api, "processVolume")
 
@@ -154,7 +153,6 @@ def test_items_of_a_workbin_count_in_the_standard_views(day):
     assert "Taken from a workbin" in str(day.api.get(f"/reports/interactions/{day.ids['quick']}")["timeline"])
 
 
-@pytest.mark.slow
 def test_roll_ups_and_exports_have_the_same_figures(stack, day):
     wait_for_roll_ups(stack)
     for view in (view["id"] for view in day.api.get("/reports/views")["items"] if view["list"] == "taskDetail"):
@@ -178,7 +176,6 @@ def test_a_pause_does_not_count_against_the_service_level(stack, centre, work):
     wait_for_totals(stack.api("reporting", divisions=[centre.division]), "processVolume", completedWithinSla=2)
 
 
-@pytest.mark.slow
 def test_requests_accepts_and_rejects_by_source(stack, centre, work):
     api, claim = stack.api("reporting", divisions=[centre.division]), work.worktype()
     work.item(claim, source="desk")

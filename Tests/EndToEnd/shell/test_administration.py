@@ -9,8 +9,6 @@ from support.admin_page import confirm, save
 from support.api import Api, refused
 from support.browser import PHONE, assert_accessible
 
-pytestmark = pytest.mark.slow
-
 MARKUP = "<img src=x onerror=alert(1)> <b>Zoe</b>"
 
 

@@ -3,7 +3,6 @@
 import json
 import subprocess
 
-import pytest
 from playwright.sync_api import expect
 
 from support.api import refused
@@ -13,7 +12,6 @@ from support.processes import program
 MARKUP = "<b>Sales</b>"
 
 
-@pytest.mark.slow
 def test_an_administrator_finds_changes_of_routing_applications_and_cluster(centre, people):
     ada = centre.user("Ada Novak", ["admin"])
     queue = centre.queue("Sales")

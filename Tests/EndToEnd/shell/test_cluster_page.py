@@ -2,14 +2,11 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import People, assert_accessible
 from support.centre import Centre
 from support.stack import Stack
-
-pytestmark = pytest.mark.slow
 
 
 def test_it_shows_the_nodes_the_shards_and_an_empty_plan(centre, people):

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import save
@@ -37,7 +36,6 @@ def finish_step(page, number):
     expect(page.get_by_text(f"{number} of 5 done")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_the_printed_link_and_the_checklist_lead_to_the_first_chat(stack, people, site):
     link = re.search(r"/setup#\S+", (stack.directory / "apps.log").read_text())[0]
     page = people.anonymous()

@@ -1,10 +1,8 @@
 """An administrator's long navigations in a low window."""
 
-import pytest
 from playwright.sync_api import expect
 
 
-@pytest.mark.slow
 def test_the_rail_fits_and_the_menu_shows_the_open_page(centre, people):
     admin = centre.user("Ada", ["admin"], divisions=[])
     page = people.signed_in(admin, "/admin/cluster", viewport={"width": 1280, "height": 720})

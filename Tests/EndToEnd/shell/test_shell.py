@@ -1,6 +1,5 @@
 """Signing in, the frame around every page, and the design system."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.admin_page import save
@@ -45,7 +44,6 @@ def test_sign_in_leads_back_to_the_requested_page_and_the_password_can_be_change
     Api(centre.url).post("/session", {"username": sue.username, "password": "another long password"})
 
 
-@pytest.mark.slow
 def test_users_see_only_the_areas_that_their_roles_allow(centre, people):
     page = people.signed_in(centre.agent("Ann Lee"), "/admin/users", viewport=PHONE)
     expect(page.get_by_role("heading", name="You do not have access to this page")).to_be_visible()
@@ -60,7 +58,6 @@ def test_users_see_only_the_areas_that_their_roles_allow(centre, people):
     expect(page).to_have_url("/desktop")
 
 
-@pytest.mark.slow
 def test_a_draft_survives_a_lost_connection_and_an_ended_session(stack, centre, people):
     sue = centre.user("Sue Park", ["supervisor"])
     with Relay(stack.port) as relay:
@@ -94,7 +91,6 @@ def test_a_draft_survives_a_lost_connection_and_an_ended_session(stack, centre, 
     assert centre.admin.get(f"/standard-responses/{centre.id('Thanks')}")["text"] == "Thank you for waiting."
 
 
-@pytest.mark.slow
 def test_the_components_work_by_keyboard_and_pass_axe_in_both_themes(centre, people):
     page = people.signed_in(centre.user("Ada Novak", ["admin"]), "/gallery")
     menu_button = page.get_by_role("button", name="Open menu")

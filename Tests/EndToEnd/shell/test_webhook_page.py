@@ -1,6 +1,5 @@
 """The administration page of a webhook."""
 
-import pytest
 from playwright.sync_api import expect
 from standardwebhooks import Webhook
 
@@ -9,7 +8,6 @@ from support.browser import PHONE, assert_accessible
 from support.receiver import Reply
 
 
-@pytest.mark.slow
 def test_an_administrator_creates_and_tests_a_webhook_and_sends_its_dead_letters_again(centre, people, receiver):
     page = people.signed_in(centre.user("Ada Novak", ["admin"]), "/admin/webhooks/~new")
     fields = {"Name": centre.id("CRM"), "URL": receiver.url, "Division": centre.division, "Retry hours": "0"}

@@ -20,7 +20,6 @@ from support.providers.smpp import Smsc
 from support.sms import expect_received, serve
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 LOOPBACK = {"allowedNetworks": ["127.0.0.1"]}
 

@@ -19,7 +19,6 @@ def faults(smsc):
     return " ".join(fault["reason"] for fault in smsc.status()["faults"])
 
 
-@pytest.mark.slow
 def test_a_redelivery_is_shown_once_and_a_repeated_text_each_time(smsc):
     customer, agent = serve(smsc)
     smsc.set(deaf=True)
@@ -50,7 +49,6 @@ def test_invalid_pdus_are_refused_and_the_link_stays_up(centre, smsc):
     assert smsc.call("log", "binds") == [0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("data", ["ffffffff", "00000003", pdu(UNBIND, 900)])
 def test_an_invalid_length_or_an_unbind_leads_to_a_new_bind(smsc, data):
     customer, agent = serve(smsc)
@@ -61,7 +59,6 @@ def test_an_invalid_length_or_an_unbind_leads_to_a_new_bind(smsc, data):
     assert faults(smsc) == ""
 
 
-@pytest.mark.slow
 def test_a_silent_link_is_replaced(centre, smsc):
     smsc.connect(centre.queue(), carrier={"keepAliveSeconds": 1})
     until(lambda: smsc.call("log", "requests").count(ENQUIRE_LINK) > 1, "keep-alives")
@@ -69,7 +66,6 @@ def test_a_silent_link_is_replaced(centre, smsc):
     until_equal(lambda: smsc.call("log", "binds"), [0, 0])
 
 
-@pytest.mark.slow
 def test_a_wrong_password_is_a_fault_until_it_is_corrected(centre, smsc):
     smsc.connect(centre.queue(), password="wrong")
     until(lambda: "wrong password" in faults(smsc), "the fault")
@@ -79,7 +75,6 @@ def test_a_wrong_password_is_a_fault_until_it_is_corrected(centre, smsc):
     assert faults(smsc) == ""
 
 
-@pytest.mark.slow
 def test_the_window_and_the_rate_limit_sending(centre, smsc):
     smsc.set(hold=True, receipts=False)
     smsc.connect(centre.queue(), carrier={"window": 2, "partsPerSecond": 4, "keepAliveSeconds": 1})
@@ -97,7 +92,6 @@ def test_the_window_and_the_rate_limit_sending(centre, smsc):
     assert smsc.parts()[10]["time"] - smsc.parts()[2]["time"] > 1.5
 
 
-@pytest.mark.slow
 def test_a_throttled_reply_is_sent_later(smsc):
     customer, agent = serve(smsc)
     smsc.set(status=0x58)
@@ -107,7 +101,6 @@ def test_a_throttled_reply_is_sent_later(smsc):
     until_equal(lambda: smsc.texts(customer), ["Hi"])
 
 
-@pytest.mark.slow
 def test_numbers_share_a_bind_only_with_the_password(centre, smsc):
     customer, _ = serve(smsc)
     sales = centre.queue("Sales")
@@ -126,7 +119,6 @@ def test_numbers_share_a_bind_only_with_the_password(centre, smsc):
     assert [status for status in smsc.call("log", "binds") if status != 0x0E] == [0]
 
 
-@pytest.mark.slow
 def test_a_paused_number_unbinds_and_its_messages_wait(centre, smsc):
     customer, agent = serve(smsc)
     smsc.connect(centre.queue(), paused=True)

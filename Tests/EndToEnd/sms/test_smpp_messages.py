@@ -26,7 +26,6 @@ def test_every_form_of_incoming_text_is_read(smsc):
     expect_received(agent, "Hello", narrow, wide, "Sixteen bits", "SAR", "p" * 1000, "Data", "Crème brûlée", binary)
 
 
-@pytest.mark.slow
 def test_the_gsm_alphabet_agrees_with_perls(smsc):
     candidates = [*map(chr, range(0x20, 0x100)), *map(chr, range(0x391, 0x3AA)), *"\n\r\f€"]
     alphabet = "a" + "".join(character for character in candidates if smsc.call("gsm", character))
@@ -38,7 +37,6 @@ def test_the_gsm_alphabet_agrees_with_perls(smsc):
     assert [part["data_coding"] for part in smsc.parts()] == [0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("method", "count"), [("udh16", 6), ("sar", 6), ("payload", 2)])
 def test_long_replies_use_the_carriers_method_and_alphabet(smsc, method, count):
     smsc.set(alphabet="latin1")
@@ -50,7 +48,6 @@ def test_long_replies_use_the_carriers_method_and_alphabet(smsc, method, count):
     assert len(smsc.parts()) == count
 
 
-@pytest.mark.slow
 def test_receipts_with_decimal_ids_decide_the_state(smsc):
     smsc.set(receipts=False)
     customer, agent = serve(smsc, carrier={"receiptIds": "decimal"})
@@ -70,7 +67,6 @@ def test_receipts_with_decimal_ids_decide_the_state(smsc):
     expect_received(agent, "Hello")
 
 
-@pytest.mark.slow
 def test_short_codes_national_numbers_and_sender_names(smsc):
     smsc.number = "80808"
     customer, agent = serve(smsc, carrier={"country": "DE"})
@@ -86,7 +82,6 @@ def test_short_codes_national_numbers_and_sender_names(smsc):
     assert "name instead of a number" in agent.try_reply("Hi").json()["detail"]
 
 
-@pytest.mark.slow
 def test_keywords_are_answered_and_reach_no_agent(smsc):
     responses = {"optOutResponse": "Out", "optInResponse": "In", "helpResponse": "Call us"}
     customer, agent = serve(smsc, consentKeywords={"optOut": ["arrêt"], **responses})

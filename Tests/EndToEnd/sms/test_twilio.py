@@ -18,7 +18,6 @@ def twilio(centre):
         yield twilio
 
 
-@pytest.mark.slow
 def test_status_callbacks_set_the_delivery_state(twilio):
     customer, agent = serve(twilio)
     first, second = agent.reply("One"), agent.reply("😀" * 900)
@@ -32,7 +31,6 @@ def test_status_callbacks_set_the_delivery_state(twilio):
     expect_received(agent, "Hello")
 
 
-@pytest.mark.slow
 def test_opt_outs_at_the_provider_reach_the_suppression_list(centre, twilio):
     customer, agent = serve(twilio, consentKeywords={"optOutResponse": "", "optInResponse": ""})
 
@@ -50,7 +48,6 @@ def test_opt_outs_at_the_provider_reach_the_suppression_list(centre, twilio):
     assert consent() == "optedOut"
 
 
-@pytest.mark.slow
 def test_messages_without_a_webhook_call_are_fetched_from_the_log(twilio):
     customer, agent = serve(twilio, pollSeconds=1)
     for text in ("One", "Two", "Three"):
@@ -61,7 +58,6 @@ def test_messages_without_a_webhook_call_are_fetched_from_the_log(twilio):
     assert [file["name"] for file in agent.messages()[-1]["attachments"]] == ["mms-1.png"]
 
 
-@pytest.mark.slow
 def test_a_picture_on_another_host_is_fetched_without_the_token(twilio):
     customer, agent = serve(twilio)
     with JsonServer() as storage:

@@ -5,7 +5,7 @@ import pytest
 from support.providers.bluesky import Bluesky, reference
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.parametrize("stand_in", [Bluesky]), pytest.mark.slow]
+pytestmark = pytest.mark.parametrize("stand_in", [Bluesky])
 
 
 def test_a_session_is_refreshed_and_replaced_only_when_revoked(network):

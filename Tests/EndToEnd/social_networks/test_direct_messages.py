@@ -6,7 +6,7 @@ from support.providers.bluesky import Bluesky
 from support.providers.x import X
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.parametrize("stand_in", [Bluesky, X]), pytest.mark.slow]
+pytestmark = pytest.mark.parametrize("stand_in", [Bluesky, X])
 
 
 def test_mentions_arrive_without_the_permission_for_direct_messages(centre, network, customer, agent):

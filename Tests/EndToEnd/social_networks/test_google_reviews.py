@@ -8,7 +8,7 @@ from support.listening import Listening
 from support.providers.google_business import GoogleBusiness
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.parametrize("stand_in", [GoogleBusiness]), pytest.mark.slow]
+pytestmark = pytest.mark.parametrize("stand_in", [GoogleBusiness])
 
 
 def test_an_edit_continues_the_conversation_and_a_reply_replaces_the_last(network, customer, agent):

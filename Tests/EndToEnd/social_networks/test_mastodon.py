@@ -9,7 +9,6 @@ from support.waiting import until_equal
 pytestmark = pytest.mark.parametrize("stand_in", [Mastodon])
 
 
-@pytest.mark.slow
 def test_a_followers_only_post_is_answered_to_its_author_alone(network, agent):
     customer = network.new_customer(DOMAIN)
     network.post(customer, "For my followers", fields={"visibility": "private"})
@@ -26,7 +25,6 @@ def test_a_followers_only_post_is_answered_to_its_author_alone(network, agent):
     assert "does not know the customer's account" in agent.failure("Are you there?")
 
 
-@pytest.mark.slow
 def test_html_becomes_text_and_an_unlisted_post_gets_an_unlisted_reply(network, customer, agent):
     content = (
         '<p>A &lt;b&gt; <a href="https://a.example/tags/tea" class="mention hashtag">#<span>tea</span></a><br>two</p>'
@@ -48,7 +46,6 @@ def test_html_becomes_text_and_an_unlisted_post_gets_an_unlisted_reply(network, 
     assert network.requests("/statuses")[-1].json["visibility"] == "unlisted"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_search", [True, False])
 def test_listening_finds_hashtags_and_never_a_private_post(centre, network, customer, agent, has_search):
     network.has_full_text_search = has_search

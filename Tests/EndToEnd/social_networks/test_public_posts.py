@@ -12,7 +12,6 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.parametrize("stand_in", [Mastodon, Bluesky, X])
 
 
-@pytest.mark.slow
 def test_a_public_conversation_turns_private_and_stays_so(network, customer, agent):
     advert = network.post(network.own, "New kettles", mention=False)
     post = network.post(customer, "Mine leaks", parent=advert)
@@ -35,7 +34,6 @@ def test_a_public_conversation_turns_private_and_stays_so(network, customer, age
     assert network.posts[network.sent()[0].id].parent == post
 
 
-@pytest.mark.slow
 def test_a_deleted_post_can_only_be_answered_privately(network, customer, agent):
     post = network.post(customer, "Mine leaks")
     agent.accept()
@@ -46,7 +44,6 @@ def test_a_deleted_post_can_only_be_answered_privately(network, customer, agent)
     assert [(sent.text, sent.is_public) for sent in network.sent()] == [("Can we help?", False)]
 
 
-@pytest.mark.slow
 def test_a_reply_with_an_image_is_published_once_if_the_response_is_lost(network, customer, agent):
     network.post(customer, "Look", image=png(1))
     agent.accept()
@@ -58,7 +55,6 @@ def test_a_reply_with_an_image_is_published_once_if_the_response_is_lost(network
     assert [(sent.files, sent.is_public) for sent in network.sent()] == [([png(2)], True)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_public", [True, False])
 def test_pages_arrive_in_order_without_history(centre, unconnected, customer, agent, is_public):
     network, texts = unconnected, [f"Part {number}" for number in range(7)]
@@ -72,7 +68,6 @@ def test_pages_arrive_in_order_without_history(centre, unconnected, customer, ag
     until_equal(agent.texts, texts)
 
 
-@pytest.mark.slow
 def test_a_backlog_beyond_one_poll_and_a_late_post_are_not_lost(network, customer, agent):
     network.page_size, texts = 2, [f"Part {number:02}" for number in range(25)]
     with network.lock:
@@ -89,7 +84,6 @@ def test_a_backlog_beyond_one_poll_and_a_late_post_are_not_lost(network, custome
     until_equal(lambda: agent.texts()[25:], ["Newest", "Late"])
 
 
-@pytest.mark.slow
 def test_no_request_is_repeated_before_the_rate_limit_resets(network, customer, agent):
     with network.lock:
         network.limit(network.mentions_path, 6)
@@ -102,7 +96,6 @@ def test_no_request_is_repeated_before_the_rate_limit_resets(network, customer, 
     assert network.limited == [network.mentions_path, network.reply_path]
 
 
-@pytest.mark.slow
 def test_a_rate_limit_of_searches_does_not_delay_mentions(centre, network, customer, agent):
     network.limit(network.search_path, 900)
     Listening(centre).topic("Brand", "brandX")
@@ -113,7 +106,6 @@ def test_a_rate_limit_of_searches_does_not_delay_mentions(centre, network, custo
     assert (network.limited, network.status()["faults"]) == ([network.search_path], [])
 
 
-@pytest.mark.slow
 def test_searches_find_every_term_but_no_own_post(centre, network, customer, agent):
     listening, terms = Listening(centre), [f"kettle model {number}" for number in range(7)]
     network.page_size = 4
@@ -129,7 +121,6 @@ def test_searches_find_every_term_but_no_own_post(centre, network, customer, age
     assert agent.texts() == texts[-1:]
 
 
-@pytest.mark.slow
 def test_a_mention_that_a_search_also_finds_arrives_once_in_either_order(centre, network, customer, agent):
     listening = Listening(centre)
     listening.topic("Brand", "brandX")
@@ -144,7 +135,6 @@ def test_a_mention_that_a_search_also_finds_arrives_once_in_either_order(centre,
     assert len(listening.posts()) == 2
 
 
-@pytest.mark.slow
 def test_a_search_that_skips_results_raises_an_alert(centre, network, customer):
     listening, keyword = Listening(centre), f"kettle {centre.division}"
     network.page_size = 2
@@ -159,7 +149,6 @@ def test_a_search_that_skips_results_raises_an_alert(centre, network, customer):
     assert len(listening.posts()) == 6
 
 
-@pytest.mark.slow
 def test_a_failing_search_is_a_fault_but_does_not_slow_the_polls(centre, network):
     network.fails_searches = True
     Listening(centre).topic("Brand", "brandX")

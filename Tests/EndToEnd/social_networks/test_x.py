@@ -7,7 +7,6 @@ from support.providers.x import X
 pytestmark = pytest.mark.parametrize("stand_in", [X])
 
 
-@pytest.mark.slow
 def test_a_protected_post_is_never_answered_publicly(network, customer, agent):
     network.protected.add(customer)
     network.post(customer, "For my followers")
@@ -17,7 +16,6 @@ def test_a_protected_post_is_never_answered_publicly(network, customer, agent):
     assert [(sent.to, sent.is_public) for sent in network.sent()] == [(customer, False)]
 
 
-@pytest.mark.slow
 def test_a_long_post_is_complete_and_replies_are_weighed(network, customer, agent):
     urls = [{"url": "https://t.co/a1", "expanded_url": "https://shop.example/kettle"}]
     network.post(

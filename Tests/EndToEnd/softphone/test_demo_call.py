@@ -1,6 +1,5 @@
 """The demo shop's button Call us, on the sample."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -9,7 +8,6 @@ from support.phone_page import agent_with_browser_phone
 from support.telephony.tones import Tone
 from support.telephony.webrtc import PageAudio
 
-pytestmark = pytest.mark.slow
 stack = own_stack(sample=True, voice=True)
 
 

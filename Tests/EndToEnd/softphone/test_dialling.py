@@ -15,7 +15,6 @@ from support.waiting import until, until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_a_call_on_behalf_of_a_queue_opens_its_conversation_and_sends_keys(calls, centre, queue, ann, outside):
     customer = calls.outside_number()
 
@@ -33,7 +32,6 @@ def test_a_call_on_behalf_of_a_queue_opens_its_conversation_and_sends_keys(calls
     until_equal(call.received_digits, "42#")
 
 
-@pytest.mark.slow
 def test_a_wrong_refused_or_busy_number_is_explained(calls, ann):
     calls.route(calls.trunk("Outside", response=486))
 
@@ -47,7 +45,6 @@ def test_a_wrong_refused_or_busy_number_is_explained(calls, ann):
     expect(ann.call).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_users_call_each_other(calls, centre, people, ann):
     sue = PhonePage(people, centre.user("Sue", ["supervisor"]), "/reports").turn_on()
     extension = calls.extension(sue)
@@ -78,7 +75,6 @@ def preview_queue(calls):
     return calls.queue(callback={"enabled": True, "dialMode": "preview"}, alertSeconds={"voice": 60, "callback": 60})
 
 
-@pytest.mark.slow
 def test_a_preview_callback_is_dialled_and_its_outcome_recorded(calls, centre, people, preview_queue, outside):
     ann = agent_with_browser_phone(people, centre.agent("Ann Lee", preview_queue))
     centre.integration.post("/callbacks", {"queue": preview_queue, "number": calls.outside_number()})
@@ -93,7 +89,6 @@ def test_a_preview_callback_is_dialled_and_its_outcome_recorded(calls, centre, p
     assert [each["outcome"] for each in centre.conversation(conversation)["callback"]["attempts"]] == ["connected"]
 
 
-@pytest.mark.slow
 def test_a_voicemail_is_played_and_a_refused_callback_is_recorded_by_hand(calls, centre, people, ivr):
     message = step("message", "voicemail", queue=ivr.queue, failure="other")
     ann = agent_with_browser_phone(people, centre.agent("Ann Lee", ivr.queue))
@@ -113,7 +108,6 @@ def test_a_voicemail_is_played_and_a_refused_callback_is_recorded_by_hand(calls,
     centre.wait_for_state(conversation, "connected")
 
 
-@pytest.mark.slow
 def test_the_customers_number_is_called_with_one_click(calls, centre, people, outside):
     queue = calls.queue(mediaTypes=["voice", "chat"])
     ann = agent_with_browser_phone(people, centre.agent("Ann Lee", queue))

@@ -8,7 +8,7 @@ from support.phone_page import PhonePage
 from support.telephony.tones import Tone
 from support.waiting import until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_an_outside_number_is_consulted_joined_and_given_the_call(calls, centre, number, ann, outside):

@@ -19,7 +19,6 @@ def connection_of(page):
     return page.user.api.get("/phone").get("connection")
 
 
-@pytest.mark.slow
 def test_the_panel_is_accessible_and_tests_the_microphone(ann):
     ann.page.keyboard.press("Alt+o")
     expect(ann.number).to_be_focused()
@@ -33,7 +32,6 @@ def test_the_panel_is_accessible_and_tests_the_microphone(ann):
     expect(ann.page.get_by_role("dialog")).to_contain_text("Your microphone works.")
 
 
-@pytest.mark.slow
 def test_devices_are_changed_during_a_call_and_remembered(calls, number, ann):
     call, _ = ann.take_call(calls, number)
     dialog = ann.page.get_by_role("dialog", name="Audio settings")
@@ -56,7 +54,6 @@ def test_devices_are_changed_during_a_call_and_remembered(calls, number, ann):
         expect(field).to_have_value(device)
 
 
-@pytest.mark.slow
 def test_a_refused_or_missing_microphone_is_explained(centre, people):
     ann = PhonePage(people, centre.agent("Ann Lee"))
     ann.open_panel()
@@ -75,7 +72,6 @@ def test_a_refused_or_missing_microphone_is_explained(centre, people):
     ann.expect_phone("Ready")
 
 
-@pytest.mark.slow
 def test_a_second_tab_takes_the_phone_only_when_asked_and_returns_it_when_closed(calls, people, number, ann):
     call, _ = ann.take_call(calls, number)
     first = connection_of(ann)
@@ -94,7 +90,6 @@ def test_a_second_tab_takes_the_phone_only_when_asked_and_returns_it_when_closed
     ann.expect_talk(call)
 
 
-@pytest.mark.slow
 def test_a_newer_browser_keeps_the_phone_and_turning_it_off_is_remembered(people, ann):
     other = PhonePage(people, ann.user).turn_on()
     ann.expect_phone("In another window")

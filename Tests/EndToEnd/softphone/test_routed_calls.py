@@ -35,7 +35,6 @@ def test_a_call_is_heard_muted_held_and_hung_up(calls, centre, number, ann):
     assert centre.conversation(conversation)["endReason"] == "completed"
 
 
-@pytest.mark.slow
 def test_the_call_bar_shows_quality_and_recording_and_follows_to_other_pages(calls, queue, ann):
     call, _ = ann.take_call(calls, calls.number(queue=queue, recording="announce"))
     ann.control("Recording. Pause recording")
@@ -53,7 +52,6 @@ def test_the_call_bar_shows_quality_and_recording_and_follows_to_other_pages(cal
     expect(ann.call).to_have_count(1)
 
 
-@pytest.mark.slow
 def test_a_call_survives_a_reload_and_a_lost_connection(calls, centre, number, ann):
     call, conversation = ann.take_call(calls, number)
 
@@ -68,7 +66,6 @@ def test_a_call_survives_a_reload_and_a_lost_connection(calls, centre, number, a
     assert centre.offers_made(conversation) == [(ann.id, "connected")]
 
 
-@pytest.mark.slow
 def test_a_closed_browser_returns_the_caller_to_the_queue(calls, queue, number, ann):
     call, conversation = ann.take_call(calls, number)
     bob = calls.agent("Bob", queue, tone=Tone.COLLEAGUE)
@@ -79,7 +76,6 @@ def test_a_closed_browser_returns_the_caller_to_the_queue(calls, queue, number, 
     call.wait_hears({Tone.COLLEAGUE})
 
 
-@pytest.mark.slow
 def test_an_agent_without_a_phone_is_warned_and_can_turn_it_on_from_the_offer(calls, centre, people, queue, number):
     ann = PhonePage(people, centre.agent("Ann Lee", queue)).go_on_queue()
     warnings = ann.page.get_by_text("You have no phone")
@@ -95,7 +91,6 @@ def test_an_agent_without_a_phone_is_warned_and_can_turn_it_on_from_the_offer(ca
     ann.expect_talk(call)
 
 
-@pytest.mark.slow
 def test_the_desktop_controls_a_call_on_a_desk_phone(calls, people, queue, number):
     bob = calls.agent("Bob", queue)
     desktop = PhonePage(people, bob.user)
@@ -112,7 +107,6 @@ def test_the_desktop_controls_a_call_on_a_desk_phone(calls, people, queue, numbe
     bob.phone.wait_ended()
 
 
-@pytest.mark.slow
 def test_the_embedded_desktop_takes_a_call(calls, centre, crm, people, queue, number):
     page = people.anonymous()
     page.context.add_init_script(DENY_STORAGE)

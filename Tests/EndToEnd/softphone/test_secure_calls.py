@@ -9,7 +9,7 @@ from support.flow_runs import publish_flow, step
 from support.phone_page import agent_with_browser_phone
 from support.providers.stripe import VISA
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 
 def test_the_offer_and_the_call_show_who_is_verified(centre, crm, ivr, people):

@@ -1,12 +1,10 @@
 """A centre that carries no calls has no phone."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.phone_page import PhonePage
 
 
-@pytest.mark.slow
 def test_an_agent_of_a_voice_queue_sees_neither_phone_nor_warning(centre, people):
     user = centre.agent("Ann Lee", centre.queue(mediaTypes=["voice"]))
     ann = PhonePage(people, user)

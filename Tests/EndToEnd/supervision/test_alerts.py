@@ -14,7 +14,6 @@ def alerts(api, about, state="open"):
     return [alert for alert in api.get("/alerts", state=state, limit=500)["items"] if about in alert["key"]]
 
 
-@pytest.mark.slow
 def test_a_lasting_breach_is_raised_once_escalates_and_resolves(stack, centre, other_centre, sue, enqueue, threshold):
     queue = centre.queue("Sales")
     outsiders = [other_centre.user("Otto", ["supervisor"]), centre.agent("Ann", queue)]
@@ -47,7 +46,6 @@ def test_a_lasting_breach_is_raised_once_escalates_and_resolves(stack, centre, o
     assert history == [("critical", None, True), ("warning", "Sue Park", True)]
 
 
-@pytest.mark.slow
 def test_a_dead_job_alerts_administrators_and_old_alerts_are_deleted(stack, centre, sue):
     kind, now = centre.id("send"), sue.api.get("/session")["now"]
 

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -18,7 +17,6 @@ def open_dialog(page, name):
     return page.get_by_role("dialog", name=name)
 
 
-@pytest.mark.slow
 def test_a_breach_leads_from_the_wallboard_and_inbox_to_the_waiting_list(centre, people, sue, enqueue, threshold):
     queue, german = centre.queue("Sales"), centre.skill("German")
     ann = centre.agent("Ann Lee")
@@ -71,7 +69,6 @@ def test_a_breach_leads_from_the_wallboard_and_inbox_to_the_waiting_list(centre,
     assert "Second attempt" in [entry.get("reason") for entry in centre.admin.get("/audit", conversation=zoe)["items"]]
 
 
-@pytest.mark.slow
 def test_a_supervisor_monitors_coaches_and_takes_a_chat_back(centre, people, sue):
     chat = centre.chat("Where is my parcel?")
     page = people.signed_in(sue, f"/live/agents?queue={chat.queue}", color_scheme="dark")
@@ -101,7 +98,6 @@ def test_a_supervisor_monitors_coaches_and_takes_a_chat_back(centre, people, sue
     assert actions >= {"conversation.monitor", "conversation.transfer"}
 
 
-@pytest.mark.slow
 def test_leaving_the_page_ends_monitoring(centre, people, sue):
     chat = centre.chat("Where is my parcel?")
     page = people.signed_in(sue, f"/live?conversation={chat.id}")
@@ -113,7 +109,6 @@ def test_leaving_the_page_ends_monitoring(centre, people, sue):
     until_equal(lambda: dict(centre.offers_made(chat.id))[sue.id], "completed")
 
 
-@pytest.mark.slow
 def test_known_customers_and_an_emergency_at_phone_width(centre, people, sue, enqueue):
     queue = centre.queue("Sales")
     emergency = {"active": False, "action": {"kind": "message", "text": "Closed today"}}
@@ -153,7 +148,6 @@ def test_known_customers_and_an_emergency_at_phone_width(centre, people, sue, en
     expect(page).to_have_url(f"/live?queue={queue}")
 
 
-@pytest.mark.slow
 def test_a_work_item_is_moved_and_forced_on_an_agent_who_is_then_removed(centre, people, sue):
     first, second = (centre.queue(name, mediaTypes=["workitem"]) for name in ("Claims", "Refunds"))
     ann = centre.agent("Ann Lee", second)
@@ -185,7 +179,6 @@ def test_a_work_item_is_moved_and_forced_on_an_agent_who_is_then_removed(centre,
     until_equal(lambda: centre.admin.get(f"/queues/{second}/members")["items"], [])
 
 
-@pytest.mark.slow
 def test_a_wall_screen_has_no_actions_and_shows_when_it_is_out_of_date(centre, people, enqueue):
     queue = centre.queue("Sales")
     page = people.signed_in(centre.user("Wall", ["reporting"]), f"/live?queue={queue}&conversation={enqueue(queue)}")

@@ -3,8 +3,6 @@
 import json
 from operator import itemgetter
 
-import pytest
-
 from support.api import pointers, refused
 from support.waiting import until, until_equal
 
@@ -15,7 +13,6 @@ def listed(user, **query):
     return [item["id"] for item in user.api.get("/activity/interactions", **query)["items"]]
 
 
-@pytest.mark.slow
 def test_figures_and_lists_follow_media_type_and_division(centre, other_centre, sue, enqueue):
     chat = centre.chat()
     chat.agent.go_off_queue()
@@ -40,7 +37,6 @@ def test_figures_and_lists_follow_media_type_and_division(centre, other_centre, 
     refused(sue.api.request("GET", "/wallboard", params={"from": "yesterday"}), 400)
 
 
-@pytest.mark.slow
 def test_the_time_in_a_status_restarts_only_when_the_status_changes(centre, sue):
     queue = centre.queue()
     ann, bob = centre.agent("Ann", queue), centre.agent("Bob", queue)
@@ -89,7 +85,6 @@ def test_a_bad_threshold_is_refused_at_its_field(centre, other_centre, sue):
     assert put(warning=80, division=None).status_code in (403, 422)
 
 
-@pytest.mark.slow
 def test_a_queue_longer_than_a_page_is_counted_and_ranked(centre, sue, enqueue):
     queue = centre.queue(mediaTypes=["chat", "workitem"])
     oldest = enqueue(queue, priority=-1000)

@@ -15,7 +15,6 @@ CIRCLE = """queues:
 """
 
 
-@pytest.mark.slow
 def test_a_rename_changes_only_the_name(ctl, stack):
     before = stack.admin.get("/agents/anna")
 
@@ -107,7 +106,6 @@ def test_a_folder_with_merge_keys_tags_documents_and_encodings(ctl):
     assert (ctl.get("agents", "jana")["name"], ctl.get("queues", "q")["name"]) == ("Müller", "Q 😀")
 
 
-@pytest.mark.slow
 def test_a_mistake_in_either_plane_changes_neither(ctl, stack):
     valid = "queues: [{id: new, name: New}]\nroles: [{id: r, name: R}]\n" + DEPLOYMENT % "new"
     twins = "users: [{id: a, username: x, name: A, roles: [r]}, {id: b, username: X, name: B, roles: [r]}]"
@@ -165,7 +163,6 @@ def test_concurrent_batches_do_not_undo_each_other(ctl):
     assert ctl.get("agents", "anna").items() >= fields.items()
 
 
-@pytest.mark.slow
 def test_more_changes_than_one_commit_holds_are_written_in_a_valid_order(ctl):
     skills = json.dumps({"skills": [{"id": f"s{number}", "name": "S"} for number in range(1_100)]})
 
@@ -175,7 +172,6 @@ def test_more_changes_than_one_commit_holds_are_written_in_a_valid_order(ctl):
     assert len(set(ctl("get", "skills", "-o", "name").split())) == 1_101
 
 
-@pytest.mark.slow
 def test_an_undefined_wrap_up_code_is_a_warning_until_codes_exist(ctl):
     first = "wrapUpCodes: [{id: sold, name: Sold}]\nqueues: [{id: support, wrapUpCodes: [old]}]"
 
@@ -183,7 +179,6 @@ def test_an_undefined_wrap_up_code_is_a_warning_until_codes_exist(ctl):
     assert 'no wrap-up code "new"' in ctl.apply("queues: [{id: support, wrapUpCodes: [old, new]}]", status=1)
 
 
-@pytest.mark.slow
 def test_at_floor_1_a_batch_is_validated_whole_and_written_in_steps():
     chain = "queues: [{id: a, name: A, overflow: {maxWaiting: 1, action: queue, queue: b}}, {id: b, name: B}]\n"
     with ReleaseNodes(stored=True) as nodes:

@@ -8,8 +8,6 @@ import pytest
 
 from support.tandemctl import Tandemctl
 
-pytestmark = pytest.mark.slow
-
 KINDS = ("kinds", "-o", "name")
 
 

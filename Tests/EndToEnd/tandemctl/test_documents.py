@@ -2,8 +2,6 @@
 
 import json
 
-import pytest
-
 from support.api import Api
 from support.ports import reserve_port
 from support.processes import ROOT
@@ -13,7 +11,6 @@ from support.tandemctl import Tandemctl
 from support.users import PASSWORD
 
 
-@pytest.mark.slow
 def test_an_export_of_every_kind_rebuilds_an_empty_installation(ctl):
     signing, client = new_secret(), "the-client-secret"
     (ctl.folder / "secrets.yaml").write_text(f"""
@@ -61,7 +58,6 @@ def test_an_export_of_every_kind_rebuilds_an_empty_installation(ctl):
     assert plan.splitlines()[1:-1] == ["    secret: (hidden) → (new value)"]
 
 
-@pytest.mark.slow
 def test_every_document_that_the_api_can_put_is_a_kind(ctl, stack):
     paths = [path for path, item in stack.admin.get("/openapi.json")["paths"].items() if "put" in item]
     names = {path.removeprefix("/api/v1/").removesuffix("/{id}") for path in paths}
@@ -86,7 +82,6 @@ def test_every_document_that_the_api_can_put_is_a_kind(ctl, stack):
     }
 
 
-@pytest.mark.slow
 def test_get_takes_the_forms_of_kubectl(ctl, stack):
     header, row = ctl("list", "agents").splitlines()
     assert header.split()[:4] == ["ID", "NAME", "DIVISION", "SKILLS"]

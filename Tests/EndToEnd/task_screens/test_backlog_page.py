@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from support.browser import assert_accessible
 from support.task_pages import TaskListPage
 
-pytestmark = [pytest.mark.slow, pytest.mark.moves_clock]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_the_backlog_opens_the_items_behind_a_figure(stack, work, claim, people, sue):

@@ -1,12 +1,10 @@
 """Supervision of more work items than Live reads from a queue."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.fixtures import own_stack
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(test_clock=True)
 
 

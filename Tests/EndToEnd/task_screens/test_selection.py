@@ -1,11 +1,9 @@
 """The selection of the task list, while the list changes under it."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.task_pages import TaskListPage
 
-pytestmark = pytest.mark.slow
 LIST = "**/workitems?*"
 
 

@@ -1,6 +1,5 @@
 """Work items in the agent's desktop."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support import scripts
@@ -8,8 +7,6 @@ from support.browser import PHONE, assert_accessible
 from support.crm_host import DENY_STORAGE, CrmHost
 from support.desktop_page import DesktopPage
 from support.task_pages import TaskForm, TaskListPage
-
-pytestmark = pytest.mark.slow
 
 
 def test_edits_survive_a_reload_and_a_change_by_the_source(work, claim, people):

@@ -15,7 +15,6 @@ HEADERS = (
 )
 
 
-@pytest.mark.slow
 def test_the_list_sorts_exports_and_reports_each_result_of_a_bulk_action(work, claim, people, sue):
     formula = '=SUM(1,"2") <b>é'
     first = work.item(claim, formula, priority=-1, attributes={"amount": -2.5})
@@ -60,7 +59,6 @@ def test_task_views_are_private_or_shared_within_divisions(centre, other_centre,
     assert ann.api.request("DELETE", f"/task-views/{centre.id('shared')}").status_code == 403
 
 
-@pytest.mark.slow
 def test_a_shared_view_restores_filters_and_columns(work, claim, people, sue):
     work.item(claim, "Burst pipe")
     work.item(work.worktype("Refund"), "Wrong size")
@@ -93,7 +91,6 @@ def test_a_shared_view_restores_filters_and_columns(work, claim, people, sue):
     until_equal(lambda: sue.api.get("/task-views")["items"], [])
 
 
-@pytest.mark.slow
 def test_a_bulk_action_reaches_all_pages(work, claim, people, sue):
     workbin = work.workbin()
     work.many(105, worktype=claim)
@@ -111,7 +108,6 @@ def test_a_bulk_action_reaches_all_pages(work, claim, people, sue):
     assert len(work.listed(workbin=workbin)) == 105
 
 
-@pytest.mark.slow
 def test_a_supervisor_creates_and_edits_an_item(work, claim, people, sue):
     work.item(claim, "Earlier", externalTag="T-1")
     page = people.signed_in(sue, "/tasks", timezone_id="Europe/Berlin")
@@ -154,7 +150,6 @@ def test_a_supervisor_creates_and_edits_an_item(work, claim, people, sue):
     assert_accessible(page)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_typed", [True, False])
 def test_the_actions_of_an_item_page(centre, work, claim, people, sue, is_typed):
     ann, other = work.agent(on_queue=False), centre.queue("Other")
@@ -182,7 +177,6 @@ def test_the_actions_of_an_item_page(centre, work, claim, people, sue, is_typed)
         work.wait_for(item, **result)
 
 
-@pytest.mark.slow
 def test_an_agent_takes_the_next_item_of_a_workbin(work, claim, people):
     ann, workbin = work.agent(), work.workbin()
     work.item(claim, workbin=work.workbin("Escalations", owner={"kind": "supervisor"}))
@@ -197,7 +191,6 @@ def test_an_agent_takes_the_next_item_of_a_workbin(work, claim, people):
     work.wait_for(item, assignee=ann.id)
 
 
-@pytest.mark.slow
 def test_leaving_an_item_page_loses_neither_the_filters_nor_a_note(work, claim, people, sue):
     work.item(claim)
     page = people.signed_in(sue, "/tasks?unassigned=true")
@@ -213,7 +206,6 @@ def test_leaving_an_item_page_loses_neither_the_filters_nor_a_note(work, claim, 
     expect(note).to_have_value("")
 
 
-@pytest.mark.slow
 def test_take_next_follows_the_filter_on_the_routing_state(work, claim, people):
     work.wait_for(work.item(claim, priority=9), routingState="queued")
     item = work.item(claim, workbin=work.workbin())

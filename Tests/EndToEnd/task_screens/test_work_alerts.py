@@ -13,7 +13,6 @@ def alerts(user, **query):
     return {alert["title"]: alert for alert in user.api.get("/alerts", **query)["items"]}
 
 
-@pytest.mark.slow
 def test_events_are_counted_in_one_alert_until_it_is_acknowledged(stack, centre, other_centre, work, sue):
     tom, outsider = centre.user("Tom", ["supervisor"]), other_centre.user("Olga", ["supervisor"])
     steps = [

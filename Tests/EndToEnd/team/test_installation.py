@@ -3,7 +3,6 @@
 import json
 import struct
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -11,8 +10,6 @@ from support.relay import Relay
 from support.team import TeamChat, colleagues
 from support.team_page import TeamPage
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 # The headless shell can install nothing, so these are the parts of an installed app on a phone that it lacks.
 INSTALLED_ON_A_PHONE = """

@@ -10,7 +10,7 @@ from support.api import pointers, refused
 from support.ports import reserve_port
 from support.team import TeamChat, colleagues
 
-pytestmark = [pytest.mark.slow, pytest.mark.moves_clock]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_signals_reach_only_their_peer_until_it_confirms_them(centre):

@@ -1,7 +1,5 @@
 """Chats, messages and files through the API."""
 
-import pytest
-
 from support.api import count_until_limited, pointers, refused
 from support.images import png
 from support.marker import stored_files
@@ -30,7 +28,6 @@ def test_a_message_is_stored_once_and_only_members_read_it(centre, other_centre)
     assert pointers(stranger.api.request("POST", "/team-chats", {"members": [ann.id]})) == ["/members/0"]
 
 
-@pytest.mark.slow
 def test_a_group_records_its_changes_and_ends_with_its_last_member(centre, other_centre, stack):
     ann, ben, cleo = colleagues(centre, "Ann", "Ben", "Cleo")
     group = TeamChat(ann, ben, name="Tax")
@@ -54,7 +51,6 @@ def test_a_group_records_its_changes_and_ends_with_its_last_member(centre, other
     until(lambda: not stored_files(stack, file), "the file to be deleted")
 
 
-@pytest.mark.slow
 def test_history_is_paged_and_searched_and_only_authors_change_it(centre):
     ann, ben = colleagues(centre, "Ann", "Ben")
     chat = TeamChat(ann, ben)
@@ -75,7 +71,6 @@ def test_history_is_paged_and_searched_and_only_authors_change_it(centre):
     refused(ann.api.request("PUT", f"{chat.path}/messages/2", {"text": "Back"}), 404)
 
 
-@pytest.mark.slow
 def test_a_file_belongs_to_one_message_of_one_chat(centre, stack):
     ann, ben = colleagues(centre, "Ann", "Ben")
     chat, other = TeamChat(ann, ben), TeamChat(ann, ben, name="Other")
@@ -98,7 +93,6 @@ def test_a_file_belongs_to_one_message_of_one_chat(centre, stack):
     until(lambda: not stored_files(stack, file), "the file to be deleted")
 
 
-@pytest.mark.slow
 def test_bad_input_and_floods_are_refused(centre):
     ann, ben, cleo = colleagues(centre, "Ann", "Ben", "Cleo")
     chat = TeamChat(ann, ben)
@@ -116,7 +110,6 @@ def test_bad_input_and_floods_are_refused(centre):
     assert len(chat.texts(ben)) == 2
 
 
-@pytest.mark.slow
 def test_a_deleted_users_messages_stay_and_a_new_user_with_the_id_gets_none(centre):
     ann, ben = colleagues(centre, "Ann", "Ben")
     chat = TeamChat(ann, ben)
@@ -132,7 +125,6 @@ def test_a_deleted_users_messages_stay_and_a_new_user_with_the_id_gets_none(cent
     assert TeamChat(successor, ben).id != chat.id
 
 
-@pytest.mark.slow
 def test_a_link_gives_no_right_and_its_message_is_erased_with_the_customer(centre, stack):
     email = centre.email("maya")
     customer = centre.customer("Maya", emails=[email])

@@ -1,6 +1,5 @@
 """Team chat in the browser."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -9,8 +8,6 @@ from support.images import png
 from support.team import TeamChat, colleagues
 from support.team_page import TeamPage
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 GIVE_FILE = """(field, [kind, name]) => {
     const data = new DataTransfer();

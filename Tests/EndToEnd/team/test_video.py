@@ -8,8 +8,6 @@ from support.team import TeamChat, colleagues
 from support.team_page import TeamPage, chromium_with_camera
 from support.waiting import until, until_equal
 
-pytestmark = pytest.mark.slow
-
 KEEP_CONNECTIONS = """
 window.connections = [];
 window.RTCPeerConnection = class extends RTCPeerConnection {

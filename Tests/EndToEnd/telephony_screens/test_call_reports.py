@@ -29,7 +29,6 @@ def let_pass(call, seconds):
     until(lambda: len(call.audio()) - start >= seconds * tones.RATE, f"{seconds} s of audio")
 
 
-@pytest.mark.slow
 def test_the_health_page_follows_trunks_and_phones(calls, centre, people):
     calls.trunk(centre.id("Carrier"), maximumChannels=30)
     ann = calls.desk_phone(centre.user(centre.id("Ann"), ["agent"]), Tone.AGENT)
@@ -45,7 +44,6 @@ def test_the_health_page_follows_trunks_and_phones(calls, centre, people):
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_paused_recording_plays_in_parts(calls, centre, ivr, people, sue):
     ann = calls.agent("Ann Lee", ivr.queue)
     call, conversation = calls.connect(ivr.number(recording="announce"), ann)
@@ -98,7 +96,6 @@ def test_a_paused_recording_plays_in_parts(calls, centre, ivr, people, sue):
     expect(page.get_by_role("region", name="Call recording")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_an_agents_payment_appears_on_the_interaction_and_in_the_report(calls, centre, ivr, stripe, people, sue):
     application = stripe.application(cardsWithoutCode=["visa"])
     pay = step("pay", "payment", application=application, amount="49.90", reference="Order 7", failure="done")
@@ -124,7 +121,6 @@ def test_an_agents_payment_appears_on_the_interaction_and_in_the_report(calls, c
     assert_accessible(screen.page)
 
 
-@pytest.mark.slow
 def test_the_authentication_report_counts_calls_that_no_agent_took(centre, ivr, crm, people, sue):
     authenticate = Authentication(ivr, crm).step(verifies=True)
     number = ivr.line(authenticate, step("done", "end"), step("help", "end"))
@@ -145,7 +141,6 @@ def test_the_authentication_report_counts_calls_that_no_agent_took(centre, ivr, 
     expect(screen.page.get_by_text("No payments in this period")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_the_transcript_has_what_the_caller_said(calls, ivr, people, sue):
     queue = calls.queue("Sales", calls={"transcriptionProvider": ivr.provider})
     ann = calls.agent("Ann Lee", queue, tone=None)

@@ -30,7 +30,6 @@ def choose_actions(editor, actions):
     editor.field("Verify").select_option(actions["verifyAction"])
 
 
-@pytest.mark.slow
 def test_the_phone_menu_publishes_as_it_is(centre, people):
     editor = create(centre, people, "Phone menu")
     editor.publish(1)
@@ -40,7 +39,6 @@ def test_the_phone_menu_publishes_as_it_is(centre, people):
     expect(editor.chat).to_contain_text("The conversation ended.")
 
 
-@pytest.mark.slow
 def test_a_simulated_authentication_becomes_a_test_of_the_flow(centre, people, actions):
     editor = create(centre, people, "Identify and verify callers")
     choose_actions(editor, actions)
@@ -62,7 +60,6 @@ def test_a_simulated_authentication_becomes_a_test_of_the_flow(centre, people, a
     editor.publish(1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("starter", ["Card payment", "Card payment with an agent"])
 def test_the_payment_flows_publish_with_their_references(centre, people, actions, stripe, starter):
     application = stripe.application()
@@ -76,7 +73,6 @@ def test_the_payment_flows_publish_with_their_references(centre, people, actions
     assert flow.get("inputs", []) == (["amount", "reference"] if "agent" in starter else [])
 
 
-@pytest.mark.slow
 def test_the_voicebot_publishes_with_its_bot(centre, people, knowledge):
     bot = knowledge.bot()
     editor = create(centre, people, "Voicebot")
@@ -85,7 +81,6 @@ def test_the_voicebot_publishes_with_its_bot(centre, people, knowledge):
     editor.publish(1)
 
 
-@pytest.mark.slow
 def test_the_campaign_call_publishes_with_a_number_and_opts_out_on_nine(centre, people):
     editor = create(centre, people, "Campaign call")
     editor.step("connect").click()

@@ -4,7 +4,6 @@ import re
 import secrets
 import subprocess
 
-import pytest
 from playwright.sync_api import expect
 
 from support import admin_page
@@ -29,7 +28,6 @@ def make_audio(path, seconds, *encoding):
     return path
 
 
-@pytest.mark.slow
 def test_a_route_keeps_the_order_of_its_trunks_and_the_dial_test_follows_it(centre, people):
     prefix = f"+3161{secrets.randbelow(10**5):05}"
     peer = {"host": "127.0.0.1", "authentication": "address", "addresses": ["127.0.0.1"]}
@@ -60,7 +58,6 @@ def test_a_route_keeps_the_order_of_its_trunks_and_the_dial_test_follows_it(cent
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_a_prompt_takes_audio_as_people_save_it_and_keeps_it_after_a_bad_file(centre, people, tmp_path):
     prompt = centre.create("voice-prompts", "Welcome", division=centre.division)
     screen = open_admin(centre, people, f"voice-prompts/{prompt}")
@@ -90,7 +87,6 @@ def test_a_prompt_takes_audio_as_people_save_it_and_keeps_it_after_a_bad_file(ce
     expect(player).to_have_text("0:01 / 0:04")
 
 
-@pytest.mark.slow
 def test_a_trunks_mistakes_appear_at_their_fields(centre, people):
     screen = open_admin(centre, people, "trunks/~new")
     screen.field("Name").fill(centre.id("Carrier"))
@@ -109,7 +105,6 @@ def test_a_trunks_mistakes_appear_at_their_fields(centre, people):
     expect(screen.cells("Trunks")).to_have_text([centre.id("Carrier"), "127.0.0.1", "UDP", "–", "–"])
 
 
-@pytest.mark.slow
 def test_every_form_is_accessible_at_phone_width(centre, people):
     screen = open_admin(centre, people, "telephony", viewport=PHONE)
     for kind in [*KINDS, "payment-applications"]:
@@ -119,7 +114,6 @@ def test_every_form_is_accessible_at_phone_width(centre, people):
         assert_accessible(screen.page)
 
 
-@pytest.mark.slow
 def test_a_supervisor_sees_where_numbers_lead_and_cannot_upload(centre, people):
     number = f"+49401{secrets.randbelow(10**8):08}"
     fields = {"division": centre.division}
@@ -133,7 +127,6 @@ def test_a_supervisor_sees_where_numbers_lead_and_cannot_upload(centre, people):
     expect(page.get_by_role("button", name="Upload audio")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_the_test_of_a_provider_names_its_speech_models(centre, people, model):
     screen = open_admin(centre, people, f"model-providers/{model.speech_provider()}")
     model.fault, model.faulty_path = "error", "/audio/speech"

@@ -2,8 +2,6 @@
 
 import threading
 
-import pytest
-
 from support.api import Api
 from support.feed import postgres_client
 from support.fixtures import own_stack
@@ -12,7 +10,6 @@ from support.receiver import Reply
 from support.triggers import call_trigger, create_trigger, item_flow, runs, wait_for_runs
 from support.waiting import TIMEOUT_SECONDS, until
 
-pytestmark = pytest.mark.slow
 stack = own_stack()
 
 

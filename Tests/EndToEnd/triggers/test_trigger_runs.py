@@ -22,7 +22,6 @@ def change(work, item, **fields):
     work.source.call("PATCH", f"/workitems/{item}", fields)
 
 
-@pytest.mark.slow
 def test_calls_keep_their_order_and_values_through_an_outage(centre, other_centre, work, receiver):
     trigger = call_trigger(centre, receiver, "created", "changed")
     claim = work.worktype(attributes=ATTRIBUTES, completion={"webhook": receiver.url})
@@ -52,7 +51,6 @@ def test_calls_keep_their_order_and_values_through_an_outage(centre, other_centr
     assert {run["item"] for run in runs(centre, trigger=trigger)} == {item}
 
 
-@pytest.mark.slow
 def test_a_condition_sees_the_status_of_its_event(centre, work, receiver):
     claim, condition = work.worktype(), "item.status == 'In progress' && event.previousStatus == 'Open'"
     call_trigger(centre, receiver, "statusChanged", condition=condition, worktypes=[claim])
@@ -67,7 +65,6 @@ def test_a_condition_sees_the_status_of_its_event(centre, work, receiver):
     assert [request.event["data"]["status"] for request in receiver.requests] == ["In progress"]
 
 
-@pytest.mark.slow
 def test_dead_letters_raise_an_alert_until_they_are_redelivered_or_discarded(centre, work, receiver):
     def alerts():
         found = admin.get("/alerts", limit=500)["items"]
@@ -114,7 +111,6 @@ def test_a_flow_reads_and_updates_its_item(centre, work, crm):
     assert trigger in refused(centre.admin.request("DELETE", f"/flows/{flow}"), 409)["detail"]
 
 
-@pytest.mark.slow
 def test_flows_that_start_each_other_stop(centre, work):
     flow = item_flow(centre, RAISE)
     create_trigger(centre, "created", "changed", name="Ping", flow=flow)
@@ -126,7 +122,6 @@ def test_flows_that_start_each_other_stop(centre, work):
     assert work.read(item)["priority"] == 5
 
 
-@pytest.mark.slow
 def test_the_runs_on_one_item_are_limited_apart_from_its_end(centre, work, receiver):
     call_trigger(centre, receiver, "changed", "cancelled", condition="!('status' in event.changedFields)")
     item = work.item(work.worktype())
@@ -137,7 +132,7 @@ def test_the_runs_on_one_item_are_limited_apart_from_its_end(centre, work, recei
     wait_for_runs(centre, *["succeeded"] * 100, "dead", "skipped", "succeeded", item=item)
 
 
-@pytest.mark.parametrize("is_safe", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("is_safe", [False, True])
 def test_a_data_action_that_may_have_run_is_repeated_only_if_that_is_safe(centre, work, crm, is_safe):
     inputs = {"contactId": crm.add_contact("Ada")["id"], "subject": "{{item.externalTag}} {{event.key}}"}
     create_trigger(centre, "created", dataAction=crm.case_action(safeToRepeat=is_safe, retries=0), inputs=inputs)
@@ -183,7 +178,6 @@ def test_a_flow_for_work_items_stays_away_from_conversations(centre, work):
     assert pointers(centre.admin.request("PUT", path, changed)) == ["/kind"]
 
 
-@pytest.mark.slow
 def test_export_and_erasure_reach_the_runs(stack, centre, work, receiver):
     marker, email = uuid.uuid4().hex, centre.email("ada")
     path = f"/customers/{centre.customer('Ada', emails=[email])}"

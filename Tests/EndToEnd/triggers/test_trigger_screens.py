@@ -1,6 +1,5 @@
 """The list, editor and run log of triggers, and the editor of a flow for work items."""
 
-import pytest
 from playwright.sync_api import expect
 from standardwebhooks import Webhook
 
@@ -8,8 +7,6 @@ from support.browser import assert_accessible
 from support.flow_editor_page import FlowEditorPage
 from support.receiver import Reply
 from support.triggers import call_trigger, create_trigger, wait_for_runs
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_administrator_tries_and_creates_a_trigger_and_redelivers_its_run(centre, work, people, receiver):

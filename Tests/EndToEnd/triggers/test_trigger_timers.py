@@ -7,7 +7,6 @@ from support.triggers import call_trigger, wait_for_runs
 pytestmark = pytest.mark.moves_clock
 
 
-@pytest.mark.slow
 def test_each_deadline_makes_one_call(stack, centre, work, receiver):
     events = ["escalated", "breached", "dueSoon", "due", "expired"]
     call_trigger(centre, receiver, *events, "completed", "cancelled")

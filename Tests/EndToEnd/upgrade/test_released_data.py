@@ -164,7 +164,6 @@ def test_the_directories_keep_their_answers_through_the_raise_of_the_floor_and_a
         assert_backlog_is_offered(nodes)
 
 
-@pytest.mark.slow
 def test_a_new_cluster_has_the_newest_format_when_it_is_ready(new_node):
     assert new_node.formats() == {FORMAT}
     assert new_node.api().get("/cluster/version-floor")["floor"] == FLOOR

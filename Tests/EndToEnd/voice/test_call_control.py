@@ -56,7 +56,6 @@ def test_a_caller_who_hangs_up_in_the_queue_abandons(calls, centre, number):
     assert centre.conversation(conversation)["endReason"] == "abandoned"
 
 
-@pytest.mark.slow
 def test_consult_swap_conference_and_leaving(calls, centre, queue, number, ann):
     call, conversation = calls.connect(number, ann)
     path = f"/conversations/{conversation}"
@@ -77,7 +76,6 @@ def test_consult_swap_conference_and_leaving(calls, centre, queue, number, ann):
     until_equal(lambda: centre.conversation(conversation).get("owner"), bob.id)
 
 
-@pytest.mark.slow
 def test_monitor_coach_and_barge(calls, centre, number, ann):
     call, conversation = calls.connect(number, ann)
     sue = calls.desk_phone(centre.agent("Sue", roles=["supervisor", "agent"]), Tone.SUPERVISOR)
@@ -97,7 +95,6 @@ def test_monitor_coach_and_barge(calls, centre, number, ann):
     call.wait_hears({Tone.AGENT})
 
 
-@pytest.mark.slow
 def test_an_outside_number_is_consulted_joined_and_given_the_call(calls, centre, number, ann):
     outside = calls.trunk("Outside", tone=Tone.OUTSIDE)
     calls.route(outside)
@@ -117,7 +114,6 @@ def test_an_outside_number_is_consulted_joined_and_given_the_call(calls, centre,
     call.wait_ended()
 
 
-@pytest.mark.slow
 def test_a_failed_transfer_returns_the_caller_to_the_agent(calls, centre, number, ann):
     calls.route(calls.trunk("Outside", response=486))
     call, conversation = calls.connect(number, ann)

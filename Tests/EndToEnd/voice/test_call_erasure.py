@@ -11,7 +11,7 @@ from support.recordings import recordings, unstored_files, wait_until_stored
 from support.telephony.tones import Tone, samples_of, tones_in
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.voice, pytest.mark.slow]
+pytestmark = pytest.mark.voice
 
 # Tables that may still name an erased conversation. They hold no name, number or text.
 TABLES_OF_IDS = {"erased_conversations", "recording_audit", "report_interactions", "report_legs", "report_messages"}

@@ -8,7 +8,6 @@ from support.shards import leader_of
 from support.telephony.tones import Tone
 from support.waiting import until_equal
 
-pytestmark = pytest.mark.slow
 stack = own_stack(nodes=3, voice=True)
 
 

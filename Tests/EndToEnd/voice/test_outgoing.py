@@ -48,7 +48,6 @@ def test_an_agent_dials_for_a_queue_with_its_caller_id_and_recording_notice(call
     assert [recording["kind"] for recording in calls.recordings(conversation)] == ["call"]
 
 
-@pytest.mark.slow
 def test_an_agent_learns_that_the_customers_number_does_not_exist(calls, centre, outside):
     outside.response = 404
     queue = calls.queue()
@@ -63,7 +62,6 @@ def test_an_agent_learns_that_the_customers_number_does_not_exist(calls, centre,
     ann.phone.wait_ended()
 
 
-@pytest.mark.slow
 def test_a_flow_forwards_a_caller_to_an_outside_number(calls, centre, outside):
     target = calls.outside_number()
     number = forwarding_number(calls, target)
@@ -79,7 +77,6 @@ def test_a_flow_forwards_a_caller_to_an_outside_number(calls, centre, outside):
     guest.wait_ended()
 
 
-@pytest.mark.slow
 def test_a_forward_to_a_busy_or_forbidden_number_takes_the_failure_path(calls, centre, outside):
     outside.response = 486
     allowed = calls.outside_number()

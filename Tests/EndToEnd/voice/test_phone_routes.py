@@ -25,7 +25,6 @@ def reason(response, status):
     return problem.get("errors", [problem])[0]["detail"]
 
 
-@pytest.mark.slow
 def test_a_call_that_cannot_be_placed_is_refused_with_the_reason(calls, centre, other_centre, queue, ann):
     calls.route(outside := calls.trunk("Outside"))
     number = calls.outside_number()
@@ -76,7 +75,6 @@ def test_a_bad_command_is_refused_and_leaves_the_call_alone(calls, centre, other
     call.wait_hears({Tone.AGENT})
 
 
-@pytest.mark.slow
 def test_an_instance_without_voice_serves_the_phone(stack, calls, queue, ann):
     call, conversation = calls.connect(calls.number(queue=queue), ann)
 

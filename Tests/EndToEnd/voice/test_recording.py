@@ -31,7 +31,6 @@ def talk(caller, agent):
     agent.phone.wait_hears({Tone.CALLER})
 
 
-@pytest.mark.slow
 def test_an_announced_recording_has_one_track_for_each_side_and_is_stored_encrypted(stack, centre, ann, caller):
     assert caller.heard() == [NOTICE] and ann.call()["recording"] == "on"
     assert len(unstored_files(stack)) == 2
@@ -53,9 +52,7 @@ def test_an_announced_recording_has_one_track_for_each_side_and_is_stored_encryp
     assert not any(sample in view for view in (stored, stored[::2], stored[1::2]))
 
 
-@pytest.mark.parametrize(
-    ("key", "state"), [("1", "on"), ("2", "refused"), pytest.param("", "refused", marks=pytest.mark.slow)]
-)
+@pytest.mark.parametrize(("key", "state"), [("1", "on"), ("2", "refused"), ("", "refused")])
 def test_only_a_caller_who_agrees_is_recorded(stack, centre, ivr, ann, key, state):
     caller = ivr.call(ivr.number(recording="ask"), tone=Tone.CALLER).expect(CONSENT).press(key)
     ann.answer()
@@ -73,7 +70,6 @@ def test_only_a_caller_who_agrees_is_recorded(stack, centre, ivr, ann, key, stat
     assert [each.tones() for each in recordings(centre.admin, caller.id, len(expected))] == expected
 
 
-@pytest.mark.slow
 def test_nothing_of_a_pause_is_recorded(centre, ann, caller):
     ann.command("pauseRecording")
     recordings(centre.admin, caller.id, 1)
@@ -90,7 +86,6 @@ def test_nothing_of_a_pause_is_recorded(centre, ann, caller):
     assert [each.tones() for each in recordings(centre.admin, caller.id, 2)] == [BOTH_SIDES] * 2
 
 
-@pytest.mark.slow
 def test_hold_and_consult_are_not_recorded(stack, centre, calls, ivr, ann, caller):
     bob = calls.agent("Bob", ivr.queue, tone=Tone.COLLEAGUE)
 
@@ -111,7 +106,6 @@ def test_hold_and_consult_are_not_recorded(stack, centre, calls, ivr, ann, calle
     assert [each.tones() for each in recordings(centre.admin, caller.id, 3)] == [BOTH_SIDES] * 3
 
 
-@pytest.mark.slow
 def test_only_supervisors_administrators_and_compliance_of_the_division_may_play(centre, other_centre, ann, caller):
     caller.call.hang_up()
     [recording] = recordings(centre.admin, caller.id, 1)

@@ -131,7 +131,6 @@ def test_a_phone_that_stopped_ringing_during_an_outage_rings_again_for_its_offer
     until_equal(ari.bridged, [{caller, agent}])
 
 
-@pytest.mark.slow
 def test_commands_that_fail_are_repeated(ari, hotline):
     ari.failures = ["POST channels/.*/answer", "POST bridges/[^/]*", "POST .*/addChannel", "DELETE channels/[^/]*"]
 
@@ -159,7 +158,6 @@ def test_music_that_fails_to_start_is_started_again(ari, hotline):
     ],
     ids=["too old", "missing module"],
 )
-@pytest.mark.slow
 def test_an_unusable_asterisk_is_named_and_used_once_it_is_repaired(centre, ari, monkeypatch, field, value, reason):
     with monkeypatch.context() as change:
         change.setattr(ari, field, value)

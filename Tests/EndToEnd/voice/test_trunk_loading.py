@@ -2,13 +2,10 @@
 
 import socket
 
-import pytest
-
 from support.fixtures import own_stack
 from support.ports import new_client_address
 from support.waiting import TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.slow
 stack = own_stack(voice=True)
 
 

@@ -43,7 +43,6 @@ def only_callback(centre):
     return centre.conversation(callback["id"])
 
 
-@pytest.mark.slow
 def test_a_message_that_ends_with_a_hang_up_keeps_the_place_and_waits_for_its_agent_to_dial(calls, centre):
     queue, outside = calls.queue(calls={"offersVoicemail": True}), calls.trunk("Outside", tone=Tone.OUTSIDE)
     calls.route(outside)
@@ -66,7 +65,6 @@ def test_a_message_that_ends_with_a_hang_up_keeps_the_place_and_waits_for_its_ag
     ann.phone.answer().wait_hears({Tone.OUTSIDE})
 
 
-@pytest.mark.slow
 def test_a_message_that_ends_with_the_hash_key_is_confirmed(calls, centre):
     call = calls.call(calls.number(queue=calls.queue(calls={"offersVoicemail": True})))
     call.wait_heard(Tone.PROMPT)
@@ -80,7 +78,6 @@ def test_a_message_that_ends_with_the_hash_key_is_confirmed(calls, centre):
     assert_has_message(calls, centre.admin, only_callback(centre), call)
 
 
-@pytest.mark.slow
 def test_a_queue_that_overflows_takes_a_message(calls, centre):
     queue = calls.queue(overflow={"action": "message", "whenNoAgents": "flowOut"})
     call = calls.call(calls.number(queue=queue))
@@ -93,7 +90,6 @@ def test_a_queue_that_overflows_takes_a_message(calls, centre):
     assert (callback["queue"], centre.conversation(callback["id"])["state"]) == (queue, "waiting")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("hangs_up", [False, True])
 def test_a_flow_takes_a_message_for_another_queue(calls, centre, hangs_up):
     fallback, sales = calls.queue("Fallback"), calls.queue("Sales")

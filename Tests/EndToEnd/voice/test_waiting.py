@@ -8,7 +8,6 @@ from support.waiting import until_equal
 pytestmark = pytest.mark.voice
 
 
-@pytest.mark.slow
 def test_uploaded_music_plays_in_the_queue_and_on_hold(calls):
     queue = calls.queue(calls={"music": calls.prompt(None, Tone.MUSIC, seconds=1)})
     ann = calls.agent("Ann", queue, on_queue=False)
@@ -24,7 +23,6 @@ def test_uploaded_music_plays_in_the_queue_and_on_hold(calls):
     assert Tone.MUSIC not in ann.phone.heard_tones()
 
 
-@pytest.mark.slow
 def test_the_position_and_the_expected_wait_are_announced_between_music(calls):
     texts = {
         "Please hold.": Tone.PROMPT,
@@ -65,7 +63,6 @@ def test_a_call_that_an_agent_rejects_goes_to_another(calls, centre):
     assert centre.offers_made(conversation) == [(ann.id, "declined"), (bob.id, "connected")]
 
 
-@pytest.mark.slow
 def test_a_phone_that_is_not_picked_up_stops_ringing_and_the_caller_waits_on(calls, centre):
     queue = calls.queue(alertSeconds={"voice": 2})
     ann = calls.agent("Ann", queue)
@@ -79,7 +76,6 @@ def test_a_phone_that_is_not_picked_up_stops_ringing_and_the_caller_waits_on(cal
     call.wait_audio()
 
 
-@pytest.mark.slow
 def test_a_caller_who_hangs_up_stops_the_ringing(calls, centre):
     queue = calls.queue()
     ann = calls.agent("Ann", queue)
@@ -92,7 +88,6 @@ def test_a_caller_who_hangs_up_stops_the_ringing(calls, centre):
     until_equal(lambda: centre.offers_made(calls.conversation_of(call)), [(ann.id, "withdrawn")])
 
 
-@pytest.mark.slow
 def test_an_agent_who_accepts_in_the_desktop_and_rejects_on_the_phone_returns_the_call(calls, centre):
     queue = calls.queue()
     ann, bob = calls.agent("Ann", queue), calls.agent("Bob", queue, tone=Tone.COLLEAGUE, on_queue=False)

@@ -76,7 +76,6 @@ def test_a_skill_that_no_agent_has_is_a_warning(lab):
     assert all(warning in result["stderr"] for warning in result["warnings"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("limit", "end"), [("--max-seconds=1", signal.SIGALRM), ("--max-memory=64", signal.SIGABRT)])
 def test_a_limit_ends_the_process(lab, limit, end):
     flood = {"id": "call", "queue": "sales", "perHour": 20_000, "until": 86_400, "handleSeconds": 1}

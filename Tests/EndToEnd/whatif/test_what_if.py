@@ -119,7 +119,6 @@ EFFECTS = [
 ]
 
 
-@pytest.mark.slow
 def test_each_change_has_its_effect(day):
     users = [supervisor(day.centre, f"user {number}") for number in range(len(EFFECTS))]
     runs = [api.post("/what-ifs", day.body(change))["id"] for api, (change, _, _) in zip(users, EFFECTS, strict=True)]
@@ -196,7 +195,6 @@ def test_colleagues_can_read_a_run_and_a_repeated_request_starts_no_second_one(d
     refused(colleague.request("GET", f"/what-ifs/{wide.post('/what-ifs', day.body())['id']}/results"), 404)
 
 
-@pytest.mark.slow
 def test_a_supervisor_tries_rings_in_the_browser(day, people):
     page = people.signed_in(day.centre.user("Sue", ["supervisor"]), timezone_id=day.request["timeZone"])
     page.get_by_role("link", name="What if").click()
@@ -238,7 +236,6 @@ def test_a_supervisor_tries_rings_in_the_browser(day, people):
     expect(page.get_by_role("link", name="New what-if")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_overflows_moves_transfers_and_outbound_calls_are_replayed_once(stack, centre):
     request = start_morning(stack)
     rules = {"autoAnswer": True, "serviceLevel": TARGET}
@@ -318,7 +315,6 @@ def test_groups_cascades_callbacks_and_rules_that_name_another_division_are_repl
     assert any("routing rules with other queues" in warning for warning in result["warnings"])
 
 
-@pytest.mark.slow
 def test_a_run_resumes_after_a_crash_with_the_same_results(day, stack):
     advance(stack, 86_400)
     more = {"kind": "volume", "percent": 400}

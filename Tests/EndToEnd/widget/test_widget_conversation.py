@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
@@ -10,7 +9,6 @@ from support.waiting import until_equal
 from support.widget_page import WidgetPage
 
 
-@pytest.mark.slow
 def test_typing_and_read_state_go_both_ways(start_chat):
     chat = start_chat()
     widget = chat.widget
@@ -40,7 +38,6 @@ def test_typing_and_read_state_go_both_ways(start_chat):
     expect(widget.unread).to_be_hidden()
 
 
-@pytest.mark.slow
 def test_a_visitor_who_has_scrolled_up_is_not_pulled_down_by_a_new_message(start_chat):
     chat = start_chat()
     widget = chat.widget
@@ -58,7 +55,6 @@ def test_a_visitor_who_has_scrolled_up_is_not_pulled_down_by_a_new_message(start
     expect(jump).to_be_hidden()
 
 
-@pytest.mark.slow
 def test_a_waiting_visitor_sees_position_and_wait_and_keeps_them_when_minimised(centre, people):
     queue = centre.queue(assumedHandleSeconds={"chat": 600})
     deployment = centre.deployment(queue)
@@ -79,7 +75,6 @@ def test_a_waiting_visitor_sees_position_and_wait_and_keeps_them_when_minimised(
     expect(widget.open().status).to_contain_text("You are next in the queue")
 
 
-@pytest.mark.slow
 def test_the_greeting_of_the_customers_treatment_is_shown(centre, people):
     queue = centre.queue()
     centre.customer("Maya Lin", emails=[centre.email("maya")], segment="gold")
@@ -144,7 +139,6 @@ def test_a_chat_works_by_keyboard_and_passes_axe_in_a_light_colour(centre, peopl
     expect(widget.launcher).to_be_focused()
 
 
-@pytest.mark.slow
 def test_the_panel_fills_a_phones_screen(start_chat):
     widget = start_chat(page_options={"viewport": PHONE, "has_touch": True, "is_mobile": True}).widget
     assert widget.panel.bounding_box() == {"x": 0, "y": 0, **PHONE}

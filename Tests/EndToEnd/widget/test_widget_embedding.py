@@ -1,6 +1,5 @@
 """The widget on a site: its JavaScript API and the site's styles."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.widget_page import WidgetPage
@@ -14,7 +13,6 @@ SITE_STYLES = """() => {
 }"""
 
 
-@pytest.mark.slow
 def test_the_site_sets_details_opens_the_chat_and_resets_it(centre, people):
     queue = centre.queue()
     topics = [{"id": name.lower(), "label": name, "queue": queue} for name in ("Orders", "Returns")]
@@ -46,7 +44,6 @@ def test_the_site_sets_details_opens_the_chat_and_resets_it(centre, people):
     widget.expect_messages([])
 
 
-@pytest.mark.slow
 def test_neither_the_sites_styles_nor_a_new_body_change_the_widget(centre, people):
     widget = WidgetPage(people.visitor(centre.deployment(centre.queue(), welcomeMessage="Welcome!"))).open()
     parts = (widget.panel, widget.welcome, widget.composer)

@@ -4,12 +4,9 @@ import struct
 import zlib
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
-
-pytestmark = pytest.mark.slow
 
 # Builds the event that a browser fires when a file is pasted or dropped.
 TRANSFER = """(target, [type, name]) => {

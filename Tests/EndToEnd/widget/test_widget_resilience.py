@@ -1,12 +1,9 @@
 """Reloads, second tabs, lost connections and blocked storage."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.relay import Relay
 from support.widget_page import WidgetPage
-
-pytestmark = pytest.mark.slow
 
 MESSAGES = "**/api/v1/widget/messages"
 

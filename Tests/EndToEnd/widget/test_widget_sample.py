@@ -3,14 +3,11 @@
 import re
 from datetime import UTC, datetime, timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.fixtures import own_stack
 from support.widget_page import WidgetPage
-
-pytestmark = pytest.mark.slow
 
 stack = own_stack(test_clock=True, sample=True)
 

@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import httpx
-import pytest
 from playwright.sync_api import expect
 
 from support.activity_pages import calendar_day, card, confirm, press
@@ -14,7 +13,6 @@ from support.performance import store
 from support.workforce import days, offer_shift, request_time_off, time_off_states
 
 
-@pytest.mark.slow
 def test_the_activity_page_leads_to_the_week_in_the_units_zone(workforce, performance, people):
     workforce.business_unit(timeZone="Asia/Tokyo")
     ann, monday = workforce.agent("Ann"), workforce.start
@@ -37,7 +35,6 @@ def test_the_activity_page_leads_to_the_week_in_the_units_zone(workforce, perfor
     expect(page.get_by_text("Times are in Asia/Tokyo.")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_preferences_and_the_calendar_link(workforce, people):
     ann = workforce.agent("Ann")
     workforce.published(workforce.shift(ann.id, workforce.start))
@@ -62,7 +59,6 @@ def test_preferences_and_the_calendar_link(workforce, people):
     assert httpx.get(url, trust_env=False).status_code == 404
 
 
-@pytest.mark.slow
 def test_a_full_day_leads_to_the_waiting_list(workforce, people):
     ann, bob = workforce.agent("Ann"), workforce.agent("Bob")
     workforce.time_off_plan(8)
@@ -96,7 +92,6 @@ def test_a_full_day_leads_to_the_waiting_list(workforce, people):
     assert time_off_states(ann) == [("approved", None), ("cancelled", None)]
 
 
-@pytest.mark.slow
 def test_shifts_are_offered_and_taken_with_and_without_one_in_return(workforce, people):
     workforce.management_unit(trading={"enabled": True})
     ann, bob = workforce.agent("Ann"), workforce.agent("Bob")
@@ -132,7 +127,6 @@ def test_shifts_are_offered_and_taken_with_and_without_one_in_return(workforce, 
     expect(own).to_contain_text("Withdrawn")
 
 
-@pytest.mark.slow
 def test_the_embedded_desktop_has_the_activity_pages_and_still_takes_offers(
     centre, workforce, performance, crm, people
 ):

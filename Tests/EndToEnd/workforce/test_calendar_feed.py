@@ -1,12 +1,9 @@
 """An agent's calendar feed, read with the icalendar package."""
 
-import pytest
 from icalendar import Calendar
 
 from support.api import Api, refused
 from support.workforce import days, request_time_off
-
-pytestmark = pytest.mark.slow
 
 
 def new_link(agent):

@@ -2,14 +2,11 @@
 
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.activity_pages import add_file, card, confirm, press
 from support.browser import PHONE, assert_accessible
 from support.performance import today
-
-pytestmark = pytest.mark.slow
 
 
 def add_note(page, text, is_private=False):

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
@@ -15,7 +14,6 @@ def create(page, name):
     expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_contradiction_in_a_work_plan_is_shown_at_its_fields(workforce, people):
     plan = workforce.work_plan()
     page = people.signed_in(workforce.planner, f"/workforce/work-plans/{plan}")
@@ -35,7 +33,6 @@ def test_a_contradiction_in_a_work_plan_is_shown_at_its_fields(workforce, people
     assert workforce.admin.get(f"/work-plans/{plan}")["minimumWeeklyPaidHours"] == 40
 
 
-@pytest.mark.slow
 def test_a_new_planner_is_led_through_the_steps_in_order(workforce, centre, people):
     sales = centre.queue("Sales")
     sellers = [centre.agent(name, sales).id for name in ("Ann Lee", "Bob Ray")]
@@ -83,7 +80,6 @@ def test_a_new_planner_is_led_through_the_steps_in_order(workforce, centre, peop
     assert [agent["id"] for agent in agents if agent["workPlan"] and agent["groups"]] == sellers
 
 
-@pytest.mark.slow
 def test_a_copy_of_a_work_plan_has_its_shifts_but_not_its_agents(workforce, centre, people):
     first, second = workforce.staff(2)
     meal = {"code": "meal", "minutes": 30, "earliestMinute": 240}
@@ -106,7 +102,6 @@ def test_a_copy_of_a_work_plan_has_its_shifts_but_not_its_agents(workforce, cent
     assert copy["shifts"][0]["activities"] == [meal, {"code": "break", "minutes": 15, "earliestMinute": 360}]
 
 
-@pytest.mark.slow
 def test_time_off_is_configured_with_a_code_a_limit_and_a_plan(workforce, centre, people):
     team = workforce.team
     page = people.signed_in(workforce.planner, "/workforce/activity-codes/~new")
@@ -133,7 +128,6 @@ def test_time_off_is_configured_with_a_code_a_limit_and_a_plan(workforce, centre
     ]
 
 
-@pytest.mark.slow
 def test_the_chosen_business_unit_is_in_the_address_and_is_remembered(workforce, people):
     first, second = workforce.unit, workforce.create("business-units", "Zurich")
     page = people.signed_in(workforce.supervisor, "/workforce/forecasts")

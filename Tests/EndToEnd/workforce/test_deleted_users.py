@@ -1,10 +1,6 @@
 """A deleted user's schedule, requests and development. A new user with the same id inherits none of them."""
 
-import pytest
-
 from support.api import refused
-
-pytestmark = pytest.mark.slow
 
 
 def categories(workforce, user):

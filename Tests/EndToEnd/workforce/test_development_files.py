@@ -1,7 +1,5 @@
 """Files of learning modules and coaching appointments."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.images import png
 from support.performance import store, today
@@ -32,7 +30,6 @@ def test_a_modules_file_is_for_its_editors_and_assignees(centre, other_centre, p
     assert readers(file, ann) == []
 
 
-@pytest.mark.slow
 def test_an_appointments_file_is_for_its_attendees_and_the_divisions_coaches(centre, other_centre, performance):
     ann, ben, sue = centre.agent("Ann"), centre.agent("Ben"), performance.supervisor
     users = [ann, ben, centre.agent("Cleo"), centre.user("Sam", ["supervisor"])]
@@ -45,7 +42,6 @@ def test_an_appointments_file_is_for_its_attendees_and_the_divisions_coaches(cen
     assert readers(file, *users) == []
 
 
-@pytest.mark.slow
 def test_an_appointment_cannot_take_another_users_file(centre, other_centre, performance):
     ann, sue = centre.agent("Ann"), performance.supervisor
     file = store(other_centre.user("Olga", ["supervisor"]).api, "warning.txt", b"Confidential")
@@ -55,7 +51,6 @@ def test_an_appointment_cannot_take_another_users_file(centre, other_centre, per
     assert readers(file, sue) == []
 
 
-@pytest.mark.slow
 def test_documents_pictures_sound_and_video_come_back_with_their_type(performance):
     api = performance.supervisor.api
 
@@ -73,7 +68,6 @@ def test_documents_pictures_sound_and_video_come_back_with_their_type(performanc
         assert "sandbox" in response.headers["Content-Security-Policy"]
 
 
-@pytest.mark.slow
 def test_active_disguised_and_empty_files_are_refused(performance):
     for name, content, reason in [
         ("page.html", b"<p>Hello</p>", "Allowed types"),

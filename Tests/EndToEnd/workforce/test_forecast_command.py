@@ -9,8 +9,6 @@ import pytest
 from support.processes import program
 from support.workforce import days, demand_file, office_hours
 
-pytestmark = pytest.mark.slow
-
 
 def forecast(history, *options):
     command = [program("tandem-apps"), "forecast", "--history", history, *options]

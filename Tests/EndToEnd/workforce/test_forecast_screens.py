@@ -3,13 +3,10 @@
 import re
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.workforce import days, demand_file, office_hours
-
-pytestmark = pytest.mark.slow
 
 
 def choose_file(page, label, content):

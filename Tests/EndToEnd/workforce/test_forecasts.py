@@ -9,8 +9,6 @@ from support.report_api import figures
 from support.report_data import Team, load_history
 from support.workforce import clock_changes, office_hours
 
-pytestmark = pytest.mark.slow
-
 
 def daily(values):
     return [round(sum(values[first : first + 96]), 1) for first in range(0, len(values), 96)]

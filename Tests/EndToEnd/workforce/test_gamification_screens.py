@@ -1,6 +1,5 @@
 """Gamification from its switch to a reset. The switch applies to the whole organization."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.activity_pages import card, choose, confirm, press
@@ -9,7 +8,6 @@ from support.fixtures import own_stack
 from support.report_api import wait_for_totals
 from support.report_work import arrive, finish, working_agent
 
-pytestmark = pytest.mark.slow
 stack = own_stack()
 
 

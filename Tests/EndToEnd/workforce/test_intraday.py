@@ -7,7 +7,7 @@ import pytest
 from support.report_api import report
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.slow, pytest.mark.moves_clock]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_a_reforecast_scales_the_rest_of_today_once(workforce, centre):

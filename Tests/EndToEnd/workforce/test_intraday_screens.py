@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 
-pytestmark = [pytest.mark.slow, pytest.mark.moves_clock]
+pytestmark = pytest.mark.moves_clock
 
 
 def test_a_quiet_morning_is_compared_with_its_forecast_and_reforecast(workforce, people):

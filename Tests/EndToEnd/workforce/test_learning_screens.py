@@ -3,15 +3,12 @@
 import io
 import wave
 
-import pytest
 from playwright.sync_api import expect
 
 from support.activity_pages import add_file, card, choose, confirm, press
 from support.browser import PHONE, assert_accessible
 from support.images import png
 from support.waiting import until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def silence(seconds):

@@ -10,8 +10,6 @@ from support.api import refused
 from support.work_plan_checker import WorkPlanChecker
 from support.workforce import WEEK, clock_changes, days
 
-pytestmark = pytest.mark.slow
-
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("PLAN_SEEDS", "0-13").split("-"))
 # Lord Howe's clocks change by half an hour, and Santiago's at midnight.
 ZONES = ["Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "America/Santiago", "Pacific/Chatham"]

@@ -2,8 +2,6 @@
 
 import pytest
 
-pytestmark = pytest.mark.slow
-
 MONDAY = {"days": ["monday"], "earliestStart": "09:00", "minimumPaidMinutes": 480}
 
 

@@ -1,12 +1,8 @@
 """Exports of the reports on workforce management and learning."""
 
-import pytest
-
 from support.exports import download, start
 from support.report_api import report
 from support.waiting import until
-
-pytestmark = pytest.mark.slow
 
 
 def test_each_report_on_the_workforce_exports_in_every_format(workforce, performance):

@@ -3,12 +3,9 @@
 import re
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
-
-pytestmark = pytest.mark.slow
 
 
 def item(page, text):

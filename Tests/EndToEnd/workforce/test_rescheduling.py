@@ -2,13 +2,9 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from support.api import pointers, refused
 from support.work_plan_checker import WorkPlanChecker
 from support.workforce import OFFICE_SHIFT, WEEK, days, notifications, request_time_off
-
-pytestmark = pytest.mark.slow
 
 FLEXIBLE = {"days": WEEK, "earliestStart": "06:00", "latestStart": "18:00", "minimumPaidMinutes": 240}
 

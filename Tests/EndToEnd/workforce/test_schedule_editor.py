@@ -28,7 +28,6 @@ def open_editor(people, workforce, schedule, query=""):
     return SchedulePage(people.signed_in(workforce.planner, f"/workforce/schedules/{schedule.id}{query}"))
 
 
-@pytest.mark.slow
 def test_drags_are_saved_and_can_be_undone(people, workforce, schedule):
     before = schedule.shifts()
     editor = open_editor(people, workforce, schedule)
@@ -55,7 +54,6 @@ def test_drags_are_saved_and_can_be_undone(people, workforce, schedule):
     editor.expect_day(ANN, "08:00-16:00, Break 10:00-10:15")
 
 
-@pytest.mark.slow
 def test_the_keyboard_does_what_the_pointer_does(people, workforce, schedule):
     schedule.change([workforce.shift(workforce.members[1], workforce.start, "12:00")])
     editor = open_editor(people, workforce, schedule)
@@ -79,7 +77,6 @@ def test_the_keyboard_does_what_the_pointer_does(people, workforce, schedule):
     expect(editor.dialog).to_have_accessible_name("Add shift")
 
 
-@pytest.mark.slow
 def test_the_dialog_and_the_menu_add_shifts_and_activities(people, workforce, schedule):
     editor = open_editor(people, workforce, schedule)
     editor.button("Add shift").click()
@@ -111,7 +108,6 @@ def test_the_dialog_and_the_menu_add_shifts_and_activities(people, workforce, sc
     assert len(schedule.shifts()) == 1
 
 
-@pytest.mark.slow
 def test_the_week_shows_time_off_appointments_and_warnings(people, workforce, schedule):
     monday, tuesday, wednesday, *_, sunday = (workforce.start + timedelta(n) for n in range(7))
     workforce.work_plan()
@@ -142,7 +138,6 @@ def test_the_week_shows_time_off_appointments_and_warnings(people, workforce, sc
     assert_accessible(editor.page)
 
 
-@pytest.mark.slow
 def test_a_refused_edit_is_taken_back(people, workforce, schedule):
     schedule.change([workforce.shift(workforce.members[0], workforce.start + timedelta(1), "00:00")])
     editor = open_editor(people, workforce, schedule)
@@ -160,7 +155,6 @@ def test_a_refused_edit_is_taken_back(people, workforce, schedule):
     editor.expect_day(ANN, "09:00-17:00, Break 11:00-11:15")
 
 
-@pytest.mark.slow
 def test_another_planners_change_is_never_overwritten(people, workforce, schedule):
     editor = open_editor(people, workforce, schedule)
     editor.cell(ANN).press("Shift+ArrowRight")
@@ -177,7 +171,6 @@ def test_another_planners_change_is_never_overwritten(people, workforce, schedul
     expect(editor.button("Undo")).to_be_disabled()
 
 
-@pytest.mark.slow
 def test_a_day_on_which_the_clocks_change_shows_real_hours(people, workforce):
     workforce.business_unit(timeZone="Europe/Berlin")
     [agent] = workforce.staff(1)
@@ -199,7 +192,6 @@ def test_a_day_on_which_the_clocks_change_shows_real_hours(people, workforce):
     editor.expect_day(ANN, "03:00-11:00")
 
 
-@pytest.mark.slow
 def test_agents_are_paged_searched_and_swapped_across_pages(people, workforce):
     first, *_, last = workforce.staff(52)
     schedule = workforce.schedule()
@@ -224,7 +216,6 @@ def test_agents_are_paged_searched_and_swapped_across_pages(people, workforce):
     expect(cells).to_have_count(1)
 
 
-@pytest.mark.slow
 def test_agents_are_filtered_and_sorted(people, workforce):
     first, second = workforce.staff(2)
     workforce.work_plan()

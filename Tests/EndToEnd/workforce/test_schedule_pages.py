@@ -3,14 +3,11 @@
 import re
 from datetime import timedelta
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.schedule_page import SchedulePage
 from support.workforce import WorkSchedule, office_hours
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_schedule_is_generated_checked_and_rescheduled(people, workforce):

@@ -12,7 +12,6 @@ from support.processes import is_running
 from support.waiting import until
 from support.workforce import WEEK, office_hours
 
-pytestmark = pytest.mark.slow
 stack = own_stack()
 
 # A child process that runs on for this long has not been stopped.

@@ -3,13 +3,9 @@
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
-import pytest
-
 from support.api import pointers, refused
 from support.report_api import report
 from support.workforce import days, notifications, request_time_off, time_off_states
-
-pytestmark = pytest.mark.slow
 
 MORNING = {"from": "08:00", "to": "12:00"}
 

@@ -9,8 +9,6 @@ from support.api import pointers, refused
 from support.report_api import report
 from support.workforce import days, notifications, offer_shift, request_time_off
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def pair(workforce):

@@ -3,8 +3,6 @@
 import json
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
 from support.api import pointers, refused
 from support.nodes import Nodes
 from support.work import Work
@@ -136,7 +134,6 @@ def test_an_item_without_a_worktype_keeps_its_own_rules(centre, work):
     assert centre.admin.post("/workitems", body)["id"] != item
 
 
-@pytest.mark.slow
 def test_a_worktype_with_only_a_workbin_borrows_a_queue_and_keeps_its_division():
     with Nodes(1, shards=1) as nodes:
         api = nodes.apis["n1"]

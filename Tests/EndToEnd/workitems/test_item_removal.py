@@ -1,7 +1,5 @@
 """Typed work items when their queue is deleted, and at the end of their retention."""
 
-import pytest
-
 from support.api import refused
 from support.nodes import Nodes
 from support.waiting import until_equal
@@ -22,7 +20,6 @@ def test_a_queue_with_items_in_a_bin_or_paused_is_deleted_only_with_a_drain(work
     work.wait_for(paused, queue=work.queue, paused=True)
 
 
-@pytest.mark.slow
 def test_an_expired_item_is_evicted_and_deleted_and_then_its_tag_is_free() -> None:
     with Nodes(1, shards=2, test_clock=True, evictAfterSeconds=0, conversationDays=1) as nodes:
         api = nodes.apis["n1"]

@@ -3,14 +3,10 @@
 import json
 import uuid
 
-import pytest
-
 from support.api import Api, refused
 from support.nodes import Nodes
 from support.tokens import sign_token
 from support.waiting import until, until_equal
-
-pytestmark = pytest.mark.slow
 
 
 def configure(api):

@@ -2,15 +2,12 @@
 
 import json
 
-import pytest
-
 from support.nodes import Nodes
 from support.waiting import until_equal
 
 ITEMS = 2_500
 
 
-@pytest.mark.slow
 def test_a_long_queue_keeps_its_items_and_escalations_across_restarts() -> None:
     with Nodes(3, shards=2, snapshotKiB=64) as nodes:
         admin = nodes.apis["n1"]

@@ -1,7 +1,5 @@
 """Worktypes and workbins through the API."""
 
-import pytest
-
 from support.api import pointers, refused
 from support.nodes import Nodes
 from support.waiting import until
@@ -129,7 +127,6 @@ def test_an_open_item_survives_an_edit_and_prevents_deletion(centre, work):
     assert work.read(item)["status"] == "Done"
 
 
-@pytest.mark.slow
 def test_a_backup_restores_a_worktype_that_is_older_than_its_references(tmp_path):
     with Nodes(1, shards=1) as old, Nodes(1, shards=1) as new:
         admin = old.apis["n1"]

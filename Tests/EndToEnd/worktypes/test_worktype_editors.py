@@ -1,11 +1,8 @@
 """The editors of worktypes and workbins."""
 
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
-
-pytestmark = pytest.mark.slow
 
 
 def field(scope, label):

@@ -3,8 +3,6 @@
 import time
 from datetime import datetime
 
-import pytest
-
 from support.providers.graph import new_id
 from support.providers.pages import Page
 
@@ -62,4 +60,4 @@ class FacebookPosts(Facebook):
     is_public = True
 
 
-CONTRACT = [Facebook, pytest.param(FacebookPosts, marks=pytest.mark.slow)]
+CONTRACT = [Facebook, FacebookPosts]

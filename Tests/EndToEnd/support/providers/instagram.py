@@ -2,8 +2,6 @@
 
 import re
 
-import pytest
-
 from support.providers.graph import new_id, require_object
 from support.providers.pages import Page
 
@@ -65,4 +63,4 @@ class InstagramPosts(Instagram):
     receives_files = False
 
 
-CONTRACT = [Instagram, pytest.param(InstagramPosts, marks=pytest.mark.slow)]
+CONTRACT = [Instagram, InstagramPosts]

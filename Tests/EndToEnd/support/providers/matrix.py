@@ -4,7 +4,6 @@ import contextlib
 import threading
 
 import httpx
-import pytest
 
 from support.channels import Sent, StandIn
 from support.json_server import Reply
@@ -86,4 +85,4 @@ class Matrix(StandIn):
         return Reply(response.content, response.status_code)
 
 
-CONTRACT = [pytest.param(Matrix, marks=pytest.mark.slow)]
+CONTRACT = [Matrix]
