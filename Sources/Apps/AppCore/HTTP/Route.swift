@@ -94,24 +94,3 @@ package struct Route: Sendable {
 package struct NoContent: APIModel {
     package init() {}
 }
-
-/// Finds the route of a request.
-struct RouteTable: Sendable {
-    private let routes: [(segments: [Substring], route: Route)]
-
-    init(_ routes: [Route]) { self.routes = routes.map { ($0.path.split(separator: "/"), $0) } }
-
-    /// Returns the routes of all methods at this path, with its parameters. Parameters are identifiers, so need no decoding.
-    func matches(_ path: Substring) -> [(route: Route, parameters: [String: String])] {
-        let segments = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
-        return routes.compactMap { template, route in
-            guard template.count == segments.count else { return nil }
-            var parameters: [String: String] = [:]
-            for (expected, actual) in zip(template, segments) where expected != actual || expected.hasPrefix("{") {
-                guard expected.hasPrefix("{") else { return nil }
-                parameters[String(expected.dropFirst().dropLast())] = String(actual)
-            }
-            return (route, parameters)
-        }
-    }
-}
