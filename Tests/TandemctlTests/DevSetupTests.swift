@@ -60,6 +60,15 @@ import Yams
         #expect(failure { try resolve(stored, nodes: 1) }.hasPrefix("DIR was created with --nodes 3, not 1."))
     }
 
+    @Test func `a folder keeps the number of shards that it was created with`() throws {
+        let small = try DevState.resolve(stored: nil, nodes: nil, shards: 4, sample: false, folder: "DIR")
+        #expect(try resolve(small) == DevState(nodes: 1, shards: 4, sample: .absent))
+        let refusal = failure {
+            try DevState.resolve(stored: stored, nodes: nil, shards: 4, sample: false, folder: "DIR")
+        }
+        #expect(refusal.hasPrefix("DIR was created with --shards 64, not 4."))
+    }
+
     @Test func `the sample is never loaded over other data`() throws {
         #expect(failure { try resolve(try resolve(nil), sample: true) }.contains("created without --sample"))
     }

@@ -38,6 +38,9 @@ struct Dev: AsyncParsableCommand {
     @Option(name: .long, help: "Number of nodes. (default: as the folder was created, or 1)")
     var nodes: Int?
 
+    @Option(name: .long, help: "Number of shards. Fewer start faster. (default: as the folder was created, or 64)")
+    var shards: Int?
+
     @Flag(name: .long, help: "Load the sample centre and the demo shop into a new folder.")
     var sample = false
 
@@ -65,6 +68,9 @@ struct Dev: AsyncParsableCommand {
         if let nodes, !DevLayout.nodeCounts.contains(nodes) {
             throw ValidationError("--nodes is a number from 1 to \(DevLayout.nodeCounts.upperBound)")
         }
+        if let shards, !DevLayout.shardCounts.contains(shards) {
+            throw ValidationError("--shards is a number from 1 to \(DevLayout.shardCounts.upperBound)")
+        }
     }
 
     func run() async throws {
@@ -75,8 +81,9 @@ struct Dev: AsyncParsableCommand {
             let folder = try DevFolder(locking: dir)
             defer { folder.unlock() }
             let state = try DevState.resolve(
-                stored: try folder.readState(), nodes: nodes, sample: sample, folder: folder.path)
+                stored: try folder.readState(), nodes: nodes, shards: shards, sample: sample, folder: folder.path)
             var layout = DevLayout(directory: folder.path, port: port, nodeCount: state.nodes, mailPort: mailPort)
+            layout.shardCount = state.shardCount
             if voice {
                 let programs = URL(filePath: voicePrograms ?? folder.path + "/voice-programs").standardizedFileURL.path
                 layout.voice = DevVoice(programs: programs, directory: folder.path + "/voice", sipPort: sipPort)

@@ -1,6 +1,8 @@
 /// The paths, ports and configuration files of a development stack.
 package struct DevLayout: Sendable, Equatable {
     package static let nodeCounts = 1...9
+    static let shardCounts = 1...1_024
+    static let defaultShardCount = 64
     /// Values of `--port` for which every derived port is valid and unprivileged.
     package static let ports = 2004...65_526
     /// With port 8080, this gives the link ports of `cluster-config/three-nodes`.
@@ -14,6 +16,7 @@ package struct DevLayout: Sendable, Equatable {
     package let port: Int
     package let nodeCount: Int
     private let mailPort: Int?
+    var shardCount = defaultShardCount
     var voice: DevVoice?
 
     package init(directory: String, port: Int, nodeCount: Int, mailPort: Int? = nil) {
@@ -68,7 +71,7 @@ package struct DevLayout: Sendable, Equatable {
               jwks: \(certificates.publicKeys.yamlQuoted)
               developmentKey: \(certificates.tokenKey.yamlQuoted)
             data: {directory: \("\(directory)/data/\(name)".yamlQuoted)}
-            shards: {count: 64}
+            shards: {count: \(shardCount)}
             loops: \(nodeCount == 1 ? 0 : 1)
             log: {level: info}
 

@@ -195,7 +195,7 @@ struct DevStack: Sendable {
                 throw CommandFailure(
                     .failed, "\(child.name) was not ready within \(Self.readyTimeout). \(await child.log.excerpt())")
             }
-            try await Task.sleep(for: .milliseconds(25))
+            try await Task.sleep(for: .milliseconds(50))
         }
         await child.markReady()
     }

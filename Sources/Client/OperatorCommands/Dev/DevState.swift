@@ -9,24 +9,32 @@ package struct DevState: Codable, Sendable, Equatable {
     }
 
     package let nodes: Int
+    /// Nil if the folder was created without `--shards`.
+    private let shards: Int?
     package var sample: SampleStatus
 
-    package init(nodes: Int, sample: SampleStatus) {
+    var shardCount: Int { shards ?? DevLayout.defaultShardCount }
+
+    package init(nodes: Int, shards: Int? = nil, sample: SampleStatus) {
         self.nodes = nodes
+        self.shards = shards
         self.sample = sample
     }
 
-    /// Returns the state to run with, or throws if `--nodes` or `--sample` contradicts the folder's data.
+    /// Returns the state to run with, or throws if an option contradicts the folder's data.
     package static func resolve(
-        stored: DevState?, nodes: Int?, sample: Bool, folder: String
+        stored: DevState?, nodes: Int?, shards: Int? = nil, sample: Bool, folder: String
     ) throws(CommandFailure) -> DevState {
-        guard let stored else { return DevState(nodes: nodes ?? 1, sample: sample ? .pending : .absent) }
+        guard let stored else { return DevState(nodes: nodes ?? 1, shards: shards, sample: sample ? .pending : .absent) }
         func conflict(_ fact: String, _ remedy: String) -> CommandFailure {
             CommandFailure(
                 .failed, "\(folder) \(fact). \(remedy), use another --dir, or delete the folder. Nothing was started.")
         }
         if let nodes, nodes != stored.nodes {
             throw conflict("was created with --nodes \(stored.nodes), not \(nodes)", "Use --nodes \(stored.nodes)")
+        }
+        if let shards, shards != stored.shardCount {
+            throw conflict("was created with --shards \(stored.shardCount), not \(shards)", "Leave out --shards")
         }
         if sample, stored.sample == .absent {
             throw conflict("was created without --sample, which could overwrite its data", "Leave out --sample")
