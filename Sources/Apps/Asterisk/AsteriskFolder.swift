@@ -96,10 +96,12 @@ package struct AsteriskFolder: Sendable {
     private func files(password: String) -> [(String, String)] {
         let music = [Self.defaultMusic, Self.ringing].map { Self.musicClass($0, sound: path(.music, $0)) }
         let unused = "stasis ccss cel features acl udptl pjproject websocket_client chan_websocket manager"
-        return unused.split(separator: " ").map { (String($0), "") } + [
+        let loads: String = Self.modules.map { "load=\($0)\n" }.joined()
+        let empty: [(String, String)] = unused.split(separator: " ").map { (String($0), "") }
+        let configured: [(String, String)] = [
             ("asterisk", directories), ("pjsip", sip), ("extensions", dialPlan), ("cdr", "[general]\nenable=no"),
             ("amd", Self.machineDetection),
-            ("modules", "[modules]\nautoload=no\n" + Self.modules.map { "load=\($0)\n" }.joined()),
+            ("modules", "[modules]\nautoload=no\n\(loads)"),
             ("http", "[general]\nenabled=yes\nbindaddr=127.0.0.1\nbindport=\(settings.ariPort)\nsessionlimit=10000"),
             ("ari", "[general]\nenabled=yes\nwebsocket_write_timeout=5000\n[tandem]\ntype=user\npassword=\(password)"),
             ("rtp", "[general]\nrtpstart=\(settings.firstMediaPort)\nrtpend=\(settings.lastMediaPort)\nicesupport=no"),
@@ -109,8 +111,9 @@ package struct AsteriskFolder: Sendable {
                 "indications",
                 "[general]\ncountry=any\n[any]\ndescription=Any\nringcadence=1000,4000\nring=425/1000,0/4000"
             ),
-            ("musiconhold", music.joined() + "#include \(Include.music.file)"),
+            ("musiconhold", "\(music.joined())#include \(Include.music.file)"),
         ]
+        return empty + configured
     }
 
     private var directories: String {

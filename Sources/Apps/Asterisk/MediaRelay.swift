@@ -68,9 +68,9 @@ package struct MediaRelay: Sendable {
     package func packets(from id: String) async throws -> Int64? {
         do {
             let media = try await send("query", ["call-id": .text(id)])["tags"]?[Self.browserTag]?["medias"]?.list ?? []
-            return media.flatMap { $0["streams"]?.list ?? [] }.reduce(0) {
-                $0 + ($1["stats"]?["packets"]?.integer ?? 0)
-            }
+            let streams: [JSONValue] = media.flatMap { $0["streams"]?.list ?? [] }
+            let counts: [Int64] = streams.compactMap { $0["stats"]?["packets"]?.integer }
+            return counts.reduce(0, +)
         } catch is Refusal {
             return nil
         }

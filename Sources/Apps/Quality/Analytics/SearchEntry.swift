@@ -23,7 +23,10 @@ struct SearchEntry {
             said.filter { $0.speaker == speaker }.map { " \($0.words.joined(separator: " ")) " }.joined(separator: "|")
         }
         (customerWords, agentWords) = (text(of: .customer), text(of: .agent))
-        let all = said.flatMap { $0.words + Self.pairs(of: $0.words) + Self.roots(of: $0.words).map { "~" + $0 } }
+        let all = said.flatMap { line -> [String] in
+            let roots = Self.roots(of: line.words).map { "~\($0)" }
+            return line.words + Self.pairs(of: line.words) + roots
+        }
         terms = Set(all).sorted() + [Self.term(ofBlock: interaction / Self.blockSize)]
     }
 

@@ -80,9 +80,16 @@ package struct SearchIndex: Sendable {
             guard (5...16).contains(letters.count) else { return term }
             // Replacing a letter is left out, because it too often gives another real word.
             let variants: [[Character]] = (1..<letters.count).flatMap { index in
-                let (head, tail) = (Array(letters[..<index]), Array(letters[index...]))
-                let swapped: [Character] = head + tail.prefix(2).reversed() + tail.dropFirst(2)
-                return [head + tail.dropFirst(), swapped] + "abcdefghijklmnopqrstuvwxyz".map { head + [$0] + tail }
+                var shortened = letters
+                shortened.remove(at: index)
+                var swapped = letters
+                swapped.swapAt(index, min(index + 1, letters.count - 1))
+                let lengthened: [[Character]] = "abcdefghijklmnopqrstuvwxyz".map { letter in
+                    var variant = letters
+                    variant.insert(letter, at: index)
+                    return variant
+                }
+                return [shortened, swapped] + lengthened
             }
             return variants.lazy.map { String($0) }.first { postings[$0] != nil } ?? term
         }

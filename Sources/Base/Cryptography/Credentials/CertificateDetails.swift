@@ -80,13 +80,15 @@ public struct CertificateDetails: Sendable, Equatable {
             case GEN_URI: "URI:\(text)"
             case GEN_DNS: "DNS:\(text)"
             case GEN_IPADD where bytes.count == 4: "IP:" + bytes.map { "\($0)" }.joined(separator: ".")
-            case GEN_IPADD where bytes.count == 16:
-                "IP:"
-                    + stride(from: 0, to: 16, by: 2)
-                    .map { String(UInt16(bytes[$0]) << 8 | UInt16(bytes[$0 + 1]), radix: 16) }
-                    .joined(separator: ":")
+            case GEN_IPADD where bytes.count == 16: "IP:" + (0..<8).map(ipv6Group).joined(separator: ":")
             default: "other(\(kind))"
             }
+        }
+
+        private func ipv6Group(_ index: Int) -> String {
+            let high = UInt16(bytes[2 * index])
+            let low = UInt16(bytes[2 * index + 1])
+            return String(high << 8 | low, radix: 16)
         }
     }
 

@@ -21,7 +21,10 @@ struct PlaceCursor {
     func place<Place>(in query: [String: String], _ read: ([UInt8]) throws -> Place) throws(Problem) -> Place? {
         guard let text = query["cursor"] else { return nil }
         let digits = text.compactMap(\.hexDigitValue)
-        let bytes = stride(from: 1, to: digits.count, by: 2).map { UInt8(digits[$0 - 1] * 16 + digits[$0]) }
+        let bytes = stride(from: 1, to: digits.count, by: 2).map { (index: Int) -> UInt8 in
+            let high: Int = digits[index - 1] * 16
+            return UInt8(high + digits[index])
+        }
         guard text.fits(pattern: pattern), let place = try? read(bytes) else {
             throw .malformedQuery("cursor", "is none of this list")
         }

@@ -93,10 +93,11 @@ struct ShardRecord: WireValue, Equatable {
 
     /// About how many bytes it takes.
     var size: Int {
-        let decisions =
-            changes.reduce(0) { $0 + $1.events.count + 32 } + outgoing.reduce(0) { $0 + $1.payload.count + 64 }
-            + kept.reduce(0) { $0 + $1.reply.count + 64 } + notices.count * 256
-            + archived.reduce(0) { $0 + $1.content.content.count + 64 }
+        var decisions = notices.count * 256
+        for change in changes { decisions += change.events.count + 32 }
+        for message in outgoing { decisions += message.payload.count + 64 }
+        for cached in kept { decisions += cached.reply.count + 64 }
+        for record in archived { decisions += record.content.content.count + 64 }
         return history.reduce(decisions) { $0 + $1.size }
     }
 
