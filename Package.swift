@@ -297,10 +297,9 @@ let package = Package(
                 "Dialer", "Performance", "TeamChat", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
             ]),
 
-        // Lets Scripts/build compile the programs in one parallel build.
-        .target(
-            name: "Programs", dependencies: ["tandem-node", "tandem-apps", "tandemctl", "tandem-lab"],
-            path: "Scripts/Programs"),
+        // These let Scripts/build compile several programs in one parallel build.
+        .target(name: "Servers", dependencies: ["tandem-node", "tandem-apps", "tandemctl"], path: "Scripts/Servers"),
+        .target(name: "Programs", dependencies: ["Servers", "tandem-lab"], path: "Scripts/Programs"),
 
         // benchmarks
         benchmark("bench-calls-node", in: "Calls", ["SecureTransport", "NodeIO", arguments]),
