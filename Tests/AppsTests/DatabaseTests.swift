@@ -65,6 +65,25 @@ import Testing
         }
     }
 
+    @Test func `a transaction of a running process can pause for longer than the silence limit`() async throws {
+        try await withPostgres { server in
+            try await server.query("CREATE TABLE numbers (n int PRIMARY KEY)")
+            let database = Database(url: server.url, silenceLimit: .seconds(4))
+            try await database.transaction { transaction in
+                try await transaction.query("INSERT INTO numbers VALUES (1)")
+                await #expect(throws: Rollback.self) {
+                    try await transaction.savepoint { nested in
+                        // The heartbeats must also work after a statement has failed.
+                        _ = try? await nested.query("INSERT INTO numbers VALUES (1)")
+                        try await Task.sleep(for: .seconds(5))
+                        throw Rollback()
+                    }
+                }
+            }
+            #expect(try await server.query("SELECT FROM numbers").count == 1)
+        }
+    }
+
     @Test func `migrations run once, in order, and a newer database is refused`() async throws {
         try await withPostgres { database in
             let scripts = ["CREATE TABLE steps (n int); INSERT INTO steps VALUES (1)", "INSERT INTO steps VALUES (2)"]

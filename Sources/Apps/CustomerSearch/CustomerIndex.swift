@@ -61,8 +61,6 @@ struct CustomerIndex: FeedConsumer {
     }
 
     private func rebuildPage(in transaction: Transaction) async throws {
-        // An instance that hangs must not keep the lock, for which erasures wait.
-        try await transaction.query("SET LOCAL idle_in_transaction_session_timeout = '60s'")
         try await transaction.lock(Self.lock)
         let scan = try await transaction.query("SELECT position FROM customer_index_scan").first
         let position = try scan?.optional("position", as: String.self)

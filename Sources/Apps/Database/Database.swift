@@ -19,12 +19,23 @@ package final class Database: SQLExecutor {
     @TaskLocal private static var enclosing: Transaction?
 
     package let url: String
+    let silenceLimit: Duration
     private let state: Mutex<State>
 
-    /// - Parameter url: a libpq connection string or URI. Connections open on first use.
-    package init(url: String, connections: Int = 10) {
+    /// - Parameters:
+    ///   - url: a libpq connection string or URI. Connections open on first use.
+    ///   - silenceLimit: the server ends this process's sessions once it has been frozen or cut off for this long.
+    ///     The default exceeds a statement's 10 s, so that its sessions do not inherit a lock from each other.
+    package init(url: String, connections: Int = 10, silenceLimit: Duration = .seconds(20)) {
         self.url = url
-        state = Mutex(State(idle: (0..<connections).map { _ in Connection(url: url) }))
+        self.silenceLimit = silenceLimit
+        state = Mutex(State(idle: (0..<connections).map { _ in Connection(url: url, silenceLimit: silenceLimit) }))
+    }
+
+    /// Throws unless a server responds that is not read-only.
+    package func checkWritable() async throws {
+        let rows = try await query("SELECT WHERE current_setting('transaction_read_only') = 'off'")
+        if rows.isEmpty { throw DatabaseError.unavailable(Connection.readOnlyReason) }
     }
 
     @discardableResult

@@ -1,5 +1,5 @@
 package enum DatabaseError: Error, CustomStringConvertible {
-    /// PostgreSQL cannot be reached, or is overloaded. A statement that was in flight may have been committed.
+    /// PostgreSQL cannot be reached, or is read-only or overloaded. A statement in flight may have been committed.
     case unavailable(String)
     /// PostgreSQL refused the statement; `code` is its SQLSTATE.
     case refused(code: String, message: String)

@@ -5,10 +5,10 @@ package struct DatabaseSnapshot: Sendable {
     private let connection: Connection
 
     package init(of database: Database) async throws {
-        connection = Connection(url: database.url)
+        connection = Connection(url: database.url, silenceLimit: database.silenceLimit, unusedLimit: nil)
         name = try await connection.perform {
             try $0.ensureOpen()
-            try $0.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL idle_in_transaction_session_timeout = 0")
+            try $0.execute("BEGIN ISOLATION LEVEL REPEATABLE READ")
             // Readers page by physical position, so migrations and VACUUM FULL must not rewrite a table meanwhile.
             try $0.execute(
                 """

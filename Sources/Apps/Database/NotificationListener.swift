@@ -2,8 +2,6 @@
 package struct NotificationListener: Sendable {
     private static let channel = "tandem"
     private static let pollInterval = Duration.milliseconds(500)
-    /// After this many empty polls the listener checks that the server still responds.
-    private static let pollsBetweenChecks = 30
 
     private let database: Database
 
@@ -17,7 +15,7 @@ package struct NotificationListener: Sendable {
     /// Listens on a connection of its own until the task is cancelled.
     /// - Parameter reconnected: called when notifications may have been missed.
     package func listen(reconnected: () -> Void, receive: (String) -> Void) async {
-        let connection = Connection(url: database.url)
+        let connection = Connection(url: database.url, silenceLimit: database.silenceLimit)
         var wasInterrupted = false
         while !Task.isCancelled {
             do {
@@ -26,14 +24,9 @@ package struct NotificationListener: Sendable {
                     try $0.execute("LISTEN \(Self.channel)")
                 }
                 if wasInterrupted { reconnected() }
-                var emptyPolls = 0
                 while !Task.isCancelled {
                     let payloads = try await connection.perform { try $0.notifications(within: Self.pollInterval) }
                     payloads.forEach(receive)
-                    emptyPolls = payloads.isEmpty ? emptyPolls + 1 : 0
-                    guard emptyPolls == Self.pollsBetweenChecks else { continue }
-                    emptyPolls = 0
-                    try await connection.perform { try $0.execute("SELECT 1") }
                 }
             } catch {
                 wasInterrupted = true

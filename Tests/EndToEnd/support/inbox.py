@@ -41,6 +41,10 @@ class Inbox:
         """Waits until there is one conversation for each text, and no other."""
         until_equal(self.threads, sorted([text] for text in texts))
 
+    def status(self) -> Json:
+        items = self.centre.admin.get("/channel-status")["items"]
+        return next(item for item in items if item["account"]["id"] == self.id)
+
     def only_message(self) -> Json:
         """Returns the only conversation's first message, with its `details` and the conversation's `path`."""
         path = f"/conversations/{self.centre.conversations(self.queue, 1)[0]}"

@@ -19,10 +19,12 @@ PASSWORD = "password-of-the-test-database"
 
 
 class Postgres:
-    def __init__(self, host: str = "127.0.0.1") -> None:
+    def __init__(self, host: str = "127.0.0.1", standby_of: "Postgres | None" = None) -> None:
+        self._primary = standby_of
         self._host = host
         self._port = reserve_port()
-        self.url = f"postgresql://tandem:{PASSWORD}@{host}:{self._port}/postgres"
+        self.address = f"{host}:{self._port}"
+        self.url = f"postgresql://tandem:{PASSWORD}@{self.address}/postgres"
         self._programs = max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: float(path.parent.name))
         self._directory = temporary_folder()
         # PostgreSQL refuses to run as root.
@@ -34,8 +36,11 @@ class Postgres:
         (self._directory / "password").write_text(PASSWORD)
         options = ["--username=tandem", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"]
         command = [str(self._programs / "initdb"), *options, "--locale=C.UTF-8", "data"]
+        if self._primary:
+            options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync", "--pgdata=data"]
+            command = [str(self._programs / "pg_basebackup"), *options, "-d", self._primary.url]
         subprocess.run(command, cwd=self._directory, user=self._user, check=True, capture_output=True)
-        (self._directory / "data/pg_hba.conf").write_text("host all all samenet scram-sha-256\n")
+        (self._directory / "data/pg_hba.conf").write_text("host all,replication all samenet scram-sha-256\n")
         self._start()
         return self
 
@@ -64,6 +69,16 @@ class Postgres:
             yield
         finally:
             self._start()
+
+    def execute(self, *statements: str) -> str:
+        """Runs each statement in a transaction of its own, and returns the output."""
+        command = ["psql", self.url, "-qAt", "-v", "ON_ERROR_STOP=1", *(f"--command={text}" for text in statements)]
+        return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+    def set_read_only(self, value: str) -> None:
+        """Takes `on` or `off`. Open sessions follow the setting too."""
+        self.execute(f"ALTER SYSTEM SET default_transaction_read_only = {value}", "SELECT pg_reload_conf()")
+        until(lambda: self.execute("SHOW transaction_read_only") == value, "the setting to apply")
 
     def frozen(self) -> contextlib.AbstractContextManager[None]:
         return frozen(psutil.Process(self._server.pid))

@@ -10,7 +10,7 @@ enum Monitoring {
         switch call.request.uri.path {
         case "/livez": return Response(200, JSONValue.fields(["status": "alive"]).encoded)
         case "/readyz":
-            try await services.database.query("SELECT 1")
+            try await services.database.checkWritable()
             guard services.hub.isFollowingCluster, try await services.cluster.isReady() else {
                 throw Problem.unavailable("No node of the cluster is ready.")
             }

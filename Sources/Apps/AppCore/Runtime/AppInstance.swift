@@ -39,6 +39,8 @@ package struct AppInstance: Service {
             settings, database: database, features: features, permissions: permissions, logger: logger)
         // PostgreSQL stops last: leaving this scope cancels it and waits for it.
         async let _: Void? = { [postgres] in await postgres?.run() }()
+        // It starts first, because a frozen instance can hold a lock that the migrations need.
+        async let _: Void = SessionWatchdog(database, logger: logger).run()
         try await cancelWhenGracefulShutdown { try await migrate(database) }
         try await serve(try await install(services), services)
     }

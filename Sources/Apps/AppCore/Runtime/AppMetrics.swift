@@ -34,13 +34,14 @@ package final class AppMetrics: Sendable {
             Double(services.settings.database.connections - pool.idle))
         text.single("tandem_apps_database_waiting", .gauge, "Callers that wait for a connection.", Double(pool.waiting))
         let isUp = (try? await writeStoredMetrics(services, into: &text)) != nil
-        text.single("tandem_apps_database_up", .gauge, "Whether PostgreSQL responds.", isUp ? 1 : 0)
+        text.single("tandem_apps_database_up", .gauge, "Whether a PostgreSQL primary responds.", isUp ? 1 : 0)
         var registered: [MetricFamily] = []
         for source in sources.withLock({ $0 }) { registered += (try? await source()) ?? [] }
         return text.text + registered.map(\.output.text).joined()
     }
 
     private func writeStoredMetrics(_ services: Services, into text: inout PrometheusText) async throws {
+        try await services.database.checkWritable()
         let counts = try await services.jobs.counts()
         text.family("tandem_apps_jobs", .gauge, "Jobs by state, of all instances.")
         for (state, count) in counts.sorted(by: { $0.key < $1.key }) {

@@ -8,8 +8,6 @@ import Foundation
 actor BindSupervisor {
     private static let interval = Duration.seconds(2)
     private static let sweepInterval: TimeInterval = 60
-    /// PostgreSQL ends the session of an instance that hangs or is cut off for this long, which frees the lock.
-    private static let silenceLimit = "30s"
 
     private let store: ConfigurationStore<SMPPNumber>
     private let services: Services
@@ -54,11 +52,7 @@ actor BindSupervisor {
 
     /// Takes the lock again each time, because a connection that was replaced has lost it.
     private func holdsLock() async throws -> Bool {
-        try await lock.query(
-            """
-            SELECT pg_try_advisory_lock(hashtextextended('smpp binds', 0)) AS held,
-                set_config('idle_session_timeout', \(Self.silenceLimit), false)
-            """)[0].get("held")
+        try await lock.query("SELECT pg_try_advisory_lock(hashtextextended('smpp binds', 0)) AS held")[0].get("held")
     }
 
     private func stop(except wanted: Set<String>) async {
