@@ -1,7 +1,5 @@
 """Queries to a PostgreSQL server of the test's own."""
 
-import subprocess
-
 import pytest
 
 from support.crm import try_action
@@ -9,14 +7,10 @@ from support.postgres import PASSWORD, Postgres
 from support.waiting import until
 
 
-def execute(postgres, statement):
-    subprocess.run(["psql", postgres.url, "-qc", statement], check=True, capture_output=True)
-
-
 @pytest.fixture(scope="module")
 def postgres():
     with Postgres() as server:
-        execute(server, "CREATE TABLE contacts AS SELECT 1 id, 'O''Brien' AS name, '{en,fr}'::text[] skills, true vip")
+        server.execute("CREATE TABLE contacts AS SELECT 1 id, 'O''Brien' AS name, '{en,fr}'::text[] skills, true vip")
         yield server
 
 
@@ -63,6 +57,26 @@ def test_writing_needs_permission_and_a_failed_write_is_undone(query):
     assert query(insert, readOnly=False) == query(added) == [{"id": 2}, {"id": 3}]
 
 
+def test_a_read_only_server_serves_reads_and_is_an_outage_for_writes(query, postgres):
+    update = "UPDATE contacts SET vip = true WHERE id = 1 RETURNING id"
+
+    postgres.set_read_only("on")
+    try:
+        assert query("SELECT id FROM contacts WHERE id = 1") == [{"id": 1}]
+        failure = query(update, readOnly=False)
+    finally:
+        postgres.set_read_only("off")
+
+    assert (failure["kind"], failure["mayHaveRun"], "read-only" in failure["message"]) == ("unreachable", False, True)
+    assert query(update, readOnly=False) == [{"id": 1}]
+
+
+def test_the_server_would_end_the_transaction_of_a_frozen_instance(query):
+    [row] = query("SELECT setting::int FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'", seconds=20)
+
+    assert 0 < row["setting"] <= 20_000
+
+
 def test_size_and_time_are_limited(query, postgres):
     assert "larger than 1 MB" in query("SELECT repeat('x', 3000000)")["message"]
     assert query("SELECT pg_sleep(600)", seconds=0.3)["kind"] == "timeout"
@@ -76,5 +90,5 @@ def test_the_connection_needs_the_password_and_the_configured_tls(query, postgre
 
     rules = "VALUES ('host all trusted samenet trust'), ('host all all samenet scram-sha-256')"
     write_rules = f"EXECUTE format($q$COPY ({rules}) TO %L$q$, current_setting('hba_file'))"
-    execute(postgres, f"CREATE USER trusted; DO $$ BEGIN {write_rules}; END $$; SELECT pg_reload_conf()")
+    postgres.execute(f"CREATE USER trusted; DO $$ BEGIN {write_rules}; END $$; SELECT pg_reload_conf()")
     until(lambda: "did not ask" in query("SELECT 1", connection={"username": "trusted"})["message"], "the refusal")

@@ -22,7 +22,7 @@ extension ActionCall {
             defer { ActionCall.slots.release(slot) }
             sink.yield(
                 with: Result {
-                    let session = PostgresSession(deadline: deadline)
+                    let session = PostgresSession(deadline: deadline, isReadOnly: sql.readOnly)
                     try session.connect(to: integration, password: password, policy)
                     return try session.rows(of: statement, parameters, sql)
                 })

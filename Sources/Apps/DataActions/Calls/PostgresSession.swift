@@ -15,12 +15,18 @@ final class PostgresSession {
     private static let trustStore = "/etc/ssl/certs/ca-certificates.crt"
     /// Keeps libpq from using the files in the service account's home.
     private static let noFile = "/dev/null/none"
+    private static let noPrimary = DataActionFailure(.unreachable, "The database is read-only (SQLSTATE 25006).")
 
     private let deadline: ContinuousClock.Instant
+    private let isReadOnly: Bool
     private var handle: OpaquePointer?
     private var isCommitting = false
 
-    init(deadline: ContinuousClock.Instant) { self.deadline = deadline }
+    /// - Parameter isReadOnly: allows a replica. Otherwise the session uses the first address that accepts writes.
+    init(deadline: ContinuousClock.Instant, isReadOnly: Bool) {
+        self.deadline = deadline
+        self.isReadOnly = isReadOnly
+    }
 
     /// Closing rolls back a transaction that has not committed.
     deinit { PQfinish(handle) }
@@ -36,6 +42,7 @@ final class PostgresSession {
             "sslmode": integration.tls.rawValue,
             "sslrootcert": integration.tls == .verifyFull ? Self.trustStore : Self.noFile, "sslcert": Self.noFile,
             "gssencmode": "disable", "client_encoding": "UTF8", "application_name": "tandem-data-action",
+            "target_session_attrs": isReadOnly ? "any" : "read-write",
         ]
         handle = Self.withCStrings(settings.map { $0.key }) { names in
             Self.withCStrings(settings.map { $0.value }) { PQconnectStartParams(names, $0, 0) }
@@ -58,8 +65,10 @@ final class PostgresSession {
 
     /// Runs the statement in a transaction, which commits only if the result is within the limits.
     func rows(of statement: String, _ parameters: [String?], _ sql: DataAction.SQLRequest) throws -> [JSONValue] {
-        try run(sql.readOnly ? "BEGIN READ ONLY" : "BEGIN")
+        try run(isReadOnly ? "BEGIN READ ONLY" : "BEGIN")
         try run("SET LOCAL statement_timeout = \(max(1, millisecondsLeft))")
+        // Frees the statement's locks if this instance freezes before it commits.
+        try run("SET LOCAL idle_in_transaction_session_timeout = \(max(1, millisecondsLeft))")
         let inner = statement.trimmingCharacters(in: CharacterSet.whitespacesAndNewlines.union([";"]))
         // The server converts the types, and cuts a huge row before libpq would buffer it.
         let wrapped = """
@@ -82,8 +91,8 @@ final class PostgresSession {
             }
             rows.append(row)
         }
-        isCommitting = !sql.readOnly
-        try run(sql.readOnly ? "ROLLBACK" : "COMMIT")
+        isCommitting = !isReadOnly
+        try run(isReadOnly ? "ROLLBACK" : "COMMIT")
         return rows
     }
 
@@ -124,6 +133,7 @@ final class PostgresSession {
 
     private func lost() -> Refusal {
         let message = String(cString: PQerrorMessage(handle))
+        if message.contains("session is read-only") { return Refusal(failure: Self.noPrimary, serverMessage: message) }
         let failure =
             message.contains(" 28P01:") || message.contains(" 28000:")
             ? DataActionFailure(.credentials, "The database refused the credentials.")
@@ -136,7 +146,8 @@ final class PostgresSession {
             PQresultErrorField(result, Int32(code.value)).map { String(cString: $0) }
         }
         guard let code = field("C")?.prefix(5) else { return lost() }
-        if code == "57014" { return DataActionFailure.timeout(mayHaveRun: isCommitting) }
+        if code == "25006", !isReadOnly { return Refusal(failure: Self.noPrimary, serverMessage: field("M") ?? "") }
+        if code == "57014" || code == "25P03" { return DataActionFailure.timeout(mayHaveRun: isCommitting) }
         // Lack of resources, and shutdown.
         if code.hasPrefix("53") || code.hasPrefix("57") { return lost() }
         return Refusal(
