@@ -80,14 +80,17 @@ struct SendJob: ChannelJob {
             message = try await admitted(posted, pending, in: ChannelConversation(id: id, thread: thread), context)
         }
         let parts = try await context.account.parts(of: message, context)
-        let done: Int? = try await services.database.query(
-            """
-            UPDATE channel_outgoing SET parts = \(parts.count), is_public = \(message.visibility == .public)
-            WHERE id = \(pending.id) RETURNING (SELECT count(*) FROM channel_parts WHERE outgoing = id) AS done
-            """
-        ).first?.get("done")
-        guard let done else { return }
-        for (index, part) in parts.enumerated().dropFirst(done) {
+        for (index, part) in parts.enumerated() {
+            // Read for each part: another instance may have continued while this one was frozen.
+            let done: Int? = try await services.database.query(
+                """
+                UPDATE channel_outgoing SET parts = \(parts.count), is_public = \(message.visibility == .public)
+                WHERE id = \(pending.id) AND state = 'pending'
+                RETURNING (SELECT count(*) FROM channel_parts WHERE outgoing = id) AS done
+                """
+            ).first?.get("done")
+            guard let done else { return }
+            guard index >= done else { continue }
             let externalId = try await part.send("\(message.id)-\(index)")?.storable(ChannelContext.idLimit)
             try await services.database.query(
                 """
