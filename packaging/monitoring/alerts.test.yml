@@ -351,6 +351,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tandem_apps_unrouted_age_seconds{instance="a"}', values: 30x20 60+60x20}
+    alert_rule_test:
+      - {alertname: TandemMessagesUnrouted, eval_time: 20m, exp_alerts: []}
+      - alertname: TandemMessagesUnrouted
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "A customer's message has not reached a queue for three minutes. See the channels' page and the log."
+
+  - interval: 1m
+    input_series:
       - {series: 'tandem_apps_feed_state{instance="a",consumer="erasure",state="consuming"}', values: 1x20 0x60}
     alert_rule_test:
       - {alertname: TandemFeedNotConsumed, eval_time: 20m, exp_alerts: []}

@@ -221,6 +221,13 @@ groups:
         annotations:
           summary: "A job has been due for over five minutes. Check that an instance runs its part."
 
+      - alert: TandemMessagesUnrouted
+        expr: max(tandem_apps_unrouted_age_seconds) > 180
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A customer's message has not reached a queue for three minutes. See the channels' page and the log."
+
       - alert: TandemFeedNotConsumed
         expr: max by (consumer) (tandem_apps_feed_state{state="consuming"}) == 0
         for: 10m

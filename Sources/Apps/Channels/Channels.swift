@@ -145,6 +145,9 @@ package enum Channels: Feature {
         ]
         registry.feedConsumers.append(SendConsumer(services: services))
         registry.backgroundTasks.append(ChannelData(services: services).sweep)
+        let monitor = BacklogMonitor(directory: directory)
+        registry.backgroundTasks.append(monitor.run)
+        services.metrics.register(monitor.metrics)
     }
 }
 

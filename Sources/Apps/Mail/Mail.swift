@@ -1,5 +1,6 @@
 import AppCore
 import Channels
+import Database
 
 /// Mailboxes and the mail that they receive.
 package enum Mail: ChannelFeature {
@@ -45,11 +46,26 @@ package enum Mail: ChannelFeature {
         );
         CREATE INDEX ON mail_filtered (party);
         CREATE INDEX ON mail_filtered (customer);
+        """,
+        // The default serves existing rows, and instances of a release without the column.
         """
+        ALTER TABLE mail_spool ADD COLUMN accepted_at timestamptz NOT NULL DEFAULT now(),
+            ADD COLUMN retry_at timestamptz, ADD COLUMN reference text;
+        CREATE INDEX ON mail_spool (lane, retry_at NULLS FIRST, id);
+        CREATE INDEX ON mail_spool (reference) WHERE reference IS NOT NULL;
+        """,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? {
         FilteredMailData(services: services)
+    }
+
+    package static func backlogs(_ services: Services) async throws -> [String: ChannelBacklog] {
+        try await ChannelBacklog.read(
+            """
+            SELECT \(Mailbox.info.path)::text || '/' || mailbox AS account, count(*), min(accepted_at)
+            FROM mail_spool GROUP BY mailbox
+            """, in: services.database)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) async throws {

@@ -121,11 +121,9 @@ struct AccountRoutes: Sendable {
             try Dictionary(grouping: await database.query(sql)) { try $0.get("account") }
         }
         let faults = try await byAccount("SELECT * FROM channel_failures ORDER BY activity")
+        let backlogs = try await ChannelBacklog.all(call.services)
         let incoming = try await byAccount(
-            """
-            SELECT account, count(content) AS unrouted, count(*) FILTER (WHERE time > \(since)) AS received
-            FROM channel_incoming WHERE time > \(since) OR content IS NOT NULL GROUP BY account
-            """)
+            "SELECT account, count(*) AS received FROM channel_incoming WHERE time > \(since) GROUP BY account")
         let outgoing = try await byAccount(
             """
             SELECT account, count(*) FILTER (WHERE state = 'pending') AS unsent,
@@ -137,9 +135,16 @@ struct AccountRoutes: Sendable {
             func count(_ column: String, in rows: [String: [Row]]) throws -> Int {
                 try rows[context.key]?.first?.get(column) ?? 0
             }
+            let backlog = backlogs[context.key]
+            var own: [ChannelFault] = try (faults[context.key] ?? []).compactMap(Self.fault)
+            if let backlog, backlog.isOverdue(at: call.services.now), !own.contains(where: { $0.activity == .routing })
+            {
+                own.append(
+                    ChannelFault(activity: .routing, reason: ChannelBacklog.overdueReason, since: backlog.oldest))
+            }
             return try ChannelStatus(
                 account: ChannelSummary(context), webhookUrl: context.account.hasWebhook ? context.webhookURL : nil,
-                faults: (faults[context.key] ?? []).compactMap(Self.fault), unrouted: count("unrouted", in: incoming),
+                faults: own, unrouted: backlog?.count ?? 0,
                 unsent: count("unsent", in: outgoing), received: count("received", in: incoming),
                 sent: count("sent", in: outgoing), failed: count("failed", in: outgoing))
         }

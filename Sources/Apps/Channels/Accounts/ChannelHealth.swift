@@ -48,6 +48,15 @@ package struct ChannelHealth: Sendable {
         }
     }
 
+    func keepsFailing(_ activity: Activity) async throws -> Bool {
+        let rows = try await services.database.query(
+            """
+            SELECT FROM channel_failures
+            WHERE account = \(context.key) AND activity = \(activity.rawValue) AND since <= \(services.now - Self.tolerance)
+            """)
+        return !rows.isEmpty
+    }
+
     static func clear(_ account: String, _ services: Services, in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM channel_failures WHERE account = \(account)")
         try await AlertInbox(services).reconcile([], under: "channels/\(account)/", in: transaction)

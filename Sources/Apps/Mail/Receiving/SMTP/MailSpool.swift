@@ -14,7 +14,7 @@ actor MailSpool {
     /// A larger mail goes straight to the file store, which takes less memory.
     private static let sizeLimit = 256 << 10
     private static let batchLimit = 32
-    /// Senders are deferred while the oldest waiting mail is this many behind the newest.
+    /// Senders are deferred while this many mails wait.
     private static let backlogLimit = 50_000
     private static let (schedulingPause, sweepInterval) = (Duration.milliseconds(50), Duration.seconds(5))
 
@@ -78,10 +78,14 @@ actor MailSpool {
 
     private nonisolated func commit(_ batch: [Entry]) async throws {
         let values: [SQL] = batch.map { "(\($0.lane)::integer, \($0.mailbox), \($0.content))" }
+        // The range of the ids is cheaper than the count, but one stuck mail widens it.
         let rows = try await database.query(
             """
-            INSERT INTO mail_spool (lane, mailbox, content) SELECT * FROM (VALUES \(sql: values.joined(", "))) batch
-            WHERE (SELECT coalesce(max(id) - min(id), 0) FROM mail_spool) < \(Self.backlogLimit) RETURNING id
+            INSERT INTO mail_spool (lane, mailbox, content, accepted_at)
+            SELECT *, \(intake.services.now)::timestamptz FROM (VALUES \(sql: values.joined(", "))) batch
+            WHERE (SELECT coalesce(max(id) - min(id), 0) FROM mail_spool) < \(Self.backlogLimit)
+                OR (SELECT count(*) FROM mail_spool) < \(Self.backlogLimit)
+            RETURNING id
             """)
         guard !rows.isEmpty else { throw Problem.unavailable("Too many accepted mails wait to be read.") }
         arrivals.continuation.yield()

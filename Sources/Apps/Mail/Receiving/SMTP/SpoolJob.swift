@@ -3,15 +3,19 @@ import AppCore
 import Channels
 import Database
 import Foundation
+import MailFormat
 
-/// Reads the mails of one lane of the spool, in order.
+/// Reads the mails of one lane of the spool, in order. A mail that cannot be stored delays only the replies to it.
 struct SpoolJob: Sendable {
     private static let name = "mail.spool"
     private static let lanes = 4
     private static let batchSize = 20
     /// A mail is set aside after the process has ended this often while parsing it.
     private static let crashLimit = 2
-    private static let retryPause: TimeInterval = 5
+    /// A postponed mail waits for a tenth of its age, within these seconds.
+    private static let retryPauses: ClosedRange<TimeInterval> = 5...30
+    /// A run starts no further mail after this long, so that slow retries do not hold up new mail.
+    private static let runTime = Duration.seconds(5)
 
     let directory: MailboxDirectory
     let intake: MailIntake
@@ -45,44 +49,102 @@ struct SpoolJob: Sendable {
         return [family]
     }
 
+    /// ``MailSpool`` schedules the lane again while it has postponed mail.
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {
-        let rows = try await services.database.query(
-            "SELECT * FROM mail_spool WHERE lane = \(job.key) ORDER BY id LIMIT \(Self.batchSize)")
-        let alertKey = "mail/spool/\(job.key)"
-        var hasFailed = false
-        for row in rows {
-            do {
-                try await take(row, afterCrash: job.attempt > 1)
-                try await services.database.query("DELETE FROM mail_spool WHERE id = \(row.get("id", as: Int.self))")
-            } catch  where !Task.isCancelled {
-                // An outage keeps the order. A failure that may be this mail's own lets the others pass.
-                if case DatabaseError.unavailable = error { throw error }
-                services.failures.report("an accepted mail cannot be stored", error)
-                hasFailed = true
-            }
+        let deadline = ContinuousClock.now + Self.runTime
+        var rows = try await services.database.query(
+            """
+            SELECT * FROM mail_spool WHERE lane = \(job.key) AND (retry_at IS NULL OR retry_at <= \(services.now))
+            ORDER BY retry_at NULLS FIRST, id LIMIT \(Self.batchSize)
+            """)[...]
+        let isFull = rows.count == Self.batchSize
+        while let row = rows.popFirst() {
+            try await take(row, afterCrash: job.attempt > 1)
+            guard ContinuousClock.now < deadline else { break }
         }
-        try await services.database.transaction { [hasFailed] in
-            try await AlertInbox(services).reconcile(hasFailed ? [Self.alert(alertKey)] : [], under: alertKey, in: $0)
-        }
-        if hasFailed { return .again(at: services.now + Self.retryPause) }
-        return rows.count == Self.batchSize ? .again(at: services.now) : .done
+        try await reconcileAlert(lane: job.key)
+        return isFull || !rows.isEmpty ? .again(at: services.now) : .done
     }
 
-    /// The parsers are C libraries. Without the count, a mail that crashes one would do so after every restart.
+    /// Stores a mail and deletes its row, or postpones it. Throws if the database allows neither.
     private func take(_ row: Row, afterCrash: Bool) async throws {
-        let (id, owner, content): (Int, String, String) = try (row.get("id"), row.get("mailbox"), row.get("content"))
-        let (bytes, mailbox) = (Array(Data(base64Encoded: content) ?? Data()), try await directory.mailbox(owner))
-        guard try row.get("crashes") < Self.crashLimit else {
-            let mail = ArrivedMail(unreadable: bytes, key: content.digest)
-            return try await FilteredFolder(services: services).add(
-                mail, .unreadable, mailbox: owner, division: mailbox?.division)
+        let id: Int = try row.get("id")
+        let owner: String = try row.get("mailbox")
+        let mail = try await parse(row, afterCrash: afterCrash)
+        do {
+            let mailbox = try await directory.mailbox(owner)
+            if let mail {
+                if try await repliesToPostponed(mail, id: id, mailbox: owner) { return try await postpone(row, mail) }
+                try await intake.take(mail, for: mailbox, id: owner)
+            } else {
+                try await setAside(row.get("content"), mailbox: owner, division: mailbox?.division)
+            }
+        } catch  where !Task.isCancelled {
+            services.failures.report("an accepted mail cannot be stored", error, ["row": "\(id)"])
+            return try await postpone(row, mail)
         }
+        try await services.database.query("DELETE FROM mail_spool WHERE id = \(id)")
+    }
+
+    /// Returns nil for an unreadable mail.
+    ///
+    /// The parsers are C libraries. Without the count, a mail that crashes one would do so after every restart.
+    private func parse(_ row: Row, afterCrash: Bool) async throws -> ArrivedMail? {
+        let id: Int = try row.get("id")
+        let content: String = try row.get("content")
+        guard let bytes = Data(base64Encoded: content), try row.get("crashes") < Self.crashLimit else { return nil }
         if afterCrash {
             try await services.database.query("UPDATE mail_spool SET crashes = crashes + 1 WHERE id = \(id)")
         }
-        let mail = try await ArrivedMail(bytes, now: services.now)
+        // The time can be part of the mail's key, which must be the same in every attempt.
+        let mail = try await ArrivedMail(Array(bytes), now: row.get("accepted_at"))
         if afterCrash { try await services.database.query("UPDATE mail_spool SET crashes = 0 WHERE id = \(id)") }
-        try await intake.take(mail, for: mailbox, id: owner)
+        return mail
+    }
+
+    /// Moves an unreadable mail to the filtered mail. Content that does not decode is retained as it is.
+    private func setAside(_ content: String, mailbox: String, division: String?) async throws {
+        let bytes = Data(base64Encoded: content) ?? Data(content.utf8)
+        let mail = ArrivedMail(unreadable: Array(bytes), key: content.digest)
+        try await FilteredFolder(services: services).add(mail, .unreadable, mailbox: mailbox, division: division)
+        try await services.database.transaction { transaction in
+            let key = "mail/unreadable/\(mailbox)"
+            try await transaction.lock(key)
+            try await AlertInbox(services).count(1, under: key, in: transaction) { total in
+                Alert(
+                    key: key, severity: .warning,
+                    title: total == 1 ? "An accepted mail is unreadable" : "\(total) accepted mails are unreadable",
+                    detail: "Unreadable mail reaches no agent. Download the original from the filtered mail.",
+                    link: "/filtered-mail", audience: .permission(.reviewFilteredMail, division: division))
+            }
+        }
+    }
+
+    /// A reply that passed its predecessor would open a conversation of its own.
+    private func repliesToPostponed(_ mail: ArrivedMail, id: Int, mailbox: String) async throws -> Bool {
+        let references: [String] = mail.parsed.references.map(\.digest)
+        guard !references.isEmpty else { return false }
+        let earlier = try await services.database.query(
+            "SELECT FROM mail_spool WHERE reference = ANY(\(references)) AND mailbox = \(mailbox) AND id < \(id)")
+        return !earlier.isEmpty
+    }
+
+    private func postpone(_ row: Row, _ mail: ArrivedMail?) async throws {
+        let id: Int = try row.get("id")
+        let age = services.now.timeIntervalSince(try row.get("accepted_at"))
+        let time: Date = services.now + min(max(age / 10, Self.retryPauses.lowerBound), Self.retryPauses.upperBound)
+        try await services.database.query(
+            "UPDATE mail_spool SET retry_at = \(time), reference = \(mail?.parsed.messageId?.digest) WHERE id = \(id)")
+    }
+
+    private func reconcileAlert(lane: String) async throws {
+        let key = "mail/spool/\(lane)"
+        try await services.database.transaction { transaction in
+            let postponed = try await transaction.query(
+                "SELECT FROM mail_spool WHERE lane = \(lane) AND retry_at IS NOT NULL LIMIT 1")
+            try await AlertInbox(services).reconcile(
+                postponed.isEmpty ? [] : [Self.alert(key)], under: key, in: transaction)
+        }
     }
 
     private static func alert(_ key: String) -> Alert {
