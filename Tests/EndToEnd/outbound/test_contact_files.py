@@ -187,7 +187,8 @@ def test_an_interrupted_or_unreadable_upload_stores_nothing(stack, outbound):
     id, content = new_list(outbound), saved([HEADER, *many(8000)])
     head = f"POST /api/v1/contact-lists/{id}/imports HTTP/1.1\r\nHost: 127.0.0.1:{stack.port}\r\n"
     head += f"Authorization: Bearer {stack.token('admin')}\r\nContent-Length: {len(content) + 1}\r\n\r\n"
-    writing = "SELECT count(*) FROM pg_stat_activity WHERE state = 'idle in transaction' AND query ~ 'INTO contacts '"
+    writing = "SELECT count(*) FROM pg_stat_activity JOIN pg_locks USING (pid) WHERE state = 'idle in transaction'"
+    writing += " AND relation = 'contacts'::regclass AND mode = 'RowExclusiveLock'"
 
     with socket.create_connection(("127.0.0.1", stack.port)) as connection:
         connection.sendall(head.encode() + content)

@@ -29,28 +29,6 @@ struct DoNotContactRoutes: Sendable {
         let expiresAt: Date?
     }
 
-    /// The roles that a header gives to columns.
-    private struct Columns {
-        /// Parts of the headings of columns whose digits are no phone numbers.
-        private static let otherHeadings = [
-            "zip", "postcode", "postal", "plz", "street", "date", "datum", "amount", "balance", "customerid",
-            "customerno", "account", "kunden",
-        ]
-
-        let expiry: Int?
-        let others: [Int]
-
-        init(_ header: [String]) {
-            let keys = header.map { CSVUpload.isHeading($0) ? CSVTable.key(of: $0) : "" }
-            expiry = keys.firstIndex { $0.hasPrefix("expir") }
-            others = keys.indices.filter { index in
-                let key = keys[index]
-                return !["phone", "tel", "mobil", "mail"].contains(where: key.contains)
-                    && (key == "id" || Self.otherHeadings.contains(where: key.contains))
-            }
-        }
-    }
-
     let stores: CampaignStores
 
     var routes: [Route] {
@@ -106,66 +84,26 @@ struct DoNotContactRoutes: Sendable {
         return NoContent()
     }
 
-    /// Takes every cell that is an address, so that the file needs no header.
     @Sendable private func upload(_ call: Call, _ user: Principal) async throws -> ListImport {
         let list = try await stores.doNotContact.document(call["id"], for: user)
         let country = try await stores.country(or: list.country)
         return try await CSVUpload.transaction(call.services) { transaction in
-            var result = ListImport()
+            var file = DoNotContactFile(country: country)
             // A file without a header shows its delimiter by the addresses that it separates.
             let stream = CSVStream(required: []) {
                 CSVUpload.isHeading($0) || (try? ContactReader.address($0, country: country)) != nil
             }
             try await CSVUpload.read(call, with: stream) { records, stream in
-                let columns = Columns(stream.header?.cells ?? [])
-                let entries = records.flatMap { Self.entries(in: $0, columns, country: country, &result) }
+                let entries = file.read(records, of: stream)
                 try await DoNotContactList.add(
                     entries, to: call["id"], source: "import:\(user.id)", now: call.services.now, in: transaction)
             }
+            let result = file.result
             guard result.added + result.refused > 0 else {
                 throw Problem.unreadable(TextFileError("the file has no phone number or email address"))
             }
             return result
         }
-    }
-
-    private static func entries(
-        in record: CSVStream.Record, _ columns: Columns, country: String?, _ result: inout ListImport
-    ) -> [(String, Date?)] {
-        var (addresses, expiry): ([String], Date?) = ([], nil)
-        var problems: [String] = []
-        for (index, cell) in record.cells.map(CSVCell.unguarded).enumerated()
-        where !cell.isEmpty && !CSVUpload.isHeading(cell) {
-            if index == columns.expiry {
-                // A day counts to its end in every time zone.
-                let dotted = cell.wholeMatch(of: #/([0-9]{2})\.([0-9]{2})\.([0-9]{4})/#).map {
-                    "\($0.3)-\($0.2)-\($0.1)"
-                }
-                expiry = (try? TandemJSON.date(from: cell)) ?? Date(day: dotted ?? cell).map { $0 + 36 * 3_600 }
-                if expiry == nil {
-                    problems.append(
-                        "The expiry “\(cell.prefix(60))” is not a date such as 2027-12-31, so the entry does not expire."
-                    )
-                }
-            } else if !columns.others.contains(index),
-                cell.wholeMatch(
-                    of:
-                        #/(?:19|20)[0-9]{2}-[0-9]{2}-[0-9]{2}(?:[T ][0-9]{2}:.*)?|[0-9]{1,2}[./][0-9]{1,2}[./](?:19|20)[0-9]{2}/#
-                ) == nil
-            {
-                do { addresses.append(try ContactReader.address(cell, country: country)) } catch {
-                    if cell.contains("@") || cell.count(where: \.isNumber) >= 5 {
-                        problems.append("The cell is “\(cell.prefix(60))”, which \(error.reason).")
-                    }
-                }
-            }
-        }
-        if addresses.isEmpty, problems.isEmpty, result.added > 0 {
-            problems.append("The row has no phone number or email address.")
-        }
-        if !problems.isEmpty { result.refuse(line: record.line, problems.prefix(3).joined(separator: " ")) }
-        result.added += addresses.count
-        return addresses.map { ($0, expiry) }
     }
 
     @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {

@@ -11,13 +11,28 @@ struct ListImport: APIModel {
         let reason: String
     }
 
-    static let rules = ["problems": FieldRule(note: "The first 1,000.")]
+    struct IgnoredColumn: APIModel {
+        static let rules = [
+            "position": FieldRule(note: "Counted from 1."),
+            "possibleNumbers": FieldRule(
+                note: "Its cells that would be valid phone numbers, but whose heading names something else."),
+        ]
+        let position: Int
+        let heading: String?
+        let possibleNumbers: Int
+    }
+
+    static let rules = [
+        "problems": FieldRule(note: "The first 1,000."),
+        "ignoredColumns": FieldRule(note: "For a do-not-contact list: the columns whose values were left out."),
+    ]
     private static let problemLimit = 1_000
 
     var added = 0
     var updated = 0
     var refused = 0
     var problems: [RefusedRow] = []
+    var ignoredColumns: [IgnoredColumn]?
 
     mutating func refuse(line: Int, column: String? = nil, _ reason: String) {
         refused += 1

@@ -174,12 +174,15 @@ extension ContactList.Column {
             }
             func most(_ test: (String) -> Bool) -> Bool { 2 * cells.count(where: test) > cells.count }
             let key = CSVTable.key(of: heading)
+            // The cells tell "Phone" from "Phone type".
+            let hasDigits = cells.isEmpty || cells.contains { $0.count(where: \.isNumber) >= 5 }
+            let isPhone = hasDigits && ColumnHeading(heading).namesPhone
             var type: Kind =
                 if most({ $0.contains("@") }) {
                     .email
-                } else if ["phone", "tel", "mobil", "cell", "handy"].contains(where: key.hasPrefix)
-                    || key.contains("phone") || most({ $0.hasPrefix("+") })
-                { .phone } else if most(TimeZone.isName) { .timeZone } else if ["id", "key"].contains(key) {
+                } else if isPhone || most({ $0.hasPrefix("+") }) { .phone } else if most(TimeZone.isName) {
+                    .timeZone
+                } else if ["id", "key"].contains(key) {
                     .key
                 } else if key == "owner" { .owner } else if key == "previewonly" { .previewOnly } else { .text }
             if ![.phone, .email].contains(type), columns.contains(where: { $0.type == type }) { type = .text }
