@@ -43,8 +43,9 @@ struct Init: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "File with the postgresql:// URL of your own database. Every machine then runs the applications and "
-                + "nginx, and needs a shared file system at \(MachineFiles.sharedFolder).", valueName: "file"),
+            "File with the postgresql:// URL of your own, synchronously replicated database. Every machine then "
+                + "runs the applications and nginx, and needs a shared file system at \(MachineFiles.sharedFolder).",
+            valueName: "file"),
         completion: .file())
     var databaseUrlFile: String?
 
