@@ -13,7 +13,8 @@ package protocol APIModel: Codable, Sendable {
 }
 
 extension APIModel {
-    package static var schemaName: String { String(describing: self) }
+    // `String(describing:)` would search all conformances of the program for each model, which slows the start.
+    package static var schemaName: String { "\(self as Any.Type)" }
     package static var rules: [String: FieldRule] { [:] }
     package func problems() -> [FieldProblem] { [] }
 
