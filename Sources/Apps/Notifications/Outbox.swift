@@ -43,7 +43,7 @@ struct Outbox: Sendable {
     func announce() { services.hub.publish(JobKind.dueSignal(DeliveryJob.name)) }
 
     func parcel(in row: Row) throws -> Parcel? {
-        try services.secrets.open(row.get("content"), for: Self.owner).map {
+        try services.openOrReport(row.get("content"), for: Self.owner).map {
             try TandemJSON.decode(from: Array($0.utf8))
         }
     }

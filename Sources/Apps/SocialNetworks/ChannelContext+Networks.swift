@@ -4,7 +4,10 @@ import Foundation
 
 extension ChannelContext {
     func decodedState<Value: Decodable>(_ name: String) async throws -> Value? {
-        try await state(name).flatMap { try? JSONDecoder().decode(Value.self, from: Data($0.utf8)) }
+        guard let text = try await state(name) else { return nil }
+        return services.decodeOrReport("\(kind)/\(id)/state") {
+            try JSONDecoder().decode(Value.self, from: Data(text.utf8))
+        }
     }
 
     func setState(_ name: String, encoding value: some Encodable) async throws {

@@ -21,7 +21,7 @@ package struct WebhookSender {
             return nil
         }
         let previous = try row.optional("previous", as: String.self).flatMap {
-            services.secrets.open($0, for: Webhook.previousSecretOwner(id))
+            services.openOrReport($0, for: Webhook.previousSecretOwner(id))
         }
         (self.id, self.webhook, isGone) = (id, webhook, try row.get("is_gone"))
         endpoint = SignedEndpoint(

@@ -30,7 +30,7 @@ extension ConfigurationStore {
     func withSecrets(_ row: Row) throws -> JSONValue {
         let (id, secrets) = (try row.get("id", as: String.self), try row.document("secrets"))
         return Self.secretFields.reduce(try stored(row)) { document, field in
-            let secret = secrets[field]?.text.flatMap { services.secrets.open($0, for: owner(id, field)) }
+            let secret = secrets[field]?.text.flatMap { services.openOrReport($0, for: owner(id, field)) }
             return document.setting(field, to: secret.map { .text($0) })
         }
     }

@@ -109,7 +109,7 @@ package struct ChannelContext: Sendable {
     /// Returns a value of the adapter, such as a cursor or a token. A change of the account's address deletes all values.
     package func state(_ name: String) async throws -> String? {
         try await services.database.query("SELECT value FROM channel_state WHERE account = \(key) AND name = \(name)")
-            .first.flatMap { services.secrets.open(try $0.get("value"), for: "\(key)/state") }
+            .first.flatMap { services.openOrReport(try $0.get("value"), for: "\(key)/state") }
     }
 
     /// Returns when the account was created or its address changed. A poller imports nothing older.

@@ -66,7 +66,7 @@ struct ConcealedAnswers {
             WHERE conversation = \(conversation) AND is_concealed AND (number = \(number) OR number IS NULL)
             ORDER BY number NULLS LAST, time DESC LIMIT 1
             """)
-        return try rows.first?.optional("sealed").flatMap { services.secrets.open($0, for: owner) }
+        return try rows.first?.optional("sealed").flatMap { services.openOrReport($0, for: owner) }
     }
 
     private func hash(_ key: String) -> SQL { "sha256(convert_to(\(key), 'UTF8'))" }

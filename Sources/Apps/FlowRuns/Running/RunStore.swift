@@ -47,7 +47,7 @@ struct RunStore: Sendable {
         }
     }
 
-    /// Returns nil if the run has ended. The progress is nil after a restore, an erasure or a change of `keys.secret`.
+    /// Returns nil if the run has ended. The progress is nil after a restore or an erasure, or if it cannot be read.
     func load(_ id: String) async throws -> (run: Run, progress: RunProgress?)? {
         let rows = try await services.database.query(
             "SELECT * FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE id = \(id) AND state = 'running'")
@@ -55,8 +55,12 @@ struct RunStore: Sendable {
         let run = Run(
             id: id, conversation: try row.optional("conversation"), lease: try row.get("lease"),
             revision: try row.optional("revision") ?? 0)
-        let text = try row.optional("sealed").flatMap { services.secrets.open($0, for: "flow-runs/\(id)") }
-        return (run, text.flatMap { try? TandemJSON.decode(RunProgress.self, from: Array($0.utf8)) })
+        let owner = "flow-runs/\(id)"
+        guard let sealed: String = try row.optional("sealed"), let text = services.openOrReport(sealed, for: owner)
+        else {
+            return (run, nil)
+        }
+        return (run, services.decodeOrReport(owner) { try TandemJSON.decode(RunProgress.self, from: Array(text.utf8)) })
     }
 
     /// Commits the state, the consumed message's number, the pending effects and the path together.

@@ -64,7 +64,9 @@ struct FragmentStore: Sendable {
 
     private func take(_ key: String, in transaction: Transaction) async throws -> Partial? {
         let rows = try await transaction.query("DELETE FROM smpp_fragments WHERE key = \(key) RETURNING content")
-        guard let row = rows.first, let text = services.secrets.open(try row.get("content"), for: key) else {
+        guard let row = rows.first,
+            let text = services.openOrReport(try row.get("content"), for: key, record: "smpp-fragments/\(key)")
+        else {
             return nil
         }
         return try TandemJSON.decode(Partial.self, from: Array(text.utf8))
