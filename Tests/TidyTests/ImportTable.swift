@@ -151,7 +151,7 @@ enum ImportTable {
         "MetaChannels": Row(16, adapter + " PhoneNumbers Social"),
         "CallControl": Row(4, "Foundation"),
         "Asterisk": Row(
-            8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio"),
+            8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio TandemSDK"),
         "Telephony": Row(
             12,
             feature

@@ -5,7 +5,7 @@ import PhoneAudio
 /// The folder that Tandem shares with Asterisk, which runs as `asterisk -f -C FOLDER/etc/asterisk.conf`.
 package struct AsteriskFolder: Sendable {
     package enum Part: String, CaseIterable {
-        case etc, run, log, lib, music, sounds, calls
+        case etc, run, log, lib, music, sounds, calls, unreadable
         case recordings = "spool/recording"
     }
 
@@ -43,8 +43,8 @@ package struct AsteriskFolder: Sendable {
 
     package func path(_ part: Part, _ name: String = "") -> String { "\(settings.directory)/\(part.rawValue)/\(name)" }
 
-    package func names(in part: Part) -> [String] {
-        (try? FileManager.default.contentsOfDirectory(atPath: path(part))) ?? []
+    package func names(in part: Part, _ subfolder: String = "") -> [String] {
+        (try? FileManager.default.contentsOfDirectory(atPath: path(part, subfolder))) ?? []
     }
 
     package func read(_ part: Part, _ name: String) -> [UInt8]? {

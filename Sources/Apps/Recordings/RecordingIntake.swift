@@ -15,7 +15,11 @@ package struct RecordingPart: Codable, Equatable, Sendable {
     package let kind: Kind
     package let startedAt: Date
 
-    package init(_ kind: Kind, now: Date) { (id, self.kind, startedAt) = (Signer.randomID(), kind, now) }
+    package init(_ kind: Kind, id: String = Signer.randomID(), now: Date) {
+        self.id = id
+        self.kind = kind
+        startedAt = now
+    }
 
     /// Asterisk's names of the tracks: what the customer says, and in a call what the customer hears.
     package var tracks: [(name: String, direction: String)] {
@@ -60,7 +64,8 @@ package protocol PersonalRecordingFeature: Feature {
 
 /// Moves finished recordings from Asterisk's folder to the file store. They wait there through any outage.
 package struct RecordingIntake: Sendable {
-    private struct Finished: Codable {
+    private struct Finished: VersionedFile {
+        static let version = 1
         let part: RecordingPart
         /// Nil discards the recording.
         let owner: RecordingOwner?
@@ -91,27 +96,54 @@ package struct RecordingIntake: Sendable {
 
     /// Marks a stopped part as ready to be stored.
     package func submit(_ part: RecordingPart, for owner: RecordingOwner?) throws {
-        try folder.write(
-            TandemJSON.encode(Finished(part: part, owner: owner)), to: .recordings, part.id + ".json")
+        try folder.save(Finished(part: part, owner: owner), to: .recordings, part.id + ".json")
+    }
+
+    package static func isAudio(_ file: String) -> Bool { file.hasSuffix(".\(format)") }
+
+    /// Stops the parts that are neither submitted nor among these ids, and returns their audio files by part.
+    package func stopOrphans(except parts: Set<String>) async throws -> [String: [String]] {
+        let names = Set(folder.names(in: .recordings))
+        let orphans = Self.audioByPart(names).filter { !parts.contains($0.key) && !names.contains($0.key + ".json") }
+        for id in orphans.keys { try await stop(RecordingPart(.call, id: FormEncoding.escape(id), now: services.now)) }
+        return orphans
     }
 
     package func storeFinished() async throws {
-        for name in folder.names(in: .recordings) where name.hasSuffix(".json") {
-            guard let finished = try? TandemJSON.decode(Finished.self, from: folder.read(.recordings, name) ?? []),
-                try await !isLive(finished.part)
-            else { continue }
-            let files = finished.part.tracks.map { "\($0.name).\(Self.format)" }
-            let tracks = files.map { folder.read(.recordings, $0) ?? [] }
-            switch finished.owner {
-            case .conversation(let id): try await store(tracks, as: finished.part, of: id)
-            case .user(let owner):
-                for case let feature as any PersonalRecordingFeature.Type in services.features {
-                    try await feature.store(tracks, as: finished.part, of: owner, services)
-                }
-            case nil: break
+        let names = Set(folder.names(in: .recordings))
+        let audio = Self.audioByPart(names)
+        for name in names where name.hasSuffix(".json") {
+            let files = audio[String(name.dropLast(".json".count))] ?? []
+            do {
+                let finished = try folder.load(Finished.self, from: .recordings, name).get()
+                if try await !isLive(finished.part) { try await store(finished, from: name) }
+            } catch let cause as UnreadableData {
+                folder.setAside(.recordings, name, withAudio: files, because: cause, log: services.failures)
             }
-            for file in files + [name] { folder.remove(.recordings, file) }
         }
+    }
+
+    private static func audioByPart(_ names: Set<String>) -> [String: [String]] {
+        Dictionary(grouping: names.filter(isAudio)) { name in String(name.prefix { $0 != "-" }) }
+    }
+
+    private func store(_ finished: Finished, from name: String) async throws {
+        let files = finished.part.tracks.map { "\($0.name).\(Self.format)" }
+        let tracks = try files.map { file -> [UInt8] in
+            if let track = folder.read(.recordings, file) { return track }
+            // A track has no file if its channel ended before the recording began.
+            guard FileManager.default.fileExists(atPath: folder.path(.recordings, file)) else { return [] }
+            throw UnreadableData(reason: "Its audio \(file) cannot be opened.")
+        }
+        switch finished.owner {
+        case .conversation(let id): try await store(tracks, as: finished.part, of: id)
+        case .user(let owner):
+            for case let feature as any PersonalRecordingFeature.Type in services.features {
+                try await feature.store(tracks, as: finished.part, of: owner, services)
+            }
+        case nil: break
+        }
+        for file in files + [name] { folder.remove(.recordings, file) }
     }
 
     private func isLive(_ part: RecordingPart) async throws -> Bool {

@@ -10,7 +10,7 @@ import Telephony
 package enum Voice: AddressKeyedFeature, TimelineSource {
     package static let name = "voice"
     package static let permissions = [Permission.usePhone, .readCalls, .recordOnDemand]
-    package static let transientTables = ["phone_requests", "phone_exchange"]
+    package static let transientTables = ["phone_requests", "phone_exchange", "set_aside_files"]
     package static let migrations = [
         """
         CREATE TABLE calls (
@@ -24,7 +24,7 @@ package enum Voice: AddressKeyedFeature, TimelineSource {
         CREATE INDEX calls_by_time ON calls (started_at);
         CREATE TABLE phone_requests (id text PRIMARY KEY, time timestamptz NOT NULL, request text, response text);
         CREATE TABLE phone_exchange (id boolean PRIMARY KEY, seen_at timestamptz NOT NULL);
-        """, CallDetails.schema,
+        """, CallDetails.schema, SetAsideFiles.schema,
     ]
 
     /// Nil on an instance whose `parts:` leave this feature out.
@@ -33,6 +33,7 @@ package enum Voice: AddressKeyedFeature, TimelineSource {
     package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
 
     package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
+        try await SetAsideFiles.erase(naming: identifiers, in: transaction)
         try await CallDetails.anonymize(where: "numbers && \(identifiers)::text[]", in: transaction)
     }
 

@@ -48,19 +48,21 @@ enum CallDetails {
     }
 
     static func submit(_ detail: CallDetail, to folder: AsteriskFolder) throws {
-        try folder.write(TandemJSON.encode(detail), to: .recordings, detail.id + suffix)
+        try folder.save(detail, to: .recordings, detail.id + suffix)
     }
 
     static func storeSubmitted(from folder: AsteriskFolder, _ services: Services) async throws {
         for name in folder.names(in: .recordings) where name.hasSuffix(suffix) {
-            if let detail = try? TandemJSON.decode(CallDetail.self, from: folder.read(.recordings, name) ?? []) {
+            switch folder.load(CallDetail.self, from: .recordings, name) {
+            case .failure(let cause): folder.setAside(.recordings, name, because: cause, log: services.failures)
+            case .success(let detail):
                 try await services.database.transaction { transaction in
                     try await store(detail, in: transaction)
                     try await services.jobs.schedule(expiryName, key: "all", at: services.now + 86_400, in: transaction)
                 }
                 for user in detail.users { services.hub.publish(TabAudience(user: user).signal("callHistory")) }
+                folder.remove(.recordings, name)
             }
-            folder.remove(.recordings, name)
         }
     }
 

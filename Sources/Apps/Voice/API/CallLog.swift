@@ -73,12 +73,24 @@ struct CallLog: PersonalData {
         }
     }
 
+    /// Returns the newest record of a call that started within the last day. Each of its conversations has one.
+    func latestRecord(ofCall id: String) async throws -> (record: CallRecord, conversation: String)? {
+        let rows = try await services.database.query(
+            """
+            SELECT record, conversation FROM calls
+            WHERE started_at > \(services.now - 86_400) AND starts_with(id, \(id)) AND conversation <> ''
+            ORDER BY started_at DESC LIMIT 1
+            """)
+        return try rows.first.map { (try $0.json("record"), try $0.get("conversation")) }
+    }
+
     func conversations(after cursor: String, limit: Int) -> SQL {
         "SELECT DISTINCT conversation FROM calls WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
     /// The report on authentication keeps its counts.
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await SetAsideFiles.erase(naming: conversations, in: transaction)
         try await CallDetails.anonymize(where: "conversation = ANY(\(conversations))", in: transaction)
         try await transaction.query(
             """

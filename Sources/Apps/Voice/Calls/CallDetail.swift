@@ -1,9 +1,10 @@
 import AppCore
+import Asterisk
 import CallControl
 import Foundation
 
 /// One line of the call detail report. Every call has one, also without a conversation.
-struct CallDetail: APIModel, Equatable {
+struct CallDetail: APIModel, VersionedFile, Equatable {
     enum Kind: String, Choice {
         case inbound, outbound, `internal`
     }
@@ -12,6 +13,7 @@ struct CallDetail: APIModel, Equatable {
         case answered, selfService, voicemail, missed, busy, failed
     }
 
+    static let version = 1
     static let rules = [
         "destination": FieldRule(note: "The number that was dialled."),
         "answeredBy": FieldRule(note: "The first user who answered."),

@@ -105,7 +105,7 @@ actor CallSession {
     func save() {
         guard stored != saved, !isOver else { return }
         do {
-            try exchange.folder.write(TandemJSON.encode(stored), to: .calls, id + ".json")
+            try exchange.folder.save(stored, to: .calls, id + ".json")
             if stored.record != saved?.record || stored.recordedUnder != saved?.recordedUnder { log() }
             saved = stored
         } catch {

@@ -1,4 +1,5 @@
 import Accounts
+import Asterisk
 import CallControl
 import Foundation
 import JSONDocuments
@@ -6,7 +7,7 @@ import Recordings
 import Telephony
 
 /// The file of a call in progress. It is beside Asterisk, so that calls outlast the applications and need no database.
-struct StoredCall: Codable, Equatable, Sendable {
+struct StoredCall: VersionedFile, Equatable, Sendable {
     /// A message that is being recorded, and becomes a callback.
     struct Voicemail: Codable, Equatable {
         let part: RecordingPart
@@ -19,6 +20,7 @@ struct StoredCall: Codable, Equatable, Sendable {
         let owner: RecordingOwner
     }
 
+    static let version = 1
     /// Marks a callback that has a message, which its agent hears before dialling.
     static let voicemailAttribute = "voicemail"
 

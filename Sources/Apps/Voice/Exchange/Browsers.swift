@@ -27,6 +27,10 @@ final class Browsers: Sendable {
 
     static func isBrowser(_ channel: String) -> Bool { channel.hasPrefix(prefix) }
 
+    static func user(of channel: String) -> String? {
+        channel.split(separator: ".", maxSplits: 2).dropFirst(2).first.map(String.init)
+    }
+
     var count: Int { connections.withLock(\.count) }
     var users: Set<String> { connections.withLock { Set($0.values.compactMap(\.user)) } }
 
@@ -45,8 +49,7 @@ final class Browsers: Sendable {
             let lost = all.keys.filter { !channels.contains($0) }
             all = [:]
             for channel in channels where Self.isBrowser(channel) {
-                all[channel] = Connection(
-                    user: channel.split(separator: ".", maxSplits: 2).dropFirst(2).first.map(String.init))
+                all[channel] = Connection(user: Self.user(of: channel))
             }
             return lost
         }

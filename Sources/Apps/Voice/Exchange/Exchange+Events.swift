@@ -82,11 +82,7 @@ extension Exchange {
         await browsers.recover(Set(channels.keys))
         var known = Set(channels.keys.filter(Browsers.isBrowser))
         var calls: [StoredCall] = []
-        for name in folder.names(in: .calls) {
-            guard var stored = try? TandemJSON.decode(StoredCall.self, from: folder.read(.calls, name) ?? []) else {
-                folder.remove(.calls, name)
-                continue
-            }
+        for var stored in try await storedCalls(channels: all, bridges: bridges) {
             stored.reconcile(channels: channels, bridges: bridges, now: services.now)
             for party in stored.state.parties.values where party.isLive {
                 guard let channel = party.channel else { continue }

@@ -192,6 +192,9 @@ extension Exchange {
         alerts += health.trunks.filter { lasting.contains($0.id) }.map {
             alert("trunks/\($0.id)", "The trunk \($0.name) is down", "Its peer does not respond to SIP OPTIONS.")
         }
+        if let unreadable = try await SetAsideFiles(folder: folder, services: services).sweep() {
+            alerts.append(unreadable)
+        }
         try await AlertInbox(services).reconcile(alerts, under: "voice/", in: services.database)
     }
 }
