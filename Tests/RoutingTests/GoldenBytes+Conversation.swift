@@ -110,6 +110,10 @@ extension GoldenBytes {
           280573616c6573
         conversation event subjectSet
           290173
+        conversation event verificationSet
+          2a01
+        conversation event unlinked
+          2b0105656d61696c
         conversation command follow
           1e0573616c6573056e6f727468000007010178ff3200000103616e6e010362656e00000203616e6e640362656e280000
           000001046e616d65045a6fc3ab020463617365013100000103652d31010362656e000001054f7264657202000103742d
@@ -237,6 +241,10 @@ extension GoldenBytes {
           03596573017901
         conversation command reportDelivery
           2903020001
+        conversation command claim
+          2a05702d7a6f65
+        conversation command unlink
+          2b05702d7a6f650105656d61696c
         conversation reply done
           00
         conversation reply unknown

@@ -20,6 +20,9 @@ extension Samples {
         .ended(ConversationID("c-9"), isAbandoned: true, agent: ann), .lost(ConversationID("c-8")),
     ]
 
+    static let linkCommands: [ConversationCommand] = [.claim(zoe), .unlink(zoe, dropping: ["email"])]
+    static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
+
     static let orders = EventType(purpose: "Help with orders", keepDays: 90)
 
     static var treatment: Treatment {

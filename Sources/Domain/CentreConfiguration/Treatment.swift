@@ -154,7 +154,9 @@ extension CentreState {
     ) {
         guard let id = treatment(of: work, facts), let treatment = treatments[id]?.document else { return }
         work.queue = queue ?? work.queue
-        let applied = AppliedTreatment(id, treatment, of: work, facts?.profile)
+        // The greeting must not show a customer's record to a person who has only typed their address.
+        let claimed = CustomerProfile(name: work.attributes.first { $0.name == "visitorName" }?.value)
+        let applied = AppliedTreatment(id, treatment, of: work, work.isUnverified ? claimed : facts?.profile)
         work.treatment = applied
         work.routing.agentMessage = applied.agentMessage
         work.routing.priority = Int32(clamping: Int64(work.routing.priority) + Int64(priority ?? treatment.priority))

@@ -217,11 +217,11 @@ public struct BackupReader: Sendable {
         return (own + messages.records, messages.rest)
     }
 
-    /// Its customer, who never becomes another, else itself; nil where it has forgotten.
+    /// Returns its verified customer, or else the conversation itself; nil if it was erased.
     private func owner(of conversation: ConversationState) async throws -> Owner? {
         guard !conversation.isForgotten else { return nil }
         // One who is named and not there was lost with its shard.
-        if let id = conversation.work?.identification.customer, let keys = try await store.sealingKeys(of: id) {
+        if let id = conversation.work?.verifiedCustomer, let keys = try await store.sealingKeys(of: id) {
             return (.customer(id), keys)
         }
         return (.conversation(conversation.id), try await store.sealingKeys(of: conversation.id))

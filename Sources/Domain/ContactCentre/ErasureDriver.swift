@@ -143,11 +143,12 @@ public struct ErasureDriver: Sendable {
     ) async throws -> (named: Set<ConversationID>, begun: Set<ConversationID>) {
         var (named, begun) = (Set(customer.history.open), Set<ConversationID>())
         var place = ArchivePlace.end
+        let unlinked = customer.history.unlinked
         while true {
             let page = try await node.archived(200, of: customer.id.entity, before: place)
             for entry in page {
                 let event = try JourneyEvent(archived: entry.content)
-                guard let conversation = event.conversation else { continue }
+                guard let conversation = event.conversation, !unlinked.contains(conversation) else { continue }
                 named.insert(conversation)
                 if event.type == JourneyEvent.Kind.customerStartEvent.rawValue { begun.insert(conversation) }
             }

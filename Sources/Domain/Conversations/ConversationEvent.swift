@@ -68,4 +68,6 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     /// A work item has no ticket until it issues the next one, in this queue.
     case shelved(QueueID)  // wire: tag=40 since=24
     case subjectSet(String)  // wire: tag=41 since=24
+    case verificationSet(LinkVerification)  // wire: tag=42 since=25
+    case unlinked(dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
 }

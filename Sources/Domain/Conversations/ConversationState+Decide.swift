@@ -29,7 +29,10 @@ package struct ConversationTurn {
     package mutating func decision(
         _ reply: ConversationReply, since before: ConversationState
     ) -> Decision<ConversationState> {
-        if !events.isEmpty { tellCustomer(since: before) }
+        if !events.isEmpty {
+            keepVerification(of: before)
+            tellCustomer(since: before)
+        }
         tellIdentifiers(since: before)
         tellAdded(since: before)
         return Decision(
@@ -82,10 +85,9 @@ package struct ConversationTurn {
         case .reportDelivery(let report): return reportDelivery(report)
         case .due: expireLeaseIfDue()
         case .claimKey: break
-        case .identify(let customer):
-            guard let work = state.work else { return .unknown }
-            if work.identification.customer == nil, !state.isForgotten { identify(customer) }
-            return take(.view)
+        case .identify(let customer): return link(to: customer, isVerified: true)
+        case .claim(let customer): return link(to: customer, isVerified: false)
+        case .unlink(let customer, let names): return unlink(from: customer, dropping: names)
         case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)
         case .copy: return state.copy

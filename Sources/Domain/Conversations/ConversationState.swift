@@ -214,6 +214,8 @@ public struct ConversationState: Entity, Equatable {
         case .identified(let customer):
             work?.identification = .known(customer)
             work?.routing.customer = customer
+        case .verificationSet(let verification): work?.verification = verification
+        case .unlinked(let names): work?.unlink(dropping: names)
         case .erased: erase()
         case .wrapUpRequested(let segment):
             for index in segments.indices where segments[index].id == segment { segments[index].owesCode = true }

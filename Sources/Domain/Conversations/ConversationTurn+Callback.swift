@@ -15,6 +15,10 @@ extension ConversationTurn {
         var routing = work.routing
         routing.priority = Int32(clamping: Int64(routing.priority) + Int64(boost))
         if boost != 0 { log(.rerouted(routing)) }
+        // A caller can key in anyone's number, which must not put the call into that person's report.
+        if work.identification.customer == nil, !work.customer.contains(Attribute("phone", callback.number)) {
+            setVerification(isUnverified: true)
+        }
         log(.callbackAgreed(callback))
         notice("conversation.callbackAgreed", [])
         if callback.due != nil {

@@ -53,7 +53,7 @@ extension ConversationState {
 extension ConversationEvent {
     fileprivate var concernsCustomer: Bool {
         switch self {
-        case .created, .reopened, .restored, .callbackAgreed, .identified, .erased: true
+        case .created, .reopened, .restored, .callbackAgreed, .identified, .unlinked, .erased: true
         default: false
         }
     }

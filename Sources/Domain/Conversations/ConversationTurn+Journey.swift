@@ -4,19 +4,14 @@ internal import Primitives
 ///
 /// Each ticket is one wait: an `acdStartEvent`, and once it is over an `acdEndEvent`, whether anybody came or not.
 extension ConversationTurn {
-    /// The line in which it waits hears whose it is, too: offers name the customer.
-    mutating func identify(_ customer: CustomerID) {
-        log(.identified(customer))
-        guard let work = state.work, state.isWaiting else { return }
-        tellQueue(.change(state.ticket, work.routing))
-    }
-
     /// Tells the customer what this turn has brought: one message when a wait begins, one whenever somebody has done with it.
     mutating func tellCustomer(since before: ConversationState) {
         guard let work = state.work, let customer = work.identification.customer else { return }
         let isNew = before.work?.identification.customer != customer || before.work?.division != work.division
-        if context.format >= .v24, isNew {
-            notice("conversation.identified", [.init("customerId", .text(customer.key))])
+        let isConfirmed = before.work?.isUnverified == true && !work.isUnverified
+        if context.format >= .v24, isNew || isConfirmed {
+            let mark: [Notice.Pair] = work.isUnverified ? [.init("unverified", .flag(true))] : []
+            notice("conversation.identified", [.init("customerId", .text(customer.key))] + mark)
         }
         var news: [JourneyEvent] = []
         var step: ContactStep?
@@ -33,6 +28,7 @@ extension ConversationTurn {
             default: break
             }
         }
+        if isConfirmed { news.append(happened(.customerConfirmedEvent, at: context.now)) }
         guard !news.isEmpty || step != nil else { return }
         outgoing.append(
             .logged(CustomerCommand.tell(news.suffix(ProtocolLimits.archiveBatch), step), to: customer.key))
@@ -97,9 +93,10 @@ extension ConversationTurn {
     }
 
     private func begun(_ work: NewConversation) -> [JourneyEvent] {
-        let start = happened(
+        var start = happened(
             .customerStartEvent, at: state.began, ("mediaType", work.media.description),
             ("direction", work.isOutbound ? "outbound" : "inbound"))
+        if work.isUnverified { start.markUnverified() }
         guard let agent = work.outboundBy else { return [start] }
         return [happened(.outboundInitEvent, at: state.began, ("agent", agent.key)), start]
     }

@@ -19,7 +19,7 @@ extension ConversationTurn {
             queue: queue, division: work.division, media: media,
             routing: RoutingRequest(priority: work.routing.priority), customer: work.customer,
             attributes: work.attributes, excluded: work.excluded.filter { $0 != owner.agent }, outboundBy: owner.agent)
-        (second.identification, second.routing.customer) = (work.identification, work.identification.customer)
+        second.inheritLink(of: work, at: context.format)
         second.partOf = state.id
         log(.added(id))
         outgoing.append(.logged(ConversationCommand.create(second), to: id.key))
@@ -31,9 +31,11 @@ extension ConversationTurn {
 
     /// Whose it turns out to be, theirs is what was added: that has its attributes, and is to be forgotten with it.
     mutating func tellAdded(since before: ConversationState) {
-        guard !before.added.isEmpty, before.work?.identification.customer == nil,
-            let customer = state.work?.identification.customer
+        guard !before.added.isEmpty, let work = state.work, let customer = work.identification.customer,
+            before.work?.identification.customer == nil || before.work?.isUnverified != work.isUnverified
         else { return }
-        for one in state.added { outgoing.append(.logged(ConversationCommand.identify(customer), to: one.id.key)) }
+        let isClaim = work.isUnverified && context.format >= .v25
+        let command: ConversationCommand = isClaim ? .claim(customer) : .identify(customer)
+        for one in state.added { outgoing.append(.logged(command, to: one.id.key)) }
     }
 }

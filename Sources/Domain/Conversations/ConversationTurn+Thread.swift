@@ -5,6 +5,7 @@ extension ConversationTurn {
     /// Creates it; or the open interaction takes what was written; or a new one begins, the last agent first.
     mutating func follow(_ next: NewConversation, within window: Span) -> ConversationReply {
         guard let before = state.work else { return create(next) }
+        let next = withoutIgnoredClaim(next)
         let isInTime = state.ended.map { context.now < $0 + window } ?? true
         guard isInTime, before.isOfSameCustomer(as: next) else { return .alreadyEnded }
         if state.ended != nil {
@@ -13,16 +14,24 @@ extension ConversationTurn {
             // Nobody will read it in the interaction that is on its way out.
             if state.next == nil { log(.followed(next)) }
         } else if before.identification.customer == nil, let customer = next.identification.customer {
-            identify(customer)
+            link(to: customer, isVerified: !next.isUnverified)
         }
         return .located(state.ticket, state.line)
     }
 
     mutating func reopen(with next: NewConversation) {
         guard let before = state.work else { return }
-        log(.reopened(before.followed(by: next, after: state.lastAgent)))
+        log(.reopened(before.followed(by: withoutIgnoredClaim(next), after: state.lastAgent)))
         notice("conversation.reopened", [])
         startInteraction()
+    }
+
+    /// Each message repeats the visitor's claim, also after an agent has corrected the link.
+    private func withoutIgnoredClaim(_ next: NewConversation) -> NewConversation {
+        guard next.isUnverified, let work = state.work, work.ignoresClaims else { return next }
+        var corrected = next
+        corrected.inheritLink(of: work, at: context.format)
+        return corrected
     }
 }
 
@@ -39,6 +48,9 @@ extension NewConversation {
         var work = next
         if let known = identification.customer {
             (work.identification, work.routing.customer, work.routing.isDegraded) = (.known(known), known, false)
+            work.verification = verification
+        } else if next.identification.customer == nil {
+            work.verification = verification ?? next.verification
         }
         if let agent { work.routing.targets.lastAgent = agent }
         work.division = division

@@ -62,7 +62,9 @@ public struct CustomerState: Entity, Equatable {
         case .tell(let events, let step):
             // A conversation knows its customer before that one has heard of itself.
             guard created != nil || step != nil else { return Decision(.unknown) }
-            return Decision(.done, events: [.told(events, step)], archived: events.map { $0.archived() })
+            if created == nil, case .unlinked = step { return Decision(.unknown) }
+            let archived = events.compactMap { history.hasArchived($0) ? nil : $0.archived() }
+            return Decision(.done, events: [.told(events, step)], archived: archived)
         case .add(let event): return add(event, in: context)
         case .due:
             let isOver = nextDue(soft: Soft()).map { $0 <= context.now } ?? false

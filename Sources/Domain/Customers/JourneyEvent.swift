@@ -6,10 +6,12 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
     public enum Kind: String, Sendable, CaseIterable {
         case customerStartEvent, customerEndEvent, acdStartEvent, acdEndEvent, userStartEvent, userEndEvent, wrapUpEvent
         case afterCallWorkEvent, outboundInitEvent, contactUpdateEvent, flowStartEvent, flowEndEvent
+        case customerConfirmedEvent
     }
 
     public static let longestType = 64
     public static let attributeLimit = 20
+    private static let unverifiedMark = Attribute("unverified", "true")
 
     /// As `customerStartEvent`.
     public let type: String
@@ -32,6 +34,11 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
         self.attributes = attributes
         self.until = until
     }
+
+    /// Whether its conversation started with an unverified link. This outlasts the conversation's retention.
+    public var isUnverified: Bool { attributes.contains(Self.unverifiedMark) }
+
+    package mutating func markUnverified() { attributes.append(Self.unverifiedMark) }
 
     public func isOver(at now: Instant) -> Bool { until.map { $0 <= now } ?? false }
 
@@ -120,6 +127,7 @@ public enum ContactStep: Sendable, Equatable, WireValue {
     case ended(ConversationID, isAbandoned: Bool, agent: AgentID?)
     /// Its shard has lost it.
     case lost(ConversationID)
+    case unlinked(RemovedLink)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -135,6 +143,10 @@ public enum ContactStep: Sendable, Equatable, WireValue {
         case .lost(let conversation):
             writer.write(UInt8(3))
             writer.write(conversation)
+        case .unlinked(let link):
+            writer.require(.v25)
+            writer.write(UInt8(4))
+            writer.write(link)
         }
     }
 
@@ -144,6 +156,7 @@ public enum ContactStep: Sendable, Equatable, WireValue {
         case 2:
             self = .ended(try reader.read(), isAbandoned: try reader.readFlag(), agent: try reader.readOptional())
         case 3: self = .lost(try reader.read())
+        case 4: self = .unlinked(try reader.read())
         case let tag: throw .unknownTag("contact step", Int(tag))
         }
     }
@@ -170,6 +183,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     public private(set) var open: [ConversationID] = []
     private var contacts: [Contact] = []
     public private(set) var lastTreatment: String?
+    private var removed: [RemovedLink] = []
 
     public init() {}
 
@@ -179,13 +193,27 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         case .began(let conversation, let treatment):
             open = open.suffix(Self.contactLimit - 1) + [conversation]
             lastTreatment = treatment ?? lastTreatment
+            removed.removeAll { $0.conversation == conversation }
         case .ended(let conversation, let isAbandoned, let agent):
             open.removeAll { $0 == conversation }
             contacts = contacts.suffix(Self.contactLimit - 1).filter { time - $0.ended < Self.lookBack }
             contacts.append(Contact(ended: time, isAbandoned: isAbandoned, agent: agent))
+            removed.removeAll { $0.conversation == conversation }
+        case .unlinked(let link):
+            open.removeAll { $0 == link.conversation }
+            events.removeAll { $0.conversation == link.conversation }
+            removed = removed.suffix(RemovedLink.limit - 1) + [link]
         case .lost(let conversation): open.removeAll { $0 == conversation }
         case nil: break
         }
+    }
+
+    /// The conversations whose link was undone.
+    public var unlinked: Set<ConversationID> { Set(removed.map(\.conversation)) }
+
+    /// Whether the event was archived before its conversation was unlinked. Linking it again repeats such events.
+    func hasArchived(_ event: JourneyEvent) -> Bool {
+        removed.contains { $0.conversation == event.conversation && event.time < $0.time }
     }
 
     /// When the first event is over that is kept only for some time.
@@ -216,7 +244,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     }
 
     /// Whether the customer has ever had a conversation. The newest contact is retained whatever its age.
-    public var hasConversations: Bool { !open.isEmpty || !contacts.isEmpty }
+    public var hasConversations: Bool { !open.isEmpty || !contacts.isEmpty || !removed.isEmpty }
 
     /// Whether something had ended in the days before then.
     package func hadContact(before time: Instant) -> Bool {
@@ -230,16 +258,20 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(events)
+        writer.writeAddedField(isPresent: !removed.isEmpty, since: .v25)
         writer.write(open)
         writer.write(contacts)
         writer.write(lastTreatment)
+        if !removed.isEmpty { writer.write(removed) }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         events = try reader.readList(limit: Self.eventCount)
+        let hasRemoved = try reader.readAddedField(of: "recent history")
         open = try reader.readList(limit: Self.contactLimit)
         contacts = try reader.readList(limit: Self.contactLimit)
         lastTreatment = try reader.readOptional()
+        if hasRemoved { removed = try reader.readList(limit: RemovedLink.limit) }
     }
 }
 

@@ -39,9 +39,23 @@ public distributed actor Conversation: EntityActor {
         try await send(.add(added, media, queue, after: previous, by: agent))
     }
 
-    /// Links an unidentified conversation to a customer. Returns the result, or nil if there is no such conversation.
+    /// Links an anonymous conversation or confirms its link. Returns the result, or nil if there is no such conversation.
     public distributed func identify(as customer: CustomerID) async throws -> ConversationView? {
         guard case .view(let view) = try await send(.identify(customer)) else { return nil }
+        return view
+    }
+
+    /// Gives an anonymous conversation an unverified link. Returns the result, or nil if there is no such conversation.
+    public distributed func claim(toBe customer: CustomerID) async throws -> ConversationView? {
+        guard case .view(let view) = try await send(.claim(customer)) else { return nil }
+        return view
+    }
+
+    /// Undoes the link to a customer and drops the named identifiers. Returns nil if there is no such conversation.
+    public distributed func unlink(
+        from customer: CustomerID, dropping names: [String]
+    ) async throws -> ConversationView? {
+        guard case .view(let view) = try await send(.unlink(customer, dropping: names)) else { return nil }
         return view
     }
 

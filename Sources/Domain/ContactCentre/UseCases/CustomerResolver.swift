@@ -46,13 +46,7 @@ public struct CustomerResolver {
     ///
     /// If a lookup or a table fails, marks the work as degraded so it is still routed.
     func classify(_ work: inout NewConversation, for request: ConversationRequest) async {
-        work.identification =
-            if let given = request.customer { .known(given) } else {
-                await resolve(Self.identifiers(of: work, request))
-            }
-        if work.identification == .anonymous, let thread = work.thread, let known = await customer(of: thread) {
-            work.identification = .known(known)
-        }
+        await identify(&work, for: request)
         work.routing.customer = work.identification.customer
         work.routing.isDegraded = work.identification == .degraded
         // Outbound work stays with the agent or the queue that started it.
@@ -99,9 +93,25 @@ public struct CustomerResolver {
         return identifiers.isEmpty && work.media == .message ? given([.email]) : identifiers
     }
 
-    private func customer(of thread: ThreadID) async -> CustomerID? {
-        let found = try? await system.call(until: deadline) { try await Threading(thread, context).current() }
-        return found?.work.identification.customer
+    /// A thread keeps its link if the message has no identifier, or repeats a claim that was confirmed or corrected.
+    private func identify(_ work: inout NewConversation, for request: ConversationRequest) async {
+        if let given = request.customer {
+            work.identification = .known(given)
+            return
+        }
+        let identifiers = Self.identifiers(of: work, request)
+        if identifiers.isEmpty || work.isUnverified, let thread = work.thread,
+            let earlier = await self.work(of: thread),
+            earlier.ignoresClaims || (identifiers.isEmpty && earlier.identification.customer != nil)
+        {
+            work.inheritLink(of: earlier, at: system.node.format)
+        } else {
+            work.identification = await resolve(identifiers)
+        }
+    }
+
+    private func work(of thread: ThreadID) async -> NewConversation? {
+        try? await system.call(until: deadline) { try await Threading(thread, context).current()?.work }
     }
 
     private func resolve(_ identifiers: [CustomerIdentifier]) async -> Identification {

@@ -143,6 +143,14 @@ extension ConversationEvent {
             writer.require(.v24)
             writer.write(41 as UInt8)
             writer.write(value0)
+        case .verificationSet(let value0):
+            writer.require(.v25)
+            writer.write(42 as UInt8)
+            value0.encode(into: &writer)
+        case .unlinked(let value0):
+            writer.require(.v25)
+            writer.write(43 as UInt8)
+            writer.write(value0)
         }
     }
 
@@ -199,6 +207,8 @@ extension ConversationEvent {
         case 39: self = .deliveryReported(try reader.read())
         case 40: self = .shelved(try reader.read())
         case 41: self = .subjectSet(try reader.readString())
+        case 42: self = .verificationSet(try reader.read())
+        case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -25,8 +25,12 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     indirect case follow(NewConversation, within: Span)  // wire: tag=30
     /// Changes nothing: makes this id's shard keep the key that the request carries, with the hash of its body.
     case claimKey  // wire: tag=13
-    /// Says whose it is, where nobody could tell; answered with what is there then.
+    /// Links an anonymous conversation, or confirms its link to this customer. Replies with the view.
     case identify(CustomerID)  // wire: tag=28
+    /// Gives an anonymous conversation an unverified link. Replies with the view.
+    case claim(CustomerID)  // wire: tag=42 since=25
+    /// Undoes the link to this customer, and drops the named identifiers of the conversation. Replies with the view.
+    case unlink(CustomerID, dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
     /// Forgets that it was this customer's, and all that was said; answered with what is there while it has not ended. Another
     /// customer's stays as it is.
     case erase(CustomerID?)  // wire: tag=29
@@ -124,6 +128,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public package(set) var isShelved = false  // wire: since=24
     /// A program has contacted the customer, such as a dialer. It is outbound, but is routed like inbound work.
     public var isAutomated = false  // wire: since=24
+    /// Nil if it follows from the conversation's source. Read ``isUnverified`` instead.
+    public var verification: LinkVerification?  // wire: since=25
 
     public var isOutbound: Bool { outboundBy != nil || isAutomated }
 
@@ -156,6 +162,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
         (customer, attributes, subject, externalID, treatment, thread) = ([], [], nil, nil, nil, nil)
         callback?.number = ""
         identification = .forgotten
+        verification = nil
         (routing.customer, routing.agentMessage) = (nil, nil)
     }
 }

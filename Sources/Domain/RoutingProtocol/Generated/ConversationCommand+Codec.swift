@@ -49,6 +49,15 @@ extension ConversationCommand {
         case .identify(let value0):
             writer.write(28 as UInt8)
             value0.encode(into: &writer)
+        case .claim(let value0):
+            writer.require(.v25)
+            writer.write(42 as UInt8)
+            value0.encode(into: &writer)
+        case .unlink(let value0, let value1):
+            writer.require(.v25)
+            writer.write(43 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .erase(let value0):
             writer.write(29 as UInt8)
             writer.write(value0)
@@ -176,6 +185,11 @@ extension ConversationCommand {
         case 30: self = .follow(try reader.read(), within: Span(microseconds: try reader.read(Int64.self)))
         case 13: self = .claimKey
         case 28: self = .identify(try reader.read())
+        case 42: self = .claim(try reader.read())
+        case 43:
+            self = .unlink(
+                try reader.read(),
+                dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 29: self = .erase(try reader.readOptional())
         case 26: self = .locate
         case 6: self = .end(by: try reader.readOptional())
@@ -229,6 +243,7 @@ extension NewConversation {
         if self.lease != nil { added.insert(0) }
         if self.isShelved != false { added.insert(1) }
         if self.isAutomated != false { added.insert(2) }
+        if self.verification != nil { added.insert(3) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -257,6 +272,10 @@ extension NewConversation {
             writer.require(.v24)
             writer.write(self.isAutomated)
         }
+        if added.contains(3) {
+            writer.require(.v25)
+            writer.write(self.verification)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -280,6 +299,7 @@ extension NewConversation {
         self.lease = added.take(0) ? try reader.readOptional() : nil
         self.isShelved = added.take(1) ? try reader.readFlag() : false
         self.isAutomated = added.take(2) ? try reader.readFlag() : false
+        self.verification = added.take(3) ? try reader.readOptional() : nil
         try added.finish("added field of new conversation")
     }
 }

@@ -39,6 +39,13 @@ struct ConversationBody {
         return agents
     }
 
+    private var unverifiedMark: JSONValue? {
+        let work = view.work
+        let hasClaim = work.identification.customer != nil || (!work.customer.isEmpty && !work.ignoresClaims)
+        guard hasClaim, work.isUnverified else { return .none }
+        return .flag(true)
+    }
+
     private var workItemName: JSONValue? {
         guard view.work.media == .workitem, let name = view.work.subject else { return .none }
         return .text(name)
@@ -60,6 +67,7 @@ struct ConversationBody {
                 "skills": .list(work.routing.skills.map(Self.skill)),
                 "identification": .text(work.identification.name),
                 "customerId": work.identification.customer.map { .text($0.key) },
+                "customerUnverified": unverifiedMark,
                 "degraded": work.routing.isDegraded ? true : nil, "treatment": work.treatment.map(treatment),
                 "decisions": RuleBody.decisions(work.routing.decisions),
                 "customerWarnings": ContactBody.warnings(work.customer),

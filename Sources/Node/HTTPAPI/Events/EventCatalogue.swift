@@ -63,7 +63,11 @@ enum EventCatalogue {
             "The customer lookup or a decision table failed, so defaults applied."
         ),
         ("conversation.customerAmbiguous", "", "Several customers match."),
-        ("conversation.identified", "customerId", "It was linked to a customer, or changed its division."),
+        (
+            "conversation.identified", "customerId unverified?",
+            "It was linked to a customer, the link was confirmed, or its division changed."
+        ),
+        ("conversation.unlinked", "customerId", "Its link to this customer was undone."),
         ("conversation.assigned", "agent", "The conversation was directed to an agent."),
         ("conversation.connected", "queue agent segment", "An agent became the owner."),
         ("conversation.connectFailed", "agent", "The accepted call could not be connected."),
@@ -137,7 +141,7 @@ enum EventCatalogue {
         switch field {
         case "version", "epoch", "attempt", "number", "firstNumber", "lease", "ticket", "escalations", "step": .count
         case "talkSeconds", "holdSeconds", "afterContactWorkSeconds", "targetSeconds", "businessValue": .anyNumber
-        case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal": .flag
+        case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal", "unverified": .flag
         case "priority": .priority
         case "changed", "skills", "skillTerms", "customers", "fields", "attributes": .list(.anyText)
         case "alertUntil", "createdAt", "dueDate", "slaDeadline", "breachedAt": .time

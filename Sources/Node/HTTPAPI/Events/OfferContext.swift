@@ -20,14 +20,18 @@ struct OfferContext {
     }
 
     /// - Returns: `{"degraded": true}` where nobody could tell in time; where only the key store could not, that beside all but
-    ///   what is sealed.
-    func read(_ customer: CustomerID, for conversation: String, in queue: QueueID, hasWaited: Bool) async -> JSONValue {
+    ///   what is sealed. Nil if the link is unverified and the customer belongs to other divisions.
+    func read(_ customer: CustomerID, for conversation: String, in queue: QueueID, hasWaited: Bool) async -> JSONValue?
+    {
         let end = hasWaited ? min(end, services.realNow + Self.secondPatience) : end
-        guard let group = try? await CustomerGroup(of: customer, services.system, mayBeOld: true, until: end) else {
+        let access = CustomerAccess(principal, serving: [queue], services)
+        guard let group = try? await CustomerGroup(of: customer, services.system, mayBeOld: true, until: end),
+            let isVisible = await isVisible(group, through: ConversationID(conversation), access, until: end)
+        else {
             return ["id": .text(customer.key), "degraded": true]
         }
+        guard isVisible else { return nil }
         let opened = try? await group.opened(services.system, until: end)
-        let access = CustomerAccess(principal, serving: [queue], services)
         var filter = JourneyFilter(of: group.members, access, handling: ConversationID(conversation))
         var (events, isDegraded): ([JourneyEvent], Bool) = ([], opened == nil)
         for event in (opened ?? group.whole).history.events {
@@ -39,6 +43,18 @@ struct OfferContext {
         let context = JourneyBody.context(
             opened ?? group.whole, events: events, besides: conversation, services.follower.current, at: services.now)
         return isDegraded ? .object((context.members ?? []) + [.init("degraded", true)]) : context
+    }
+
+    /// Nil if the check does not finish in time.
+    private func isVisible(
+        _ group: CustomerGroup, through conversation: ConversationID, _ access: CustomerAccess, until end: Instant
+    ) async -> Bool? {
+        guard access.isLimited else { return true }
+        return try? await services.system.call(until: end) {
+            let verified = try await access.work(of: conversation)?.verifiedCustomer
+            if group.members.contains(where: { $0.id == verified }) { return true }
+            return try await access.sees(group.primary)
+        }
     }
 
     /// Returns the name and case data of a work item, or nil if they cannot be read in time.

@@ -44,11 +44,16 @@ extension CallbackRoutes {
         var creation = ConversationRequest(
             client: request.principal.subject, idempotencyKey: request.idempotencyKey.map { "\(source.id) \($0)" },
             call: request.context(keyed: true))
-        (creation.medium, creation.customer) = (.callback, source.work.identification.customer)
+        // An older format cannot mark the callback's link, so there it inherits only a verified one.
+        let customer = services.node.format >= .v25 ? source.work.identification.customer : source.work.verifiedCustomer
+        creation.medium = .callback
+        creation.customer = customer
         let (view, _) = try await ConversationCreator(services.useCases).create(creation) { _ in
             true
         } build: { centre in
-            try input.work(queue: centre.effective(input.queue), centre: centre, by: nil)
+            var work = try input.work(queue: centre.effective(input.queue), centre: centre, by: nil)
+            if source.work.isUnverified, services.node.format >= .v25 { work.verification = .unverified }
+            return work
         }
         return APIAnswer(201, ConversationBody(view, services).body).with(
             "Location", "\(Route.base)/callbacks/\(view.id)")

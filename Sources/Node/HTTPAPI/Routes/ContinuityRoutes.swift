@@ -110,6 +110,9 @@ enum ContinuityRoutes {
                 request.principal.sees(division: view.work.division), let id = view.work.identification.customer,
                 let customer = try await CustomerGroup(of: id, services.system, mayBeOld: true)?.whole
             else { return nil }
+            if view.work.isUnverified, try await !CustomerAccess(request.principal, services).sees(customer) {
+                return nil
+            }
             return Seen(
                 body: ConversationBody(view, live: ticket, services), customer: id,
                 session: ContinuitySession(view, of: customer, centre, at: services.now))

@@ -12,7 +12,7 @@ extension CustomerRoutes {
             roles: roles + [.agent],
             answers: [
                 .init(
-                    status: 200, note: "Includes merged customers; 404 if the conversation is anonymous.",
+                    status: 200, note: "Includes merged customers; 404 without a customer that you may see.",
                     schema: .customerView)
             ],
             handler: readCustomer),
@@ -31,14 +31,20 @@ extension CustomerRoutes {
             handler: readMatches),
     ]
 
-    /// Nil if the conversation is anonymous or its customer was erased.
-    private static func group(_ access: ConversationAccess, _ services: APIServices) async throws -> CustomerGroup? {
-        guard let id = access.conversation.view.work.identification.customer else { return nil }
-        return try await CustomerGroup(of: id, services.system)
+    /// Nil if the conversation is anonymous, or its customer was erased or is hidden from the caller.
+    private static func group(
+        _ access: ConversationAccess, _ request: APIRequest, _ services: APIServices
+    ) async throws -> CustomerGroup? {
+        let work = access.conversation.view.work
+        guard let id = work.identification.customer, let group = try await CustomerGroup(of: id, services.system) else {
+            return nil
+        }
+        guard work.isUnverified else { return group }
+        return try await access.customers(request, services).sees(group.primary) ? group : nil
     }
 
     private static func readCustomer(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        guard let group = try await group(ConversationAccess(request, services), services) else {
+        guard let group = try await group(ConversationAccess(request, services), request, services) else {
             throw Problem.notFound("customer linked to this conversation")
         }
         try await services.accesses.note(.read, of: group.members.map(\.id), by: request, services)
@@ -48,7 +54,7 @@ extension CustomerRoutes {
     private static func readJourney(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
         let access = try await ConversationAccess(request, services)
-        let members = try await group(access, services)?.members ?? []
+        let members = try await group(access, request, services)?.members ?? []
         let page = try await journey(
             of: members, access.customers(request, services), handling: access.conversation.view.id, asOf: began,
             request, services)

@@ -9,8 +9,6 @@ import RuleDocuments
 /// What the law asks: to tell a customer everything, and to forget it (GDPR, articles 15 and 17).
 extension CustomerRoutes {
     static let officers: [Role] = [.admin, .compliance]
-    /// Of which a report tells; the journey has the rest.
-    private static let reportedEvents = 10_000
     private static let reportedMessages = TranscriptReader.Room(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
     /// How long an answer waits for entities to forget; the driver looks for work once a second.
@@ -33,6 +31,12 @@ extension CustomerRoutes {
         Route(
             method: "GET", template: "\(one)/report", summary: "Tell everything that is kept of a customer",
             roles: officers,
+            query: [
+                .init(
+                    name: "unverified", schema: .choice(["true", "false"]),
+                    note: "True: also the conversations and site visits of people who only claimed to be this customer."
+                )
+            ],
             answers: [.init(status: 200, note: "One document.", schema: .customerReport)], handler: report),
     ]
 
@@ -108,39 +112,15 @@ extension CustomerRoutes {
         let text = request.parameter("id")
         let group = try await group(request, services)
         try await services.accesses.note(.report, of: group.members.map(\.id), by: request, services)
-        var events = JourneyReader(group.members, after: .start, count: 200, services.system)
         let centre = try await services.rules()
-        var types: Set<String> = []
-        var (journey, conversations): ([JSONValue], Set<ConversationID>) = ([], Set(group.whole.history.open))
-        var filter = JourneyFilter(of: group.members, CustomerAccess(request.principal, services))
-        var (isWhole, hasHidden) = (false, false)
-        for _ in 0..<reportedEvents {
-            guard let next = try await events.next() else {
-                isWhole = true
-                break
-            }
-            if let conversation = next.event.conversation { conversations.insert(conversation) }
-            guard centre.isKept(next.event, at: services.now) else { continue }
-            guard try await filter.shows(next.event) else {
-                hasHidden = true
-                continue
-            }
-            journey.append(JourneyBody.view(next.event))
-            types.insert(next.event.type)
-        }
+        var selection = ReportSelection(of: group, for: request, services)
+        let journey = try await selection.journey(centre)
+        let conversations = try await selection.conversations()
+        var isWhole = selection.isWhole
         var (told, reasons, transcripts): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
         var (room, items) = (reportedMessages, [JSONValue]())
-        let members = group.members.map(\.id)
-        let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
-        for conversation in conversations.union(mentioning).sorted() {
-            guard let view = try await ConversationRoutes.view(conversation, services),
-                // Whoever tells an event may name any conversation in it.
-                view.work.identification.customer.map(members.contains) ?? mentioning.contains(conversation)
-            else { continue }
-            guard request.principal.sees(division: view.work.division) else {
-                hasHidden = true
-                continue
-            }
+        for view in conversations {
+            let conversation = view.id
             told.append(ConversationBody(view, services).body)
             if conversation.isTypedWorkItem,
                 let item = try await WorkItemBody.read(conversation, withTicket: false, services)
@@ -156,7 +136,7 @@ extension CustomerRoutes {
         }
         let accesses = try await accesses(to: group.primary.id, services)
         if !accesses.isWhole { isWhole = false }
-        let purposes = types.sorted().compactMap { type in
+        let purposes = Set(journey.map(\.type)).sorted().compactMap { type in
             centre.eventTypes[type].map { EventType.json.view($0.document, id: type) }
         }
         services.logger.notice(
@@ -165,8 +145,10 @@ extension CustomerRoutes {
         return APIAnswer(
             200,
             [
-                "customer": CustomerBody.view(group.whole, at: services.now), "journey": .list(journey),
-                "isWhole": .flag(isWhole && !hasHidden), "conversations": .list(told),
+                "customer": CustomerBody.view(group.whole, at: services.now),
+                "journey": .list(journey.map(JourneyBody.view)),
+                "isWhole": .flag(isWhole), "omitsUnverified": .flag(selection.omitsUnverified),
+                "conversations": .list(told),
                 "transcripts": .list(transcripts), "workItems": .list(items), "eventTypes": .list(purposes),
                 "reasons": .list(reasons), "accesses": .list(accesses.items), "asOf": .time(services.now),
             ])

@@ -39,12 +39,6 @@ extension CustomerRoutes {
                     status: 200, note: "A result for each line, in their order; some may have failed.",
                     schema: .lineResult, contentType: Route.jsonLines)
             ], handler: tellAll),
-        Route(
-            method: "PUT", template: "\(Route.base)/conversations/{id}/customer",
-            summary: "Say whose an anonymous conversation is", roles: [.admin, .supervisor, .integration, .agent],
-            body: .json(.object("CustomerLinkInput", [.required("customer", .identifier)])),
-            answers: [.init(status: 200, note: "The customer's journey has it.", schema: .conversation)],
-            handler: identify),
     ]
 
     // MARK: reading
@@ -119,19 +113,5 @@ extension CustomerRoutes {
             return (201, nil)
         }
         return await batch.answer(try batch.lines(of: request), request)
-    }
-
-    // MARK: conversations
-
-    private static func identify(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let text = request.parameter("id")
-        let access = try await ConversationAccess(request, services)
-        let customer = try await access.customers(request, services).find(request.body["customer"]?.text ?? "").id
-        guard let view = try await services.system.conversation(access.conversation.view.id).identify(as: customer)
-        else { throw ConversationRoutes.missing(text) }
-        guard view.work.identification.customer == customer else {
-            throw Problem.conflict("The conversation belongs to another customer")
-        }
-        return APIAnswer(200, ConversationBody(view, services).body)
     }
 }

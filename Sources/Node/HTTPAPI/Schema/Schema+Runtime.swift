@@ -65,6 +65,9 @@ extension Schema {
     static let attributes = Schema.map(
         .free(1...64), .text(0...4_096), maximum: NewConversation.attributeLimit)
 
+    private static let customerUnverified = Field.optional(
+        "customerUnverified", .flag, "True if the person has only claimed the identifiers in customer, as in a form.")
+
     static let newConversation = Schema.object(
         "ConversationInput",
         [
@@ -83,6 +86,7 @@ extension Schema {
                 "The customer's thread, for its source: of chat, message, email or social. What is written there later "
                     + "belongs to the same conversation, for the queue's threadingHours after its end: 200."),
             .optional("lease", newLease, "Starts it in self-service. The queue is then only the fallback."),
+            customerUnverified,
         ] + newInteraction)
 
     static let secondMedium = Schema.object(
@@ -98,6 +102,7 @@ extension Schema {
             CallbackRoutes.number, CallbackRoutes.scheduledAt, CallbackRoutes.timeZone,
             .optional("owner", .identifier, "The agent who is to call, and is waited for, there or not."),
             .optional("ownerWaitHours", .number(0...168, step: nil), standard: 168, "Then anybody of the queue calls."),
+            customerUnverified,
         ] + newInteraction)
 
     static let newInteraction: [Field] = [

@@ -206,6 +206,7 @@ extension Schema {
                 "identification", .choice(Identification.names),
                 "Whether it is known whose it is; degraded where nobody could tell in time."),
             .optional("customerId", anyText),
+            .optional("customerUnverified", .flag, "True if the person has only claimed to be this customer."),
             .optional(
                 "customerWarnings", ContactBody.warningsSchema,
                 "The members of customer that were not understood, and so identify no customer."),
@@ -258,6 +259,7 @@ extension Schema {
         [
             .required("customer", customerView), .required("journey", .list(journeyEventView), "The newest first."),
             .required("isWhole", .flag, "False where there is more: GET …/journey and …/messages tell the rest."),
+            .optional("omitsUnverified", .flag, "True if unverified conversations or site visits were left out."),
             .required("conversations", .list(conversation)), .required("transcripts", .list(transcript)),
             .required("workItems", .list(workItem)),
             .required(

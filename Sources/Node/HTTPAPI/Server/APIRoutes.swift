@@ -19,7 +19,7 @@ package enum APIRoutes {
             ConversationRoutes.routing + ConversationRoutes.consults + ConversationRoutes.participants,
             ConversationRoutes.explanations, [ConversationRoutes.secondMedium], ConversationRoutes.messages,
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
-            ConversationRoutes.names, CustomerRoutes.ofConversation, [AuditRoutes.route],
+            ConversationRoutes.names, CustomerRoutes.ofConversation, CustomerLinkRoutes.routes, [AuditRoutes.route],
             LeaseRoutes.routes, [DeliveryRoute.route],
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],

@@ -5,7 +5,8 @@ import Routing
 
 /// Decides which customers a caller may read and change.
 ///
-/// A customer belongs to the divisions in its profile and to those of its conversations; with neither, it belongs to all.
+/// A customer belongs to the divisions in its profile and to those of its verified conversations. With neither, it belongs
+/// to the division of its first conversation, which has created it or could already see it; without any, to all.
 /// The conversations are looked up for each request, so customers from format 23 need no migration.
 struct CustomerAccess {
     /// The most conversations that one search reads.
@@ -48,7 +49,7 @@ struct CustomerAccess {
         let recent: [ConversationID] =
             customer.history.open.suffix(3) + customer.history.events.compactMap(\.conversation)
         for id in Set(recent) {
-            if let work = try? await work(of: id), work.identification.customer == customer.id, sees(work.division) {
+            if let work = try? await work(of: id), work.verifiedCustomer == customer.id, sees(work.division) {
                 return true
             }
         }
@@ -59,31 +60,45 @@ struct CustomerAccess {
         }
         var query = IndexQuery()
         query.require(anyOf: divisions.union([""]).map(IndexTerm.division))
-        if try await hasConversation(members, matching: query, where: { sees($0) }) == true { return true }
+        if try await hasConversation(
+            members, matching: query, where: { !$0.work.isUnverified && sees($0.work.division) }) == true
+        {
+            return true
+        }
         var journey = JourneyFilter(of: members, self)
-        return try await journey.hasDeletedConversation(visible: true)
+        if try await journey.hasDeletedConversation(visible: true) { return true }
+        guard assigned.isEmpty else { return false }
+        var first: ConversationView?
+        let hasVerified = try await hasConversation(members) { view in
+            if view.created < first?.created ?? .distantFuture { first = view }
+            return !view.work.isUnverified
+        }
+        guard hasVerified == false, try await !journey.hasDeletedConversation(visible: false) else { return false }
+        // The journey also has deleted and unlinked conversations, but receives a new one a moment late.
+        if let isVisible = try await journey.showsFirstConversation() { return isVisible }
+        return first.map { sees($0.work.division) } ?? false
     }
 
     /// Whether the caller has every division that the customers belong to.
     func seesAll(of members: [CustomerView]) async throws -> Bool {
         guard isLimited else { return true }
         guard members.flatMap(\.profile.divisions).allSatisfy({ sees($0) }),
-            try await hasConversation(members, where: { !sees($0) }) == false
+            try await hasConversation(members, where: { !$0.work.isUnverified && !sees($0.work.division) }) == false
         else { return false }
         var journey = JourneyFilter(of: members, self)
         return try await !journey.hasDeletedConversation(visible: false)
     }
 
-    /// Reads a conversation's division and customer, from the local replica where these can no longer change.
+    /// Reads a conversation's division and customer, from the local replica once it is queued with a verified link.
     func work(of id: ConversationID) async throws -> NewConversation? {
         let local = await services.node.replica(of: id.entity, as: ConversationState.self)
-        if let local, local.ticketNumber > 0, local.work?.identification.customer != nil { return local.work }
+        if let local, local.ticketNumber > 0, local.work?.verifiedCustomer != nil { return local.work }
         return try await services.system.conversation(id).view()?.work
     }
 
-    /// Whether the customers have a conversation in a matching division; nil if the search reached its limit.
+    /// Whether the customers have a matching conversation; nil if the search reached its limit.
     private func hasConversation(
-        _ members: [CustomerView], matching query: IndexQuery = IndexQuery(), where matches: (String) -> Bool
+        _ members: [CustomerView], matching query: IndexQuery = IndexQuery(), where matches: (ConversationView) -> Bool
     ) async throws -> Bool? {
         let (ids, directory) = (members.map(\.id), ConversationDirectory(system: services.system))
         var query = query
@@ -92,8 +107,10 @@ struct CustomerAccess {
         while count < Self.scanLimit {
             let limit = count == 0 ? 1 : 200
             let views = try await directory.list(matching: query, limit: limit, after: last)
-            for view in views where matches(view.work.division) {
-                if let customer = view.work.identification.customer, ids.contains(customer) { return true }
+            for view in views {
+                if let customer = view.work.identification.customer, ids.contains(customer), matches(view) {
+                    return true
+                }
             }
             if views.count < limit { return false }
             (last, count) = (views.last?.id, count + limit)

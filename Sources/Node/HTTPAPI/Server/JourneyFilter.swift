@@ -12,45 +12,84 @@ struct JourneyFilter {
     /// The most conversations that `divisions(including:)` reads.
     private static let sampleLimit = 20
 
-    private let members: [CustomerID]
+    /// The facts about conversations that the journey retains after their deletion.
+    private struct Scan {
+        /// The first queue of each, or its fallback if it never entered one.
+        var queues: [ConversationID: QueueID] = [:]
+        var first: ConversationID?
+        /// Those whose link was never confirmed, or was undone.
+        var unverified: Set<ConversationID> = []
+        var isComplete = false
+    }
+
+    private let members: [CustomerView]
     private let access: CustomerAccess
     private var verdicts: [ConversationID: Bool] = [:]
-    private var scan: (queues: [ConversationID: QueueID], isComplete: Bool)?
+    private var unverified: [ConversationID: Bool] = [:]
+    private var scan: Scan?
     private var system: TandemSystem { access.services.system }
 
     /// - Parameter handling: a conversation that the caller may read, whatever its division.
     init(of members: [CustomerView], _ access: CustomerAccess, handling: ConversationID? = nil) {
-        (self.members, self.access) = (members.map(\.id), access)
+        (self.members, self.access) = (members, access)
         if let handling { verdicts[handling] = true }
     }
 
     mutating func shows(_ event: JourneyEvent) async throws -> Bool {
         guard access.isLimited, let id = event.conversation else { return true }
+        return try await shows(id)
+    }
+
+    /// Nil if the journey has no conversation.
+    mutating func showsFirstConversation() async throws -> Bool? {
+        let scan = try await scanned()
+        guard scan.isComplete else { return false }
+        guard let first = scan.first else { return nil }
+        return try await shows(first)
+    }
+
+    /// Whether the conversation's link is unverified, or was when retention deleted it.
+    mutating func isUnverified(_ id: ConversationID) async throws -> Bool {
+        if let known = unverified[id] { return known }
+        var result = try await access.work(of: id)?.isUnverified
+        if result == nil { result = try await scanned().unverified.contains(id) }
+        unverified[id] = result
+        return result == true
+    }
+
+    private mutating func shows(_ id: ConversationID) async throws -> Bool {
         if let verdict = verdicts[id] { return verdict }
         let verdict: Bool
         if let work = try await access.work(of: id) {
             verdict = access.sees(work.division)
         } else {
-            let (queues, isComplete) = try await firstQueues()
-            verdict = queues[id].map(sees) ?? isComplete
+            let scan = try await scanned()
+            verdict = scan.queues[id].map(sees) ?? scan.isComplete
         }
         verdicts[id] = verdict
         return verdict
     }
 
-    /// Whether the journey has a conversation that retention has deleted, in a visible division or else in a hidden one.
+    /// Whether the journey has a verified conversation that retention has deleted, in a visible division or in a hidden one.
     mutating func hasDeletedConversation(visible: Bool) async throws -> Bool {
-        for (id, queue) in try await firstQueues().queues where sees(queue) == visible {
+        let scan = try await scanned()
+        for (id, queue) in scan.queues where sees(queue) == visible && !scan.unverified.contains(id) {
             if try await access.work(of: id) == nil { return true }
         }
         return false
     }
 
     /// Returns the divisions of the journey's queues, and of a sample of its conversations in case a queue has moved.
+    ///
+    /// An unverified conversation counts only as the first one of a customer without divisions.
     mutating func divisions(including open: [ConversationID]) async throws -> Set<String> {
-        let (queues, centre) = (try await firstQueues().queues, access.services.follower.current)
+        let scan = try await scanned()
+        let centre = access.services.follower.current
+        let first = members.allSatisfy(\.profile.divisions.isEmpty) ? scan.first : nil
+        func counts(_ id: ConversationID) -> Bool { id == first || !scan.unverified.contains(id) }
+        let queues = scan.queues.filter { counts($0.key) }
         var divisions = Set(queues.values.compactMap { centre.queues[$0]?.document.division })
-        for id in Set((open + queues.keys.sorted()).prefix(Self.sampleLimit)) {
+        for id in Set((open.filter(counts) + queues.keys.sorted()).prefix(Self.sampleLimit)) {
             if let work = try await access.work(of: id) { divisions.insert(work.division) }
         }
         return divisions
@@ -61,23 +100,28 @@ struct JourneyFilter {
         access.services.follower.current.queues[queue].map { access.sees($0.document.division) } ?? false
     }
 
-    /// Returns the first queue of each conversation in the journey, or its fallback if it never entered one.
-    /// Events from integrations cannot count, because their attributes stay encrypted here.
-    private mutating func firstQueues() async throws -> (queues: [ConversationID: QueueID], isComplete: Bool) {
+    /// Events from integrations cannot name a queue, because their attributes stay encrypted here.
+    private mutating func scanned() async throws -> Scan {
         if let scan { return scan }
-        var list = ArchiveList(members.map(\.entity), after: .start, count: 200, system.node)
-        var (queues, count): ([ConversationID: QueueID], Int) = ([:], 0)
+        var list = ArchiveList(members.map(\.id.entity), after: .start, count: 200, system.node)
+        var result = Scan()
+        var confirmed: Set<ConversationID> = []
+        var count = 0
         while count < Self.scanLimit, let item = try await list.next() {
             count += 1
             let event = try JourneyEvent(archived: item.content)
-            guard let id = event.conversation, let queue = event.attributes.first(where: { $0.name == "queue" }) else {
-                continue
-            }
-            if queues[id] == nil || event.type == JourneyEvent.Kind.acdStartEvent.rawValue {
-                queues[id] = QueueID(queue.value)
+            guard let id = event.conversation else { continue }
+            if event.isUnverified { result.unverified.insert(id) }
+            if event.type == JourneyEvent.Kind.customerConfirmedEvent.rawValue { confirmed.insert(id) }
+            guard let queue = event.attributes.first(where: { $0.name == "queue" }) else { continue }
+            result.first = id
+            if result.queues[id] == nil || event.type == JourneyEvent.Kind.acdStartEvent.rawValue {
+                result.queues[id] = QueueID(queue.value)
             }
         }
-        let result = (queues: queues, isComplete: count < Self.scanLimit)
+        result.unverified.subtract(confirmed)
+        result.unverified.formUnion(members.flatMap(\.history.unlinked))
+        result.isComplete = count < Self.scanLimit
         scan = result
         return result
     }

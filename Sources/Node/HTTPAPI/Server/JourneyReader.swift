@@ -11,17 +11,24 @@ struct JourneyReader {
     /// Those whose keys came from the store's leader, since this node's did not do.
     private var askedFor: Set<CustomerID> = []
     private var list: ArchiveList
+    private var unlinked: [CustomerID: Set<ConversationID>] = [:]
 
     /// - Parameter count: entries to be read at once of each customer.
     init(_ customers: [CustomerView], after cursor: ArchiveList.Cursor, count: Int, _ system: TandemSystem) {
         self.system = system
         list = ArchiveList(customers.map(\.id.entity), after: cursor, count: count, system.node)
+        for customer in customers { unlinked[customer.id] = customer.history.unlinked }
     }
 
-    mutating func next() async throws -> (event: JourneyEvent, cursor: ArchiveList.Cursor)? {
-        guard let item = try await list.next() else { return nil }
-        let event = try JourneyEvent(archived: item.content)
-        return (event.isSealed ? try await open(event, of: CustomerID(item.entity.key)) : event, item.cursor)
+    /// Skips the events of conversations whose link was undone.
+    mutating func next() async throws -> (event: JourneyEvent, owner: CustomerID, cursor: ArchiveList.Cursor)? {
+        while let item = try await list.next() {
+            let event = try JourneyEvent(archived: item.content)
+            let owner = CustomerID(item.entity.key)
+            if let conversation = event.conversation, unlinked[owner]?.contains(conversation) == true { continue }
+            return (event.isSealed ? try await open(event, of: owner) : event, owner, item.cursor)
+        }
+        return nil
     }
 
     private mutating func open(_ event: JourneyEvent, of customer: CustomerID) async throws -> JourneyEvent {

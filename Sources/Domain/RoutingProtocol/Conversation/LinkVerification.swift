@@ -1,0 +1,49 @@
+public import Primitives
+
+/// Whether the person in a conversation is known to be the customer whose identifier they gave.
+public enum LinkVerification: UInt8, Sendable, WireValue {  // wire: since=25
+    case unverified = 0
+    case confirmed = 1
+    /// The link was undone. Further claims in the same thread are ignored.
+    case removed = 2
+}
+
+extension NewConversation {
+    /// Whether the person has only claimed the conversation's identifiers and customer.
+    public var isUnverified: Bool { verification.map { $0 != .confirmed } ?? hasVisitorInput }
+
+    /// The customer, unless the link is unverified.
+    public var verifiedCustomer: CustomerID? { isUnverified ? nil : identification.customer }
+
+    /// Whether a claim can no longer change the link.
+    public var ignoresClaims: Bool { verification == .removed || verifiedCustomer != nil }
+
+    /// Whether a visitor of the widget has typed an identifier, or could have given one to a flow.
+    ///
+    /// The widget's attributes decide, so that this also holds for conversations stored before format 25.
+    private var hasVisitorInput: Bool {
+        guard !customer.isEmpty || lease != nil || callback != nil else { return false }
+        return attributes.contains(Attribute("channel", "web")) && attributes.contains { $0.name == "deployment" }
+    }
+
+    /// Takes the customer of a related conversation, with the same verification if the format can store it.
+    public mutating func inheritLink(of other: NewConversation, at format: FormatVersion) {
+        if isUnverified, other.ignoresClaims { customer = other.customer }
+        identification = other.identification
+        routing.customer = other.identification.customer
+        verification = other.verification
+        if format >= .v25, isUnverified != other.isUnverified {
+            verification = other.isUnverified ? .unverified : .confirmed
+        }
+    }
+
+    /// Removes the customer, the treatment chosen for that customer, and the named members of ``customer``.
+    package mutating func unlink(dropping names: [String]) {
+        identification = .anonymous
+        verification = .removed
+        treatment = nil
+        routing.customer = nil
+        routing.agentMessage = nil
+        customer.removeAll { names.contains($0.name) }
+    }
+}

@@ -1,0 +1,93 @@
+import Cluster
+import ContactCentre
+internal import JSONDocuments
+import Primitives
+import Routing
+
+/// Links a conversation to a customer, confirms an unverified link, and undoes a link.
+enum CustomerLinkRoutes {
+    private static let path = "\(Route.base)/conversations/{id}/customer"
+    private static let roles: [Role] = [.admin, .supervisor, .integration, .agent]
+    private static let input = Schema.object(
+        "CustomerLinkInput",
+        [
+            .required("customer", .identifier),
+            .optional("unverified", .flag, "True if the person has only claimed to be this customer."),
+        ])
+
+    static let routes: [Route] = [
+        Route(
+            method: "PUT", template: path, summary: "Link a conversation to a customer", roles: roles,
+            body: .json(input),
+            answers: [
+                .init(status: 200, note: "Linked. This confirms or replaces an unverified link.", schema: .conversation)
+            ], handler: link),
+        Route(
+            method: "DELETE", template: path, summary: "Undo the link between a conversation and its customer",
+            roles: roles,
+            answers: [.init(status: 200, note: "The conversation has no customer.", schema: .conversation)],
+            handler: unlink),
+    ]
+
+    private static func link(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let access = try await ConversationAccess(request, services)
+        let before = access.conversation.view
+        var customer = try await access.customers(request, services).find(request.body["customer"]?.text ?? "").id
+        if request.body["unverified"]?.flag != nil { try services.require(.v25, for: "verifying customer links") }
+        let isClaim = request.body["unverified"]?.flag == true
+        if !isClaim, before.work.isUnverified, services.node.format >= .v25,
+            let claimed = before.work.identification.customer, claimed != customer
+        {
+            let group = try await CustomerGroup(of: claimed, services.system)
+            if group?.members.contains(where: { $0.id == customer }) == true {
+                customer = claimed
+            } else {
+                _ = try await remove(claimed, of: group, from: before, services)
+            }
+        }
+        let conversation = services.system.conversation(before.id)
+        guard let view = try await isClaim ? conversation.claim(toBe: customer) : conversation.identify(as: customer)
+        else { throw ConversationRoutes.missing(before.id.key) }
+        guard view.work.identification.customer == customer else {
+            throw Problem.conflict(
+                view.work.verification == .removed
+                    ? "The conversation's link was undone, so it accepts only a verified one"
+                    : "The conversation belongs to another customer")
+        }
+        return APIAnswer(200, ConversationBody(view, services).body)
+    }
+
+    private static func unlink(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let access = try await ConversationAccess(request, services)
+        try services.require(.v25, for: "undoing customer links")
+        let view = access.conversation.view
+        guard let customer = view.work.identification.customer else { return APIAnswer(200, access.conversation.body) }
+        let group = try await CustomerGroup(of: customer, services.system)
+        if !view.work.isUnverified {
+            guard access.agent == nil else {
+                throw Problem.forbidden("An agent can undo only an unverified link. Ask a supervisor")
+            }
+            guard group?.legalHold == nil else { throw Problem.conflict("The customer is under a legal hold") }
+        }
+        let unlinked = try await remove(customer, of: group, from: view, services)
+        return APIAnswer(200, ConversationBody(unlinked, services).body)
+    }
+
+    /// Also drops the customer's identifiers if the person only claimed them, so that nothing is sent to them.
+    private static func remove(
+        _ customer: CustomerID, of group: CustomerGroup?, from view: ConversationView, _ services: APIServices
+    ) async throws -> ConversationView {
+        let held = view.work.isUnverified ? group?.whole.identifiers ?? [] : []
+        let claimed = view.work.customer.filter { given in
+            guard let kind = CustomerIdentifier.Kind(rawValue: given.name),
+                let identifier = try? CustomerIdentifier(kind, normalizing: given.value)
+            else { return false }
+            return held.contains(identifier) || identifier.otherSpellings.contains(where: held.contains)
+        }
+        let conversation = services.system.conversation(view.id)
+        guard let unlinked = try await conversation.unlink(from: customer, dropping: claimed.map(\.name)) else {
+            throw ConversationRoutes.missing(view.id.key)
+        }
+        return unlinked
+    }
+}
