@@ -125,7 +125,7 @@ struct GuidanceRoutes: Sendable {
         do {
             if conversation.customerId != nil { profile = try await cluster.get(path + ["customer"], as: Profile.self) }
         } catch let error as TandemError where error.status == 404 {
-            // The customer is being erased.
+            // The customer is being erased, or is unverified and belongs to another division.
         }
         let name = profile?.name ?? conversation.attributes["visitorName"]
         return GuidanceScope(

@@ -9,6 +9,7 @@ import TandemSDK
 struct CustomerIndex: FeedConsumer {
     private struct Identified: Decodable {
         let customerId: String
+        let unverified: Bool?
     }
 
     private static let lock = "customer index"
@@ -25,10 +26,13 @@ struct CustomerIndex: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let contacts = try events.filter { $0.type == "com.tandem.conversation.identified.v1" }
-            .map { (try $0.data(as: Identified.self).customerId, $0.division ?? "") }
+        let links = try events.filter { $0.type == "com.tandem.conversation.identified.v1" }
+            .map { (link: try $0.data(as: Identified.self), division: $0.division ?? "") }
+        let contacts = links.filter { $0.link.unverified != true }.map { ($0.link.customerId, $0.division) }
+        // Only the cluster knows whether an unverified conversation is the customer's first, and so gives it a division.
+        let claimed = Set(links.filter { $0.link.unverified == true }.map(\.link.customerId))
         let subjects = Set(events.filter { $0.type.hasPrefix("com.tandem.customer.") }.map(\.subject))
-        let changed = subjects.map { String($0.trimmingPrefix("customer/")) }
+        let changed = Array(claimed.union(subjects.map { String($0.trimmingPrefix("customer/")) }))
         guard !contacts.isEmpty || !changed.isEmpty else { return }
         try await transaction.lock(Self.lock)
         try await add(contacts, in: transaction)

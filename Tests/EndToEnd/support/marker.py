@@ -71,6 +71,7 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     run.answer(marker, marker, "Note", marker)
     run.ended()
     chat = Chat(centre.accept(agent), visitor, agent, queue, deployment, socket)
+    agent.api.put(f"{chat.path}/customer", {"customer": customer})
     chat.send_file(f"sent-{marker}.txt", marker.encode())
     visitor.store(f"unsent-{marker}.txt", marker.encode())
     assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success

@@ -7,6 +7,9 @@ import TandemSDK
 enum CustomerExport {
     /// The most items in one list.
     private static let listLimit = 5_000
+    private static let unverified = Schema.Field.optional(
+        "unverified", .choice(["true", "false"]),
+        "True: also the conversations and site visits of people who only claimed to be this customer.")
     private static let schema = Schema.named(
         "CustomerExport",
         .object([
@@ -20,19 +23,21 @@ enum CustomerExport {
     static func route(_ features: [any PersonalData]) -> Route {
         Route(
             .get, "/customers/{id}/export", "Export a customer's data from the cluster and the applications",
-            access: .permission(.exportCustomers), output: .json(schema)
+            access: .permission(.exportCustomers), query: [unverified], output: .json(schema)
         ) { call, user in
+            let includesUnverified = call.query["unverified"] == "true"
+            let query = includesUnverified ? "?unverified=true" : ""
             // The cluster checks the user's rights and audits the access.
             let response = try await call.services.cluster.client(for: user)
-                .send("GET", "\(TandemClient.basePath)/customers/\(call["id"])/report")
+                .send("GET", "\(TandemClient.basePath)/customers/\(call["id"])/report\(query)")
             guard response.status == 200 else { throw TandemError(response) }
             let report = try JSONParser.parse(response.body, valueLimit: response.body.count)
-            return Response(200, try await export(report, features, call.services.database).encoded)
+            return Response(200, try await export(report, features, includesUnverified, call.services.database).encoded)
         }
     }
 
     private static func export(
-        _ report: JSONValue, _ features: [any PersonalData], _ database: Database
+        _ report: JSONValue, _ features: [any PersonalData], _ includesUnverified: Bool, _ database: Database
     ) async throws -> JSONValue {
         let conversations = (report["conversations"]?.list ?? []).compactMap { $0["id"]?.text }
         let merged = report["customer"]?["merged"]?.list ?? []
@@ -42,7 +47,10 @@ enum CustomerExport {
         for feature in features {
             let byConversation = try await feature.export(conversations, limit: listLimit + 1)
             let byCustomer = feature.export(customers: customers, limit: listLimit + 1)
-            for (name, query) in [byConversation, byCustomer].joined() {
+            let byClaim = feature.export(
+                claimsTo: customers, confirmedBy: conversations, includesUnverified: includesUnverified,
+                limit: listLimit + 1)
+            for (name, query) in [byConversation, byCustomer, byClaim].joined() {
                 let rows = try await database.query(query)
                 if rows.count > listLimit { isWhole = false }
                 lists.append(.init(name, .list(try rows.prefix(listLimit).map { try $0.document("item") })))

@@ -39,8 +39,16 @@ struct VisitorData: PersonalData {
         ]
     }
 
-    func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> {
-        ["siteVisits": Self.export(Self.visitors(ofCustomers: customers), limit: limit)]
+    func export(
+        claimsTo customers: [String], confirmedBy conversations: [String], includesUnverified: Bool, limit: Int
+    ) -> KeyValuePairs<String, SQL> {
+        let visitors: SQL = """
+            web_visitors.id IN (
+                SELECT id FROM web_visitors WHERE \(sql: Self.visitors(of: conversations)) AND customer IS NOT NULL
+                UNION SELECT id FROM web_visitors
+                WHERE \(sql: Self.visitors(ofCustomers: customers)) AND (\(includesUnverified) OR customer IS NULL))
+            """
+        return ["siteVisits": Self.export(visitors, limit: limit)]
     }
 
     /// Deletes visitors, and has the cluster erase their records.

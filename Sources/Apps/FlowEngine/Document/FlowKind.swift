@@ -18,7 +18,7 @@ package enum FlowKind: String, Sendable, CaseIterable {
         switch self {
         case .conversation:
             [
-                "customer": ["id", "name", "email", "phone", "externalId", "segment", "attributes"],
+                "customer": ["id", "name", "email", "phone", "externalId", "segment", "attributes", "verified"],
                 "conversation": ["id", "mediaType", "attributes"],
             ]
         case .workItem:

@@ -9,6 +9,9 @@ enum IdentifyStep: StepKind {
             """,
         example: #"{"email": "{{customer.email}}", "failure": "agent"}"#,
         fields: identifiers + [
+            StepField(
+                "verified", "Verified", .flag,
+                "Set it if earlier steps have proved the identity. Otherwise the link is unverified."),
             .next, .exit("failure", "Failure", "The step if the values are empty or refused.").required,
         ],
         awaits: .result)
@@ -24,7 +27,8 @@ enum IdentifyStep: StepKind {
             try turn.text(field.name, of: step).map { .init(field.name, .text($0)) }
         }
         guard !contact.isEmpty else { throw StepFailure("The email address, phone number and external id are empty.") }
-        return turn.request(.identify(.object(contact)))
+        let verified: JSONValue? = step.fields["verified"] == true ? .flag(true) : nil
+        return turn.request(.identify(JSONValue.object(contact).setting("verified", to: verified)))
     }
 
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {

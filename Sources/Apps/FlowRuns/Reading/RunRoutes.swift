@@ -28,6 +28,7 @@ struct RunRoutes: Sendable {
         let queue: String?
         let serviceLine: String?
         let customer: FlowRunContact?
+        let customerUnverified: Bool?
         let attributes: [String: String]?
         let externalId: String?
         let threadKey: String?
@@ -94,6 +95,7 @@ struct RunRoutes: Sendable {
         }
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         var request = NewConversation(mediaType: input.mediaType, queue: input.queue, serviceLine: input.serviceLine)
+        request.customerUnverified = input.customerUnverified
         request.customer = input.customer.map {
             NewConversation.Contact(email: $0.email, phone: $0.phone, handle: $0.handle, externalId: $0.externalId)
         }

@@ -7,6 +7,11 @@ import TandemSDK
 
 /// A run's commands to the cluster. Each is safe to repeat.
 struct RunEffects {
+    private struct Link: Encodable {
+        let customer: String
+        let unverified: Bool?
+    }
+
     /// The subject that holds the leases. Running flows and their idempotency keys depend on it, so it never changes.
     static let holder = "apps:flows"
 
@@ -14,6 +19,7 @@ struct RunEffects {
     private(set) var conversation: Conversation
     let lease: Int
     let cluster: TandemClient
+    private let services: Services
 
     /// Returns a client with which the cluster keeps a flow within its division, whatever the flow computes.
     static func client(_ services: Services, division: String?) -> TandemClient {
@@ -24,6 +30,7 @@ struct RunEffects {
 
     init(_ services: Services, conversation: Conversation, lease: Int) {
         (self.conversation, self.lease, cluster) = (conversation, lease, Self.client(services, division: nil))
+        self.services = services
     }
 
     /// Nil if the conversation was reopened since.
@@ -31,17 +38,12 @@ struct RunEffects {
 
     /// Returns the flow's variables `customer` and `conversation`.
     func context() async throws -> JSONValue {
-        var record = JSONValue.null
-        do {
-            if conversation.customerId != nil { record = try await cluster.json("\(path)/customer") }
-        } catch let error as TandemError where error.status == 404 {
-            // The customer is being erased.
-        }
+        let record = try await linkedRecord()
         let own: JSONValue = [
             "id": .text(conversation.id), "mediaType": .text(conversation.mediaType),
             "attributes": JSONValue(texts: conversation.attributes),
         ]
-        return ["conversation": own, "customer": Self.profile(record, JSONValue(texts: conversation.customer ?? [:]))]
+        return ["conversation": own, "customer": profile(record, JSONValue(texts: conversation.customer ?? [:]))]
     }
 
     mutating func refresh() async throws { conversation = try await cluster.conversation(conversation.id) }
@@ -74,19 +76,29 @@ struct RunEffects {
     mutating func fallBack() async throws { try await transfer(["queue": .text(conversation.queue)], by: cluster) }
 
     /// Finds the customer and returns its profile. An anonymous conversation is linked to it, or to a new customer.
-    mutating func identify(_ contact: JSONValue, by client: TandemClient, key: String) async throws -> FlowResult {
+    ///
+    /// A request with `verified` also confirms or replaces an unverified link.
+    mutating func identify(_ request: JSONValue, by client: TandemClient, key: String) async throws -> FlowResult {
+        let isVerified = request["verified"] == true
+        let contact = request.setting("verified", to: nil)
         let found = try await client.json("customers/resolve", posting: contact)
         guard found["match"] != "several" else { return .failure("Several customers match.") }
         var record = found["customer"]
-        if conversation.customerId == nil {
-            if record == nil {
-                let lists = (contact.members ?? []).map { JSONValue.Member($0.name + "s", [$0.value]) }
-                record = try await client.json("customers", posting: .object(lists), key: key)
-            }
-            conversation = try await cluster.put(
-                ["conversations", conversation.id, "customer"], ["customer": record?["id"]?.text])
+        guard conversation.customerId == nil || (isVerified && isUnverified) else {
+            return FlowResult(value: profile(record ?? .null, contact))
         }
-        return FlowResult(value: Self.profile(record ?? .null, contact))
+        if record == nil {
+            // A second record would make the identifier ambiguous for another division's customer.
+            let elsewhere = try await cluster.json("customers/resolve", posting: contact)
+            if elsewhere["match"] != "none" {
+                if conversation.customerId == nil, let id = elsewhere["customer"]?["id"]?.text { try await claim(id) }
+                return FlowResult(value: profile(.null, contact))
+            }
+            let lists = (contact.members ?? []).map { JSONValue.Member($0.name + "s", [$0.value]) }
+            record = try await client.json("customers", posting: .object(lists), key: key)
+        }
+        conversation = try await link(conversation.id, to: record?["id"]?.text ?? "", isUnverified: !isVerified)
+        return FlowResult(value: profile(record ?? .null, contact))
     }
 
     /// Books a callback with the conversation's attributes. It gets a customer, so that an erasure reaches it.
@@ -94,21 +106,72 @@ struct RunEffects {
         var body = request.setting("externalId", to: .text(key))
         body = body.setting("attributes", to: JSONValue(texts: conversation.attributes))
         if conversation.customerId == nil { body = body.setting("customer", to: .fields(["phone": request["number"]])) }
-        let callback = try await client.json("callbacks", posting: body)
+        let callback = try await marking(conversation.customerId == nil) { mark in
+            try await client.json(
+                "callbacks", posting: body.setting("customerUnverified", to: mark.map(JSONValue.flag)))
+        }
         guard let customer = conversation.customerId, callback["customerId"] == nil else { return }
-        let _: Empty = try await cluster.put(
-            ["conversations", callback["id"]?.text ?? "", "customer"], ["customer": customer])
+        _ = try await link(callback["id"]?.text ?? "", to: customer, isUnverified: isUnverified)
     }
 
     private var path: String { "conversations/\(conversation.id)" }
+    private var isUnverified: Bool { conversation.customerUnverified == true }
+
+    /// Returns the customer's record. An unverified link gives only what routing needs, and no name or identifier.
+    private func linkedRecord() async throws -> JSONValue {
+        guard conversation.customerId != nil, let record = try await record(by: cluster) else { return .null }
+        guard isUnverified else { return record }
+        let division = conversation.division.isEmpty ? nil : conversation.division
+        let visible = try await self.record(by: Self.client(services, division: division))
+        return .fields([
+            "id": record["id"], "segment": record["segment"], "attributes": visible?["attributes"],
+            "name": conversation.attributes["visitorName"].map(JSONValue.text),
+        ])
+    }
+
+    /// Nil if the customer is being erased, or is hidden from the client.
+    private func record(by client: TandemClient) async throws -> JSONValue? {
+        do {
+            return try await client.json("\(path)/customer")
+        } catch let error as TandemError where error.status == 404 {
+            return nil
+        }
+    }
+
+    private func link(_ id: String, to customer: String, isUnverified: Bool) async throws -> Conversation {
+        try await marking(isUnverified) { mark in
+            try await cluster.put(["conversations", id, "customer"], Link(customer: customer, unverified: mark))
+        }
+    }
+
+    /// Makes an unverified link to another division's customer, so that an erasure reaches the conversation.
+    private mutating func claim(_ customer: String) async throws {
+        do {
+            conversation = try await cluster.put(
+                ["conversations", conversation.id, "customer"], Link(customer: customer, unverified: true))
+        } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
+            // An unmarked link would give this division access, so the conversation stays anonymous.
+        }
+    }
+
+    /// Sends a request with the mark of an unverified link, or without it if the version floor is too low for that.
+    private func marking<Value>(_ isUnverified: Bool, send: (Bool?) async throws -> Value) async throws -> Value {
+        do {
+            return try await send(isUnverified ? true : nil)
+        } catch TandemError.refused(let problem) where isUnverified && problem.isBelowVersionFloor {
+            return try await send(nil)
+        }
+    }
 
     /// The identifiers that the customer gave take precedence over those in the record.
-    private static func profile(_ record: JSONValue, _ contact: JSONValue) -> JSONValue {
+    private func profile(_ record: JSONValue, _ contact: JSONValue) -> JSONValue {
         var profile: JSONValue = [:]
         for name in ["id", "name", "segment", "attributes"] { profile = profile.setting(name, to: record[name]) }
         for name in ["email", "phone", "externalId"] {
             profile = profile.setting(name, to: contact[name] ?? record[name + "s"]?.list?.first)
         }
-        return profile
+        let ids = ([record["id"] ?? .null] + (record["merged"]?.list ?? [])).compactMap(\.text)
+        let isLinked = conversation.customerId.map(ids.contains) ?? false
+        return profile.setting("verified", to: .flag(isLinked && !isUnverified))
     }
 }

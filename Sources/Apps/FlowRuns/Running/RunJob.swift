@@ -139,8 +139,10 @@ struct RunJob {
             try await look(.bot(request))
         case .identify(let body):
             let client = scoped
+            let earlier = effects.conversation.customerId
             let result = try await effects.identify(body.value, by: client, key: key)
-            if result.exit == "next", result.value["id"]?.text != effects.conversation.customerId {
+            let linked = effects.conversation.customerId
+            if result.exit == "next", linked == earlier, result.value["id"]?.text != linked {
                 progress.path.note("The conversation stays linked to the customer that it already had.")
             }
             try await resume(with: result)

@@ -5,6 +5,7 @@ import JSONDocuments
 struct ConversationProgress: Codable, Sendable {
     enum Change: String {
         case identified, leased, leaseReleased, waiting, dialing, connected, transferred, wrappedUp, ended, reopened
+        case unlinked
     }
 
     /// A flow, a wait in a queue, or an agent's part.
@@ -51,6 +52,7 @@ struct ConversationProgress: Codable, Sendable {
         }
         switch change {
         case .identified: customer = data["customerId"]?.text
+        case .unlinked: customer = nil
         case .leased: begin(.flowStartEvent, until: .flowEndEvent)
         case .leaseReleased: finish(data["outcome"]?.text)
         case .waiting:

@@ -67,12 +67,12 @@ package enum JourneyEventStore {
             SELECT item->>'id', item->>'customer', item FROM jsonb_array_elements(\(kept.jsonText())) item
             ON CONFLICT (id) DO UPDATE SET customer = excluded.customer, progress = excluded.progress WHERE \(replacing)
             """)
-        let (identified, customers) = (kept.filter { $0.customer != nil }.map(\.id), Array(primaries.keys))
+        let customers = Array(primaries.keys)
         try await transaction.query(
             """
             UPDATE journey_events event SET person = \(sql: person)
             WHERE person <> \(sql: person) AND (customer = ANY(\(customers)) OR conversation = ANY(
-                \(identified)::text[] || ARRAY(SELECT id FROM journey_conversations WHERE customer = ANY(\(customers)))))
+                \(kept.map(\.id))::text[] || ARRAY(SELECT id FROM journey_conversations WHERE customer = ANY(\(customers)))))
             """)
     }
 }

@@ -31,7 +31,7 @@ struct SurveyInvitation {
         (self.settings, self.interaction, self.form, self.stores) = (settings, interaction, form, stores)
         var profile = JSONValue.null
         do {
-            if conversation.customerId != nil {
+            if conversation.customerId != nil, conversation.customerUnverified != true {
                 profile = try await stores.cluster.json("conversations/\(conversation.id)/customer")
             }
         } catch let error as TandemError where error.status == 404 {

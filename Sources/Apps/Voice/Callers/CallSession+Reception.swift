@@ -134,7 +134,7 @@ extension CallSession {
         else { return .farewell("Goodbye.") }
         let callback: JSONValue = ["serviceLine": .text(serviceLine), "number": .text(number), "externalId": .text(id)]
         return .farewell(
-            try await book("callbacks", origin(callback, phone: number)) == nil
+            try await bookCallback(callback, to: number) == nil
                 ? CallStep.apology : CallStep.callbackPromise)
     }
 

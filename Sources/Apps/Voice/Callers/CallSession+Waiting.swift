@@ -114,7 +114,7 @@ extension CallSession {
                 "externalId": .text(voicemail.part.id),
                 "attributes": attributes,
             ]
-            callback = try await book("callbacks", origin(body, phone: voicemail.number))
+            callback = try await bookCallback(body, to: voicemail.number)
         }
         if let callback, callback != own { try await mark(callback, hasVoicemail: true) }
         try exchange.recordings.submit(
@@ -134,6 +134,12 @@ extension CallSession {
             "PATCH", "\(TandemClient.basePath)/conversations/\(id)", body: change.encoded)
     }
 
+    /// Books a new callback. Its link is unverified if the caller keyed in the number.
+    func bookCallback(_ body: JSONValue, to number: String) async throws -> String? {
+        let mark: JSONValue? = number == state.customer.number ? nil : .flag(true)
+        return try await book("callbacks", origin(body, phone: number).setting("customerUnverified", to: mark))
+    }
+
     /// Returns the id of the callback, which can be an open one for the same number; nil if the queue refuses it.
     func book(_ path: String, _ body: JSONValue) async throws -> String? {
         // A flow computes its queue, so the cluster must keep it within the number's division.
@@ -146,6 +152,11 @@ extension CallSession {
         guard response.status < 500, response.status != 429 else { throw TandemError(response) }
         let reply = try JSONParser.parse(response.body)
         if response.status < 300 { return reply["id"]?.text }
+        if body["customerUnverified"] != nil, case .refused(let problem) = TandemError(response),
+            problem.isBelowVersionFloor
+        {
+            return try await book(path, body.setting("customerUnverified", to: nil))
+        }
         guard let existing = reply["detail"]?.text?.firstMatch(of: /already, as ([A-Za-z0-9_-]+)/),
             response.status == 409
         else {
