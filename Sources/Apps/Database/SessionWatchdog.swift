@@ -12,8 +12,8 @@ package struct SessionWatchdog: Sendable {
         SELECT pid, pid || ' ' || state_change AS wait FROM pg_stat_activity
         WHERE datname = current_database() AND usename = session_user
             AND application_name IN (\(Connection.applicationName), current_setting('application_name'))
-            AND (wait_event = 'ClientWrite' OR (wait_event = 'ClientRead' AND state = 'active')
-                OR (state = 'idle' AND pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory')))
+            AND (wait_event = 'ClientWrite' OR (wait_event = 'ClientRead'
+                AND (state = 'active' OR pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory'))))
         """
 
     private let database: Database

@@ -25,12 +25,13 @@ LARGE_RESULT = "SELECT repeat('x', 100000) FROM generate_series(1, 10000)"
 
 def stalled_sessions(postgres, running, application):
     """Opens a transaction in each state that no idle timeout covers, and returns a query that counts them."""
-    sessions = [running.enter_context(PostgresSession(postgres.url, application)) for _ in range(3)]
+    sessions = [running.enter_context(PostgresSession(postgres.url, application)) for _ in range(4)]
     for session in sessions:
         session.execute("BEGIN")
     sessions[0].send(LARGE_RESULT)
     sessions[1].send("CREATE TEMPORARY TABLE copied (n int); COPY copied FROM STDIN")
     sessions[2].send_half_a_request()
+    sessions[3].execute("SELECT pg_advisory_lock(pg_backend_pid())")
     return f"SELECT count(*) FROM pg_stat_activity WHERE pid IN {tuple(session.pid for session in sessions)}"
 
 
@@ -62,7 +63,7 @@ def test_another_instance_takes_over_everything_and_nothing_is_doubled(stack, si
             until_equal(inbox.threads, threads)
             wait_for_consumers(centre.admin)
             until_equal(lambda: postgres.execute(of_an_instance), "0")
-            assert postgres.execute(of_another_program) == "3"
+            assert postgres.execute(of_another_program) == "4"
             # Both snapshots are open transactions, but only the frozen instance has lost its own.
             assert centre.admin.request("GET", f"/application-backups/{abandoned_backup}/rows").status_code == 409
             assert centre.admin.request("GET", f"/application-backups/{slow_backup}/rows").status_code == 200
