@@ -30,7 +30,22 @@ import Testing
                     try row.get("contains") == (texts[2].isEmpty || Array(texts[1].utf8).contains(Array(texts[2].utf8)))
                 )
             }
-            await #expect(throws: DatabaseError.self) { try await database.query("SELECT \("a\0b")::text") }
+        }
+    }
+
+    @Test func `NUL is stored as a replacement character, also where JSON escapes it`() async throws {
+        try await withPostgres { database in
+            let json = #"["\u0000 \\u0000 \\\u0000"]"#
+            let row = try await database.query(
+                """
+                SELECT \("a\0b")::text AS plain, \(json)::text AS literal, \(json)::jsonb->>0 AS binary,
+                    \(json)::json->>0 AS textual, (\([json])::jsonb[])[1]->>0 AS element
+                """)[0]
+            #expect(try row.get("plain") == "a\u{FFFD}b")
+            #expect(try row.get("literal") == json)
+            for column in ["binary", "textual", "element"] {
+                #expect(try row.get(column) == "\u{FFFD} \\u0000 \\\u{FFFD}")
+            }
         }
     }
 

@@ -108,10 +108,7 @@ final class Connection: @unchecked Sendable {
     }
 
     func query(_ sql: SQL, timeout: Duration = responseTimeout) throws -> [Row] {
-        guard !sql.parameters.contains(where: { $0?.utf8.contains(0) ?? false }) else {
-            throw DatabaseError.unexpected("PostgreSQL cannot store the NUL character")
-        }
-        let values = sql.parameters.map { $0.flatMap { strdup($0) } }
+        let values = try storableParameters(of: sql).map { $0.flatMap { strdup($0) } }
         defer { for value in values { free(value) } }
         let sent = PQsendQueryParams(
             handle, sql.text, Int32(values.count), nil, values.map { UnsafePointer($0) }, nil, nil, 0)

@@ -27,10 +27,19 @@ extension CustomerIdentifier {
             value = address.canonical
         case .handle, .externalID: break
         }
+        if let reason = Self.controlCharacterProblem(in: value) { throw Unreadable(reason: reason) }
         guard let identifier = Self(kind, value) else {
             throw Unreadable(reason: "must have at most \(Self.longest) bytes")
         }
         self = identifier
+    }
+
+    /// Names the first control character. They come from padding or a wrong encoding, and no user can see or type them.
+    public static func controlCharacterProblem(in text: String) -> String? {
+        text.unicodeScalars.first { $0.properties.generalCategory == .control }.map {
+            let code = String(0x10000 + $0.value, radix: 16, uppercase: true).dropFirst()
+            return "must not contain the control character U+\(code)"
+        }
     }
 
     /// The other keys of the same number or address: the canonical one, and those that earlier releases stored.

@@ -21,6 +21,16 @@ struct NewConversationBody {
 
     var isAutomated: Bool { body["automated"]?.flag == true }
 
+    /// Refuses NUL in the ids of a new conversation or work item, as padded exports have it.
+    static func checkIdentifiers(in body: JSONValue) throws(Problem) {
+        let own = ["externalId", "externalTag", "threadKey"].map { ("/\($0)", body[$0]) }
+        let customer = ["externalId", "handle"].map { ("/customer/\($0)", body["customer"]?[$0]) }
+        let padded = (own + customer).filter { $0.1?.text?.utf8.contains(0) == true }
+        guard padded.isEmpty else {
+            throw .invalid(padded.map { FieldProblem($0.0, "must not contain the NUL character") })
+        }
+    }
+
     /// The thread in which it is written, if it says so.
     /// - Throws: a 422 problem with what no configuration could allow, whether the thread has a conversation or not.
     func thread(of principal: String) throws(Problem) -> ThreadID? {

@@ -41,6 +41,7 @@ extension ConversationRoutes {
         if principal.isOnlyAgent, request.body["direction"]?.text != "outbound" {
             throw Problem.forbidden("An agent begins outbound conversations only")
         }
+        try NewConversationBody.checkIdentifiers(in: request.body)
         let input = NewConversationBody(body: request.body, medium: medium, now: services.now, zones: services.zones)
         if input.isAutomated { try services.require(.v24, for: "automated outbound conversations") }
         let isUnverified = request.body["customerUnverified"]?.flag == true

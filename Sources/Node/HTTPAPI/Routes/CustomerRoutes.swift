@@ -190,7 +190,8 @@ enum CustomerRoutes {
                 identifiers.append(try CustomerIdentifier(kind, normalizing: text, country: country))
             } catch {
                 // A well-formed but impossible number, such as a withheld one, matches no customer.
-                if CustomerIdentifier(kind, text) == nil {
+                if CustomerIdentifier.controlCharacterProblem(in: text) != nil || CustomerIdentifier(kind, text) == nil
+                {
                     problems.append(FieldProblem("/\(kind.rawValue)", error.reason))
                 }
             }

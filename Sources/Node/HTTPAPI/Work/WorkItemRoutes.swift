@@ -55,6 +55,7 @@ enum WorkItemRoutes {
         if principal.isOnlyAgent, let field = supervisorFields.first(where: { request.body[$0] != nil }) {
             throw Problem.forbidden("An agent cannot set \(field)")
         }
+        try NewConversationBody.checkIdentifiers(in: request.body)
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))
         (creation.externalID, creation.medium) = (request.body["externalTag"]?.text, .workitem)
