@@ -37,6 +37,30 @@ import Testing
         #expect(list.state.stateBytes == released)
     }
 
+    @Test mutating func `identifiers are retained until the last confirmation, and then need another purge`() throws {
+        list.give(.ask([Samples.zoe]))
+        let retain = ErasureCommand.retain(1, Samples.zoe, Samples.contacts)
+        #expect(list.give(retain).events.isEmpty, "no participant needs them")
+        for id in ["apps", "crm"] { list.give(.register(id, owner: id)) }
+        for _ in 0..<2 { list.give(retain) }
+        list.give(.note(1, .purging, openConversations: 0))
+        let firstPurge = try #require(list.give(.pending).reply.erasures.first).step
+        list.give(.note(1, .done, openConversations: 0))
+        list.give(.confirm(1, participant: "apps", owner: "apps"))
+        #expect(list.give(.retained([], after: "")).reply.retained.map(\.identifiers) == [Samples.contacts])
+        #expect(list.give(.retained([], after: Samples.zoe.key)).reply.retained.isEmpty)
+        var reader = ByteReader(list.state.stateBytes)
+        #expect(try ErasureState(key: "all", decodingState: &reader) == list.state)
+
+        list.give(.unregister("crm"))
+        #expect(list.give(.retained([Samples.zoe], after: "")).reply.retained.isEmpty)
+        list.give(.identifiersPurged(firstPurge))
+        let waiting = try #require(list.give(.find(1)).reply.retained.first)
+        #expect(waiting.identifiers.isEmpty)
+        list.give(.identifiersPurged(try #require(waiting.released)))
+        #expect(list.give(.find(1)).reply.retained.isEmpty)
+    }
+
     @Test func `an unconfirmed erasure outlasts the limit on finished ones`() throws {
         var (state, soft) = (ErasureState(key: "all"), ErasureState.freshSoft())
         var context = DecisionContext(now: list.now, random: SeededRandom(seed: 1), shardCount: 1)

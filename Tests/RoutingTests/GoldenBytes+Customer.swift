@@ -144,6 +144,10 @@ extension GoldenBytes {
           050161
         erasure event confirmed
           06010161
+        erasure event retained
+          070105702d7a6f65010b68616e646c653a407a6f65
+        erasure event identifiersPurged
+          0802
         erasure command pending
           01
         erasure command find
@@ -164,6 +168,12 @@ extension GoldenBytes {
           090101610162
         erasure command conversationErased
           0a01630164
+        erasure command retain
+          0b0105702d7a6f65010b68616e646c653a407a6f65
+        erasure command retained
+          0c0105702d7a6f650170
+        erasure command identifiersPurged
+          0d02
         state nothing to forget
           01000000
         state of two to be forgotten

@@ -5,6 +5,13 @@ public struct ErasureParticipant: Decodable, Sendable {
     public let unconfirmed: [String]
 }
 
+/// A customer whose erasure not all participants have confirmed.
+public struct ErasedCustomer: Decodable, Sendable {
+    public let id: String
+    /// The email addresses, phone numbers, handles and external ids that the customer had, also in their other spellings.
+    public let identifiers: [String]
+}
+
 extension TandemClient {
     /// Registers a participant, or returns the existing registration.
     @discardableResult
@@ -20,6 +27,16 @@ extension TandemClient {
         } catch let error as TandemError where error.status == 404 {
             return []
         }
+    }
+
+    /// Returns a page of the erased customers whose identifiers the cluster retains. Needs version floor 3.
+    /// - Parameter ids: at most ``CustomerRecord/batchLimit`` customers, or nil for all.
+    public func erasedCustomers(
+        among ids: [String]? = nil, after cursor: String? = nil, as participant: String
+    ) async throws -> Page<ErasedCustomer> {
+        try await get(
+            ["erasure-participants", participant, "customers"],
+            query: ["ids": ids?.joined(separator: ","), "cursor": cursor])
     }
 
     /// Reports that a participant has erased its data. Safe to repeat.

@@ -7,6 +7,8 @@ public struct FeedPage: Sendable {
     public let items: [TandemEvent]
     /// The position to read after next. Store it together with the effect of `items`.
     public let next: String
+    /// Whether some shards could not be read. Their events come in later pages.
+    public let hasUnavailableShards: Bool
 }
 
 extension TandemClient {
@@ -27,7 +29,9 @@ extension TandemClient {
         guard let page = try? JSONParser.parse(response.body, valueLimit: response.body.count),
             let items = page["items"]?.list, let next = page["next"]?.text
         else { throw TandemError.unexpectedResponse("the feed's page lacks items or next") }
-        return FeedPage(items: try items.map { try TandemEvent($0) }, next: next)
+        return FeedPage(
+            items: try items.map { try TandemEvent($0) }, next: next,
+            hasUnavailableShards: page["unavailableShards"] != nil)
     }
 
     /// Returns the position of the feed's current end.

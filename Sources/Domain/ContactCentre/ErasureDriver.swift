@@ -48,17 +48,20 @@ public struct ErasureDriver: Sendable {
     }
 
     private func advance(_ order: Order?) async throws -> Order? {
-        let pending = try await system.erasures.pending().erasures
+        let list = try await system.erasures.pending()
+        let pending = list.erasures
         for erasure in pending where erasure.stage == .purging {
             guard try await isKnown(erasure.customers) else { continue }
             try await system.erasures.recordProgress(erasure.number, .erasing, openConversations: 0)
             return order
         }
-        for erasure in pending where erasure.stage == .erasing {
+        erasing: for erasure in pending where erasure.stage == .erasing {
             guard try await !isHeld(erasure.customers) else { continue }
             var open: Set<ConversationID> = []
             for customer in erasure.customers {
-                let own = try await erase(customer, with: pending.flatMap(\.customers))
+                guard let own = try await erase(customer, in: erasure.number, with: pending.flatMap(\.customers)) else {
+                    break erasing
+                }
                 // Last: keys are made only for a customer who is there.
                 if own.isEmpty { try await KeyStore(system).erase(.customer(customer)) }
                 open.formUnion(own)
@@ -67,8 +70,10 @@ public struct ErasureDriver: Sendable {
             try await system.erasures.recordProgress(erasure.number, stage, openConversations: UInt64(open.count))
         }
         let purging = pending.filter { $0.stage == .purging }
-        guard var order = order ?? purging.map(\.step).max().map({ Order(number: $0) }) else { return nil }
-        if order.settled < 2 {
+        let steps: [UInt64] = purging.map(\.step) + list.retained.compactMap(\.released)
+        guard var order = order ?? steps.max().map({ Order(number: $0) }) else { return nil }
+        // Retained identifiers are in no message between shards.
+        if order.settled < 2, purging.contains(where: { $0.step <= order.number }) {
             let isSettled = try await all { try await node.hasSettled(order.number, on: $0) }
             order.settled = isSettled ? order.settled + 1 : 0
             return order
@@ -77,6 +82,7 @@ public struct ErasureDriver: Sendable {
         for erasure in purging where erasure.step <= order.number {
             try await system.erasures.recordProgress(erasure.number, .done, openConversations: 0)
         }
+        if !list.retained.isEmpty { try await system.erasures.recordIdentifiersPurged(through: order.number) }
         return nil
     }
 
@@ -96,8 +102,11 @@ public struct ErasureDriver: Sendable {
 
     /// Takes what is known of a customer from its conversations, then from itself.
     /// - Parameter others: all who are to be forgotten.
-    /// - Returns: conversations that go on; nothing is taken from the customer before they have ended.
-    private func erase(_ id: CustomerID, with others: [CustomerID]) async throws -> Set<ConversationID> {
+    /// - Returns: conversations that go on; nothing is taken from the customer before they have ended. Nil if the
+    ///   list cannot retain more identifiers until participants confirm earlier erasures.
+    private func erase(
+        _ id: CustomerID, in erasure: UInt64, with others: [CustomerID]
+    ) async throws -> Set<ConversationID>? {
         let customer = system.customer(id)
         guard let view = try await customer.view() else { return [] }
         var open: Set<ConversationID> = []
@@ -112,6 +121,10 @@ public struct ErasureDriver: Sendable {
         // A conversation that was deleted or lost cannot report itself, but participants may still store its data.
         for conversation in named.union(anonymous).sorted() where node.format >= .v24 {
             if try await system.copy(of: conversation) == nil { try await system.erasures.reportMissing(conversation) }
+        }
+        // Read again, because the profile can change while its conversations are erased.
+        if node.format >= .v25, let identifiers = try await customer.view()?.identifiers {
+            guard try await system.erasures.retain(identifiers, of: id, for: erasure) else { return nil }
         }
         try await customer.erase()
         return []

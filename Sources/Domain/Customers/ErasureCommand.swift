@@ -1,9 +1,9 @@
 public import Primitives
 
 public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
-    /// Returns the erasures that the nodes still work on, and all participants.
+    /// Returns the erasures that the nodes still work on, all participants, and the released identifiers to purge.
     case pending  // wire: tag=1
-    /// Returns an erasure with the participants that it waits for.
+    /// Returns an erasure with the participants and the released identifiers that it waits for.
     case find(UInt64)  // wire: tag=2 0.as=varint
     /// Starts an erasure, or returns the pending one for the same customers. Returns none if too many are in progress.
     case ask([CustomerID])  // wire: tag=3 0.limit=Erasure.customerLimit
@@ -23,19 +23,26 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     case confirm(UInt64, participant: String, owner: String)  // wire: tag=9 since=24 0.as=varint
     /// Sent by an erased conversation. The list publishes it, which orders it before the erasure's `purged` event.
     case conversationErased(ConversationID, division: String)  // wire: tag=10 since=24
+    /// Stores a customer's identifiers for the participants, if there are any. Returns the erasure, or none at the limit.
+    // wire: tag=11 since=25 0.as=varint 2.limit=CustomerState.identifierLimit
+    case retain(UInt64, CustomerID, [CustomerIdentifier])
+    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is named.
+    case retained([CustomerID], after: String)  // wire: tag=12 since=25 0.limit=RetainedIdentifiers.pageLimit
+    /// Records that no disk has the identifiers that were released up to this step.
+    case identifiersPurged(UInt64)  // wire: tag=13 since=25 0.as=varint
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
     public static var method: UInt16 { 10 }
     public var isRead: Bool {
         switch self {
-        case .pending, .find: true
+        case .pending, .find, .retained: true
         default: false
         }
     }
     public var isRepeatable: Bool {
         switch self {
-        case .readKeys, .register, .confirm: true
+        case .readKeys, .register, .confirm, .retain, .identifiersPurged: true
         default: isRead
         }
     }
@@ -50,6 +57,9 @@ public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
     case registered(String, owner: String)  // wire: tag=4 since=24
     case unregistered(String)  // wire: tag=5 since=24
     case confirmed(UInt64, participant: String)  // wire: tag=6 since=24 0.as=varint
+    // wire: tag=7 since=25 0.as=varint 2.limit=CustomerState.identifierLimit
+    case retained(UInt64, CustomerID, [CustomerIdentifier])
+    case identifiersPurged(UInt64)  // wire: tag=8 since=25 0.as=varint
 }
 
 public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
@@ -57,8 +67,15 @@ public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
     /// For readers and writers of keys: the keys lack every customer whose entities were erased by this number.
     public let last: UInt64?
     public var participants: [ErasureParticipant] = []  // wire: since=24 limit=ErasureParticipant.limit
+    public var retained: [RetainedIdentifiers] = []  // wire: since=25 limit=RetainedIdentifiers.limit
 
-    public init(_ erasures: [Erasure], last: UInt64? = nil, participants: [ErasureParticipant] = []) {
-        (self.erasures, self.last, self.participants) = (erasures, last, participants)
+    public init(
+        _ erasures: [Erasure], last: UInt64? = nil, participants: [ErasureParticipant] = [],
+        retained: [RetainedIdentifiers] = []
+    ) {
+        self.erasures = erasures
+        self.last = last
+        self.participants = participants
+        self.retained = retained
     }
 }

@@ -95,6 +95,7 @@ public struct ErasureState: Entity, Equatable {
     /// Whose entities had not forgotten by this number may be in the backups' file of keys; nil: there is no such file.
     private var backedUp: UInt64?
     private var participants: [ErasureParticipant] = []
+    private var retained: [RetainedIdentifiers] = []
 
     public init(key: String) {}
 
@@ -102,15 +103,18 @@ public struct ErasureState: Entity, Equatable {
 
     private var pending: [Erasure] { erasures.filter(\.stage.isPending) }
     private var unconfirmed: Set<UInt64> { Set(participants.flatMap(\.unconfirmed)) }
+    private var released: [RetainedIdentifiers] { retained.filter { $0.released != nil } }
 
     public func decide(
         _ command: ErasureCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<ErasureState> {
         switch command {
-        case .pending: return Decision(ErasureReply(pending, participants: participants))
+        case .pending: return Decision(ErasureReply(pending, participants: participants, retained: released))
         case .find(let number):
             let awaited = participants.filter { $0.unconfirmed.contains(number) }
-            return Decision(ErasureReply(erasures.filter { $0.number == number }, participants: awaited))
+            let unpurged = released.filter { $0.erasure == number }
+            return Decision(
+                ErasureReply(erasures.filter { $0.number == number }, participants: awaited, retained: unpurged))
         case .ask(let customers):
             if let known = pending.first(where: { $0.customers == customers }) {
                 return Decision(ErasureReply([known]))
@@ -147,7 +151,31 @@ public struct ErasureState: Entity, Equatable {
                 "erasure.conversationErased", of: Self.id, division: division, at: context.now,
                 [.init("conversation", .text(conversation.key))])
             return Decision(ErasureReply([]), notices: [notice])
+        case .retain(let number, let customer, let identifiers): return retain(identifiers, of: customer, for: number)
+        case .retained(let customers, let cursor):
+            return Decision(ErasureReply([], participants: participants, retained: page(of: customers, after: cursor)))
+        case .identifiersPurged(let step):
+            return Decision(ErasureReply([]), events: released.isEmpty ? [] : [.identifiersPurged(step)])
         }
+    }
+
+    private func retain(
+        _ identifiers: [CustomerIdentifier], of customer: CustomerID, for number: UInt64
+    ) -> Decision<ErasureState> {
+        let reply = ErasureReply(pending.filter { $0.number == number })
+        guard !reply.erasures.isEmpty, !participants.isEmpty else { return Decision(reply) }
+        let entry = RetainedIdentifiers(erasure: number, customer: customer, identifiers: identifiers)
+        guard !retained.contains(entry) else { return Decision(reply) }
+        let used: Int = retained.reduce(retained.count) { $0 + $1.identifiers.count }
+        guard used + identifiers.count < RetainedIdentifiers.limit else { return Decision(ErasureReply([])) }
+        return Decision(reply, events: [.retained(number, customer, identifiers)])
+    }
+
+    private func page(of customers: [CustomerID], after cursor: String) -> [RetainedIdentifiers] {
+        let readable = retained.filter { $0.released == nil && $0.customer.key > cursor }
+        let wanted = customers.isEmpty ? readable.map(\.customer).sorted() : customers
+        let page = Set(wanted.prefix(RetainedIdentifiers.pageLimit))
+        return readable.filter { page.contains($0.customer) }
     }
 
     private func register(_ id: String, owner: String) -> Decision<ErasureState> {
@@ -190,11 +218,36 @@ public struct ErasureState: Entity, Equatable {
             for place in erasures.indices where erasures[place].stage == .awaitingBackup {
                 if erasures[place].step <= number { begin(.done, at: place, time) }
             }
+        case .retained(let number, let customer, let identifiers):
+            retained.append(RetainedIdentifiers(erasure: number, customer: customer, identifiers: identifiers))
+        case .identifiersPurged(let step):
+            let purged = Set(retained.filter { $0.released ?? .max <= step }.map(\.erasure))
+            retained.removeAll { purged.contains($0.erasure) }
+            for index in erasures.indices where purged.contains(erasures[index].number) {
+                erasures[index].changed = time
+            }
         }
+        releaseIdentifiers()
         for (stage, limit) in Self.limits where erasures.count > limit {
             let oldest = Set(erasures.filter { $0.stage == stage }.dropLast(limit).map(\.number)).subtracting(
-                unconfirmed)
+                unconfirmed.union(retained.map(\.erasure)))
             erasures.removeAll { oldest.contains($0.number) }
+        }
+    }
+
+    /// Drops the identifiers that no participant needs any more. The new step makes the nodes purge their disks again.
+    private mutating func releaseIdentifiers() {
+        guard !retained.isEmpty else { return }
+        let needed = unconfirmed.union(pending.map(\.number))
+        func isUnneeded(_ entry: RetainedIdentifiers) -> Bool {
+            entry.released == nil && !needed.contains(entry.erasure)
+        }
+        retained.removeAll { isUnneeded($0) && $0.identifiers.isEmpty }
+        guard retained.contains(where: isUnneeded) else { return }
+        last += 1
+        for index in retained.indices where isUnneeded(retained[index]) {
+            retained[index].identifiers = []
+            retained[index].released = last
         }
     }
 
@@ -213,18 +266,21 @@ public struct ErasureState: Entity, Equatable {
     }
 
     public func encodeState(into writer: inout ByteWriter) {
-        writer.write(UInt8(participants.isEmpty ? 1 : 2))
+        let version: UInt8 = !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
+        writer.write(version)
         writer.writeVariable(last)
         writer.write(erasures)
         writer.write(optional: backedUp)
-        if !participants.isEmpty { writer.write(participants) }
+        if version >= 2 { writer.write(participants) }
+        if version >= 3 { writer.write(retained) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        let version = try reader.readStateVersion(of: Self.kind, newest: 2)
+        let version = try reader.readStateVersion(of: Self.kind, newest: 3)
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()
         if version >= 2 { participants = try reader.readList(limit: ErasureParticipant.limit) }
+        if version >= 3 { retained = try reader.readList(limit: RetainedIdentifiers.limit) }
     }
 }

@@ -43,7 +43,6 @@ export function ErasurePage({ id }: { id: string }) {
 
 function describe({ state, openConversations, awaiting }: Erasure): string {
   if (openConversations > 0) return t("waitsForConversations", { count: openConversations });
-  return state === "awaitingApplications"
-    ? t("waitsForSystems", { systems: formatList(awaiting ?? []) })
-    : t(`erasure.${state}`);
+  if (state !== "awaitingApplications") return t(`erasure.${state}`);
+  return awaiting?.length ? t("waitsForSystems", { systems: formatList(awaiting) }) : t("erasure.purging");
 }

@@ -47,6 +47,23 @@ public distributed actor Erasures: EntityActor {
         _ = try await send(.conversationErased(conversation, division: ""))
     }
 
+    /// Stores a customer's identifiers for the participants. Returns false if too many are stored already.
+    public distributed func retain(
+        _ identifiers: [CustomerIdentifier], of customer: CustomerID, for number: UInt64
+    ) async throws -> Bool {
+        try await !send(.retain(number, customer, identifiers)).erasures.isEmpty
+    }
+
+    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is named.
+    public distributed func retained(of customers: [CustomerID], after cursor: String) async throws -> ErasureReply {
+        try await send(.retained(customers, after: cursor))
+    }
+
+    /// Records that no disk has the identifiers that were released up to this step.
+    public distributed func recordIdentifiersPurged(through step: UInt64) async throws {
+        _ = try await send(.identifiersPurged(step))
+    }
+
     /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.
     public distributed func register(_ participant: String, owner: String) async throws -> ErasureReply {
         try await send(.register(participant, owner: owner))

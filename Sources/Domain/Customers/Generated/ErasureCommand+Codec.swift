@@ -42,6 +42,21 @@ extension ErasureCommand {
             writer.write(10 as UInt8)
             value0.encode(into: &writer)
             writer.write(value1)
+        case .retain(let value0, let value1, let value2):
+            writer.require(.v25)
+            writer.write(11 as UInt8)
+            writer.writeVariable(value0)
+            value1.encode(into: &writer)
+            writer.write(value2)
+        case .retained(let value0, let value1):
+            writer.require(.v25)
+            writer.write(12 as UInt8)
+            writer.write(value0)
+            writer.write(value1)
+        case .identifiersPurged(let value0):
+            writer.require(.v25)
+            writer.write(13 as UInt8)
+            writer.writeVariable(value0)
         }
     }
 
@@ -65,6 +80,16 @@ extension ErasureCommand {
                 participant: try reader.readString(),
                 owner: try reader.readString())
         case 10: self = .conversationErased(try reader.read(), division: try reader.readString())
+        case 11:
+            self = .retain(
+                try reader.readVariable(),
+                try reader.read(),
+                try reader.readList(limit: CustomerState.identifierLimit))
+        case 12:
+            self = .retained(
+                try reader.readList(limit: RetainedIdentifiers.pageLimit),
+                after: try reader.readString())
+        case 13: self = .identifiersPurged(try reader.readVariable())
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -98,6 +123,16 @@ extension ErasureEvent {
             writer.write(6 as UInt8)
             writer.writeVariable(value0)
             writer.write(value1)
+        case .retained(let value0, let value1, let value2):
+            writer.require(.v25)
+            writer.write(7 as UInt8)
+            writer.writeVariable(value0)
+            value1.encode(into: &writer)
+            writer.write(value2)
+        case .identifiersPurged(let value0):
+            writer.require(.v25)
+            writer.write(8 as UInt8)
+            writer.writeVariable(value0)
         }
     }
 
@@ -113,6 +148,12 @@ extension ErasureEvent {
         case 4: self = .registered(try reader.readString(), owner: try reader.readString())
         case 5: self = .unregistered(try reader.readString())
         case 6: self = .confirmed(try reader.readVariable(), participant: try reader.readString())
+        case 7:
+            self = .retained(
+                try reader.readVariable(),
+                try reader.read(),
+                try reader.readList(limit: CustomerState.identifierLimit))
+        case 8: self = .identifiersPurged(try reader.readVariable())
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
@@ -122,6 +163,7 @@ extension ErasureReply {
     public func encode(into writer: inout ByteWriter) {
         var added = AddedFields()
         if !self.participants.isEmpty { added.insert(0) }
+        if !self.retained.isEmpty { added.insert(1) }
         added.write(.beforeField, into: &writer)
         writer.write(self.erasures)
         writer.write(self.last != nil)
@@ -130,6 +172,10 @@ extension ErasureReply {
             writer.require(.v24)
             writer.write(self.participants)
         }
+        if added.contains(1) {
+            writer.require(.v25)
+            writer.write(self.retained)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -137,6 +183,7 @@ extension ErasureReply {
         self.erasures = try reader.readList(limit: ErasureState.limit)
         self.last = (try reader.readFlag() ? try reader.read(UInt64.self) : nil)
         self.participants = added.take(0) ? try reader.readList(limit: ErasureParticipant.limit) : []
+        self.retained = added.take(1) ? try reader.readList(limit: RetainedIdentifiers.limit) : []
         try added.finish("added field of erasure reply")
     }
 }

@@ -6,9 +6,11 @@ import Routing
 
 /// Support for a search index outside the cluster: the records to index, and the access check of its results.
 enum CustomerIndexRoutes {
-    private static let batchLimit = 50
-    private static let ids = Route.QueryParameter(
+    private static let batchLimit = RetainedIdentifiers.pageLimit
+    static let ids = Route.QueryParameter(
         name: "ids", schema: .text(1...3_500), note: "At most \(batchLimit) customers, with commas between.")
+    static let cursor = Route.QueryParameter(
+        name: "cursor", schema: .identifier, note: "Without ids: the last page's nextCursor.")
     private static let texts = Schema.list(Schema.anyText)
     private static let record = Schema.object(
         "CustomerRecord",
@@ -25,7 +27,7 @@ enum CustomerIndexRoutes {
         Route(
             method: "GET", template: "\(Route.base)/customer-records", summary: "List customers for a search index",
             roles: [.admin, .integration],
-            query: [ids, .init(name: "cursor", schema: .identifier, note: "Without ids: the last page's nextCursor.")],
+            query: [ids, cursor],
             answers: [.init(status: 200, note: "The records that exist, each unmerged.", schema: .page(record))],
             handler: records),
         Route(
@@ -39,7 +41,7 @@ enum CustomerIndexRoutes {
             handler: visible),
     ]
 
-    private static func named(in request: APIRequest) throws -> [String]? {
+    static func named(in request: APIRequest) throws -> [String]? {
         guard let names = request.query["ids"]?.split(separator: ",").map(String.init) else { return nil }
         guard names.count <= batchLimit else {
             throw Problem.malformedQuery("ids", "must name at most \(batchLimit) customers")
@@ -59,10 +61,7 @@ enum CustomerIndexRoutes {
         }
         let items = try await read(keys) { id in
             guard let view = try await services.system.customer(id).view() else { return .null }
-            // The applications' index shows nothing itself: each search result is audited under its user.
-            if !request.principal.subject.hasPrefix("apps:") {
-                try await services.accesses.note(.read, of: [id], by: request, services)
-            }
+            try await auditRead(of: [id], request, services)
             var journey = JourneyFilter(of: [view], access)
             let contacts = try await journey.divisions(including: view.history.open)
             return .fields([
@@ -73,6 +72,12 @@ enum CustomerIndexRoutes {
         }
         return APIAnswer(
             200, .fields(["items": items, "nextCursor": next.map(JSONValue.text), "asOf": .time(services.now)]))
+    }
+
+    /// Leaves out the applications' own reads, which no user sees: each search result is audited under its user.
+    static func auditRead(of customers: [CustomerID], _ request: APIRequest, _ services: APIServices) async throws {
+        guard !request.principal.subject.hasPrefix("apps:") else { return }
+        try await services.accesses.note(.read, of: customers, by: request, services)
     }
 
     private static func visible(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

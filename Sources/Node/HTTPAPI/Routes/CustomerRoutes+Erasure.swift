@@ -66,34 +66,37 @@ extension CustomerRoutes {
     /// The wish is committed, so no failure here is one of the request.
     private static func progress(of asked: Erasure, _ services: APIServices) async -> JSONValue {
         let end = services.realNow + erasingPatience
-        var (erasure, awaiting) = (asked, [ErasureParticipant]())
+        var erasure = asked
+        var found = ErasureReply([asked])
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
             try? await Task.sleep(for: erasingPause)
             let reply = try? await services.system.call(until: end) {
                 try await services.system.erasures.find(asked.number)
             }
-            guard let later = reply?.erasures.first else { break }
-            (erasure, awaiting) = (later, reply?.participants ?? [])
+            guard let reply, let later = reply.erasures.first else { break }
+            erasure = later
+            found = reply
         }
-        return view(erasure, awaiting: awaiting)
+        return view(erasure, in: found)
     }
 
     /// The operation of this name; nil for names of others.
     static func erasure(_ name: String, _ services: APIServices) async throws -> JSONValue? {
         guard let number = Erasure.number(named: name) else { return nil }
         let reply = try await services.system.erasures.find(number)
-        return reply.erasures.first.map { view($0, awaiting: reply.participants) }
+        return reply.erasures.first.map { view($0, in: reply) }
     }
 
-    private static func view(_ erasure: Erasure, awaiting: [ErasureParticipant]) -> JSONValue {
-        .fields([
+    private static func view(_ erasure: Erasure, in reply: ErasureReply) -> JSONValue {
+        let isSettled = reply.participants.isEmpty && reply.retained.isEmpty
+        return .fields([
             "id": .text(Erasure.name(of: erasure.number)), "kind": "erasure",
-            "state": .text(awaiting.isEmpty ? "\(erasure.stage)" : "awaitingApplications"),
-            "awaiting": awaiting.isEmpty ? nil : .list(awaiting.map { .text($0.id) }),
+            "state": .text(isSettled ? "\(erasure.stage)" : "awaitingApplications"),
+            "awaiting": isSettled ? nil : .list(reply.participants.map { .text($0.id) }),
             "customers": .list(erasure.customers.map { .text($0.key) }),
             "openConversations": .integer(Int64(clamping: erasure.openConversations)),
             "createdAt": .time(erasure.asked),
-            "endedAt": erasure.stage == .done && awaiting.isEmpty ? .time(erasure.changed) : nil,
+            "endedAt": erasure.stage == .done && isSettled ? .time(erasure.changed) : nil,
         ])
     }
 

@@ -15,6 +15,12 @@ enum ErasureParticipantRoutes {
             .required("owner", Schema.anyText, "The subject of the token that registered it."),
             .required("unconfirmed", .list(.identifier), "The erasures that wait for it, oldest first."),
         ])
+    private static let erasedCustomer = Schema.object(
+        "ErasedCustomer",
+        [
+            .required("id", .identifier),
+            .required("identifiers", .list(Schema.anyText), "Also in their other spellings."),
+        ])
 
     static let routes = [
         Route(
@@ -45,7 +51,36 @@ enum ErasureParticipantRoutes {
             summary: "Read an erasure that waits for a system", roles: [.admin, .integration],
             answers: [.init(status: 200, note: "For a participant that missed its events.", schema: .erasure)],
             handler: unconfirmed),
+        Route(
+            method: "GET", template: "\(path)/{id}/customers",
+            summary: "List the identifiers of erased customers until their erasure is confirmed",
+            roles: [.admin, .integration], query: [CustomerIndexRoutes.ids, CustomerIndexRoutes.cursor],
+            otherProblems: [422],
+            answers: [.init(status: 200, note: "A customer can occur more than once.", schema: .page(erasedCustomer))],
+            handler: erasedCustomers),
     ]
+
+    private static func erasedCustomers(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let id = try id(request, services)
+        try services.require(.v25, for: "the identifiers of erased customers")
+        let named = try CustomerIndexRoutes.named(in: request)?.map { CustomerID($0) }
+        let reply = try await services.system.erasures.retained(of: named ?? [], after: request.query["cursor"] ?? "")
+        guard let participant = reply.participants.first(where: { $0.id == id }) else { throw missing(id) }
+        guard participant.owner == request.principal.subject, request.principal.sees(division: Principal.allDivisions)
+        else {
+            throw Problem.forbidden(
+                "Only the subject that registered '\(id)' can read this, with a token for all divisions")
+        }
+        let entries = named == [] ? [] : reply.retained
+        try await CustomerIndexRoutes.auditRead(of: entries.map(\.customer), request, services)
+        let items = entries.map { entry -> JSONValue in
+            let spellings = entry.identifiers + entry.identifiers.flatMap(\.otherSpellings)
+            return ["id": .text(entry.customer.key), "identifiers": .list(spellings.map { .text($0.value) })]
+        }
+        let next: String? = named == nil ? entries.map(\.customer.key).max() : nil
+        return APIAnswer(
+            200, .fields(["items": .list(items), "nextCursor": next.map(JSONValue.text), "asOf": .time(services.now)]))
+    }
 
     private static func unconfirmed(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let id = try id(request, services)

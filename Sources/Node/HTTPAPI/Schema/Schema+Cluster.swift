@@ -110,7 +110,10 @@ extension Schema {
             .required(
                 "state", .choice(["erasing", "purging", "awaitingApplications", "awaitingBackup", "done"]),
                 "In order: entities, disks, registered participants, and the backups' key file if there is one."),
-            .optional("awaiting", .list(anyText), "The participants that have yet to confirm."),
+            .optional(
+                "awaiting", .list(anyText),
+                "The participants that have yet to confirm. Empty while the nodes purge the identifiers that they retained for them."
+            ),
             .required("customers", .list(anyText), "All who were merged."),
             .required("openConversations", count, "Those are waited for."), .required("createdAt", .time),
             .optional("endedAt", .time),
