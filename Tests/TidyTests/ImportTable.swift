@@ -123,7 +123,10 @@ enum ImportTable {
         "Desktop": Row(9, feature + " Messaging"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
-            10, feature + " Alerts Cryptography DataActions Dispatch Expressions Hummingbird TextFiles"),
+            10,
+            feature
+                + " Alerts Cryptography DataActions Dispatch Expressions Hummingbird PhoneNumbers TextFiles"
+        ),
         "Reporting": Row(8, feature + " Hummingbird"),
         "ReportExports": Row(
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),

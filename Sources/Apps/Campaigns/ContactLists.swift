@@ -2,7 +2,7 @@ import AppCore
 import Database
 
 /// Contact lists, do-not-contact lists, callable times and rules.
-package enum ContactLists: AddressKeyedFeature {
+package enum ContactLists: Feature {
     package static let name = "contactLists"
     package static let permissions: [Permission] = [.readContacts, .changeContacts, .changeDoNotContact]
     package static let migrations = [
@@ -49,11 +49,6 @@ package enum ContactLists: AddressKeyedFeature {
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { ContactData(services: services) }
-
-    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
-        let addresses = identifiers.compactMap { try? ContactReader.address($0, country: nil) }
-        try await ContactData.erase(addresses: addresses, services, in: transaction)
-    }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let stores = CampaignStores(services)

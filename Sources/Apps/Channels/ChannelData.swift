@@ -3,7 +3,7 @@ import Database
 import Foundation
 
 /// Erases, exports and expires threads and the facts of their messages.
-struct ChannelData: PersonalData {
+struct ChannelData: AddressKeyedData {
     /// Rows that belong to no conversation, such as those of keywords, are deleted after this long.
     private static let unusedLifetime: TimeInterval = 30 * 86_400
     /// A provider can repeat a message for this long, so the hash of its id outlives an erasure until then.
@@ -60,11 +60,31 @@ struct ChannelData: PersonalData {
             SELECT json_build_object('conversation', conversation, 'number', number, 'options', options) AS item
             FROM channel_replies WHERE conversation = ANY(\(conversations)) ORDER BY time LIMIT \(limit)
             """,
-            "channelConsents": """
-            SELECT to_jsonb(consents) - 'id' AS item FROM consents WHERE \(sql: Self.isConsent(of: conversations))
-            ORDER BY time LIMIT \(limit)
-            """,
         ]
+    }
+
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        try await transaction.identifiers(
+            among: identifiers, where: "EXISTS (SELECT FROM consents WHERE address = identifier)")
+    }
+
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await Consents(services, in: transaction).erase(Self.addresses(among: identifiers))
+    }
+
+    func export(_ subject: DataSubject, limit: Int) -> KeyValuePairs<String, SQL> {
+        [
+            "channelConsents": """
+            SELECT to_jsonb(consents) - 'id' AS item FROM consents
+            WHERE \(sql: Self.isConsent(of: subject.conversations)) OR address = ANY(\(Self.addresses(among: subject.identifiers)))
+            ORDER BY time LIMIT \(limit)
+            """
+        ]
+    }
+
+    /// A bare id, such as a customer number, could be another person's address on a messenger.
+    private static func addresses(among identifiers: [String]) -> [String] {
+        identifiers.filter { $0.hasPrefix("+") || $0.contains("@") }
     }
 
     @Sendable func sweep() async {

@@ -4,7 +4,7 @@ import Recordings
 import Voice
 
 /// The directory, presence and voicemail.
-package enum Colleagues: PersonalRecordingFeature, AddressKeyedFeature {
+package enum Colleagues: PersonalRecordingFeature {
     package static let name = "colleagues"
     package static let permissions = [Permission.readDirectory]
     package static let fileTables = ["personal_recordings"]
@@ -24,9 +24,6 @@ package enum Colleagues: PersonalRecordingFeature, AddressKeyedFeature {
 
     package static func personalData(_ services: Services) -> (any PersonalData)? {
         CallerRecordings(services: services)
-    }
-    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
-        try await PersonalRecordings(services).delete(where: "numbers && \(identifiers)::text[]", in: transaction)
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
@@ -53,19 +50,30 @@ extension Permission {
         "directory.read", roles: [.admin, .supervisor, .agent], extraRoles: [.businessUser], isEmbeddable: true)
 }
 
-/// Exports what users keep from the numbers of a customer's calls. Erasure goes by the customer's identifiers.
-private struct CallerRecordings: PersonalData {
+/// Erases and exports the voicemail and recordings that users have from a customer's numbers.
+private struct CallerRecordings: AddressKeyedData {
     let services: Services
 
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
     func erase(_ conversations: [String], in transaction: Transaction) {}
 
-    func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
-        let numbers = try await Voice.numbers(in: conversations, services.database)
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        try await transaction.identifiers(
+            among: identifiers, where: "EXISTS (SELECT FROM personal_recordings WHERE numbers && ARRAY[identifier])")
+    }
+
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await PersonalRecordings(services).delete(where: "numbers && \(identifiers)::text[]", in: transaction)
+    }
+
+    func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let numbers = try await Voice.numbers(in: subject.conversations, services.database)
         return [
             "usersRecordings": """
             SELECT json_build_object('kind', kind, 'user', user_id, 'time', time, 'transcript', transcript) AS item
-            FROM personal_recordings WHERE numbers && \(numbers)::text[] ORDER BY time LIMIT \(limit)
+            FROM personal_recordings WHERE numbers && \(numbers)::text[]
+                OR numbers && \(subject.identifiers)::text[] AND \(sql: subject.isVisible("division"))
+            ORDER BY time LIMIT \(limit)
             """
         ]
     }

@@ -14,15 +14,34 @@ struct CustomerIndex: FeedConsumer {
 
     private static let lock = "customer index"
     private static let rebuildCheckInterval = Duration.seconds(2)
+    private static let catchUpLimit = Duration.seconds(2)
 
     let name = "customerSearch"
     let batchInterval = Duration.milliseconds(500)
+    let needsEveryEvent = true
     let services: Services
 
     private var cluster: TandemClient { services.cluster.client(forChannel: "customer-search") }
 
-    static func isComplete(in database: Database) async throws -> Bool {
+    private static func isBuilt(in database: Database) async throws -> Bool {
         try await !database.query("SELECT FROM customer_index_scan WHERE position IS NULL").isEmpty
+    }
+
+    /// Applies the changes that the consumer has not reached yet, which is safe to repeat.
+    /// - Returns: whether the index now has every change from before the call.
+    func catchUp() async throws -> Bool {
+        guard try await Self.isBuilt(in: services.database) else { return false }
+        // The consumer meets the same failures, and reports them.
+        let isCurrent = try? await withTimeLimit(Self.catchUpLimit) {
+            guard let events = try await unappliedEvents(services) else { return false }
+            guard !events.isEmpty else { return true }
+            try await services.database.transaction { transaction in
+                try await transaction.query("SET LOCAL lock_timeout = '1s'")
+                try await apply(events, in: transaction)
+            }
+            return true
+        }
+        return isCurrent ?? false
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
@@ -53,7 +72,7 @@ struct CustomerIndex: FeedConsumer {
     func rebuildWhenNeeded() async {
         repeat {
             do {
-                while try await !Self.isComplete(in: services.database), !Task.isCancelled {
+                while try await !Self.isBuilt(in: services.database), !Task.isCancelled {
                     try await services.database.transaction { try await rebuildPage(in: $0) }
                 }
             } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
@@ -74,7 +93,14 @@ struct CustomerIndex: FeedConsumer {
             "SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")")
         try await remove(
             Array(Set(covered.map { try $0.get("id") }).subtracting(page.items.map(\.id))), in: transaction)
-        try await store(page.items, in: transaction)
+        do {
+            try await transaction.savepoint { try await store(page.items, in: $0) }
+        } catch  where !FeedRetryPolicy.isOutage(error) {
+            let events = try page.items.map {
+                try TandemEvent(missed: "customer.updated", subject: "customer/\($0.id)", at: services.now)
+            }
+            try await DeferredEvents(self, services).applyOrDefer(events, in: transaction)
+        }
         try await transaction.query("DELETE FROM customer_index_scan")
         try await transaction.query("INSERT INTO customer_index_scan VALUES (\(page.nextCursor))")
     }
@@ -111,12 +137,13 @@ extension CustomerIndex: PersonalData {
     func erase(customers: [String], in transaction: Transaction) async throws {
         guard !customers.isEmpty else { return }
         try await transaction.lock(Self.lock)
+        // Below version floor 3 the cluster retains no identifiers, and the index has the only copy.
+        let erased = ErasedIdentifiers(services)
+        let retained = try await erased.retained(of: customers).map(\.id)
         let identifiers: [String] = try await transaction.query(
-            "SELECT unnest(identifiers) FROM customer_index WHERE id = ANY(\(customers))"
+            "SELECT unnest(identifiers) FROM customer_index WHERE id = ANY(\(customers)) AND id <> ALL(\(retained))"
         ).map { try $0.get("unnest") }
-        for case let feature as any AddressKeyedFeature.Type in services.features {
-            try await feature.erase(identifiers: identifiers, services, in: transaction)
-        }
+        try await erased.erase(identifiers, in: transaction)
         try await remove(customers, in: transaction)
     }
 

@@ -63,8 +63,9 @@ enum SearchRoutes {
         let exact = try await visible("identifier", text.isEmpty ? nil : text)
         var (found, rest, isComplete) = (exact.items, ArraySlice<String>(), false)
         do {
+            let isCurrent = try await CustomerIndex(services: call.services).catchUp()
             rest = try await candidates(text, in: exact.divisions, database)[...]
-            isComplete = try await CustomerIndex.isComplete(in: database)
+            isComplete = isCurrent
         } catch DatabaseError.unavailable {
             // Agents keep working without the database, with exact matches.
         }

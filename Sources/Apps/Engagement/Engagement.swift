@@ -3,7 +3,7 @@ import Database
 import WebChat
 
 /// Predictive engagement: tracking, segments, outcome scores and offers.
-package enum Engagement: ReferralSource, AddressKeyedFeature {
+package enum Engagement: ReferralSource {
     package static let name = "engagement"
     package static let permissions: [Permission] = [.readEngagement, .manageEngagement, .importVisits]
     /// The cluster's backup may already have the events of the outbox.
@@ -65,10 +65,6 @@ package enum Engagement: ReferralSource, AddressKeyedFeature {
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { VisitorData(services: services) }
-
-    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
-        try await VisitorData(services: services).erase(where: "email = ANY(\(identifiers))", in: transaction)
-    }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let catalogue = SiteCatalogue(services)

@@ -7,7 +7,7 @@ import Synchronization
 import Telephony
 
 /// Phone calls. Only the instance with `voice` in its configuration carries them.
-package enum Voice: AddressKeyedFeature, TimelineSource {
+package enum Voice: Feature, TimelineSource {
     package static let name = "voice"
     package static let permissions = [Permission.usePhone, .readCalls, .recordOnDemand]
     package static let transientTables = ["phone_requests", "phone_exchange", "set_aside_files"]
@@ -31,11 +31,6 @@ package enum Voice: AddressKeyedFeature, TimelineSource {
     static let installedRelay = Mutex<PhoneRelay?>(nil)
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
-
-    package static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws {
-        try await SetAsideFiles.erase(naming: identifiers, in: transaction)
-        try await CallDetails.anonymize(where: "numbers && \(identifiers)::text[]", in: transaction)
-    }
 
     /// Lists the parties whom the cluster does not know.
     package static func timeline(of conversation: String, in transaction: Transaction) async throws -> [TimelineEntry] {

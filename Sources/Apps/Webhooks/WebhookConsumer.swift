@@ -11,14 +11,25 @@ struct WebhookConsumer: FeedConsumer {
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         for (id, webhook) in try await store.documents(in: transaction) {
-            let patterns = webhook.eventTypes.compactMap(EventPattern.init)
-            let matching = events.filter { event in
-                (webhook.division == nil || webhook.division == event.division)
-                    && patterns.contains { $0.matches(event.type) }
-            }
+            let matching = Self.subscribed(events, by: webhook)
             guard !matching.isEmpty else { continue }
             try await Outbox(locking: id, services, in: transaction)?
                 .add(matching.map(OutgoingEvent.init), backlogLimit: webhook.backlogLimit)
+        }
+    }
+
+    func didDrop(_ event: TandemEvent, in transaction: Transaction) async throws {
+        for (id, webhook) in try await store.documents(in: transaction)
+        where !Self.subscribed([event], by: webhook).isEmpty {
+            try await Outbox(locking: id, services, in: transaction)?.reportGap(reason: "feedInterrupted")
+        }
+    }
+
+    private static func subscribed(_ events: [TandemEvent], by webhook: Webhook) -> [TandemEvent] {
+        let patterns = webhook.eventTypes.compactMap(EventPattern.init)
+        return events.filter { event in
+            (webhook.division == nil || webhook.division == event.division)
+                && patterns.contains { $0.matches(event.type) }
         }
     }
 

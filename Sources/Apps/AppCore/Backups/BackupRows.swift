@@ -43,7 +43,7 @@ struct BackupRows: APIModel {
             } else if try page.get("blocks", as: Int.self) > end {
                 "\(index)-\(end)-0"
             } else {
-                index + 1 < tables.count ? "\(index + 1)-0-0" : nil
+                index + 1 < tables.count ? "\(index + 1)-0-0" : BackupIdentifiers.firstCursor
             }
         return BackupRows(table: table, content: try page.optional("content"), nextCursor: next)
     }

@@ -25,7 +25,7 @@ struct BackupScope: Sendable {
         ])
     private static let ownTables = ["migrations", "backups", "restores", "restore_batches"]
     /// Tables that have rows even in an installation that was never used.
-    private static let housekeepingTables = ["feed_positions", "jobs"]
+    private static let housekeepingTables = ["feed_positions", "feed_deferred", "jobs"]
 
     let migrations: [Migrations]
     private let transientTables: [String]

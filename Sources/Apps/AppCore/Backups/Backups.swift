@@ -21,6 +21,8 @@ final class Backups: Sendable {
     /// A backup from which nothing is read for this many seconds is abandoned.
     private static let idleLimit: TimeInterval = 120
     private static let openLimit = 4
+    /// A client that is reading rows requests the next page within this many seconds.
+    private static let pageInterval: TimeInterval = 15
 
     private let scope: BackupScope
     private let services: Services
@@ -42,9 +44,7 @@ final class Backups: Sendable {
                 .get, "\(path)/{id}/rows", "Read a backup's next rows", access: access,
                 query: Route.paging.filter { $0.name == "cursor" }
             ) { call, _ in
-                try await self.read(call["id"]) {
-                    try await BackupRows.page(after: call.query["cursor"], of: self.scope.tables(in: $0), in: $0)
-                }
+                try await self.read(call["id"]) { try await self.rows(after: call.query["cursor"], in: $0) }
             },
             Route(.get, "\(path)/{id}/files", "List a backup's files", access: access, query: Route.paging) { call, _ in
                 let keys = try await self.read(call["id"]) {
@@ -72,6 +72,17 @@ final class Backups: Sendable {
             guard !held.isEmpty, let open = try? await openBackups() else { continue }
             snapshots.withLock { for id in held where !open.contains(id) { $0[id] = nil } }
         }
+    }
+
+    static func isAnyBeingRead(_ services: Services) async throws -> Bool {
+        try await !services.database.query("SELECT FROM backups WHERE used_at > \(services.now - pageInterval)").isEmpty
+    }
+
+    private func rows(after cursor: String?, in snapshot: Transaction) async throws -> BackupRows {
+        if let cursor, let page = try await BackupIdentifiers(services: services).page(after: cursor, in: snapshot) {
+            return page
+        }
+        return try await BackupRows.page(after: cursor, of: scope.tables(in: snapshot), in: snapshot)
     }
 
     private func openBackups() async throws -> [String] {

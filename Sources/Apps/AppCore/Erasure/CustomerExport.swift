@@ -32,25 +32,30 @@ enum CustomerExport {
                 .send("GET", "\(TandemClient.basePath)/customers/\(call["id"])/report\(query)")
             guard response.status == 200 else { throw TandemError(response) }
             let report = try JSONParser.parse(response.body, valueLimit: response.body.count)
-            return Response(200, try await export(report, features, includesUnverified, call.services.database).encoded)
+            return Response(
+                200, try await export(report, for: user, features, includesUnverified, call.services.database).encoded)
         }
     }
 
     private static func export(
-        _ report: JSONValue, _ features: [any PersonalData], _ includesUnverified: Bool, _ database: Database
+        _ report: JSONValue, for user: Principal, _ features: [any PersonalData], _ includesUnverified: Bool,
+        _ database: Database
     ) async throws -> JSONValue {
         let conversations = (report["conversations"]?.list ?? []).compactMap { $0["id"]?.text }
         let merged = report["customer"]?["merged"]?.list ?? []
         let customers = (merged + [report["customer"]?["id"] ?? .null]).compactMap(\.text)
+        let identifiers = ["emails", "phones", "handles", "externalIds"].flatMap { report["customer"]?[$0]?.list ?? [] }
+        let subject = DataSubject(
+            customers: customers, conversations: conversations,
+            identifiers: ErasedIdentifiers.spellings(of: identifiers.compactMap(\.text)),
+            includesUnverified: includesUnverified, reader: user)
         var lists: [JSONValue.Member] = []
         var isWhole = report["isWhole"]?.flag ?? false
         for feature in features {
             let byConversation = try await feature.export(conversations, limit: listLimit + 1)
             let byCustomer = feature.export(customers: customers, limit: listLimit + 1)
-            let byClaim = feature.export(
-                claimsTo: customers, confirmedBy: conversations, includesUnverified: includesUnverified,
-                limit: listLimit + 1)
-            for (name, query) in [byConversation, byCustomer, byClaim].joined() {
+            let byAddress = try await (feature as? any AddressKeyedData)?.export(subject, limit: listLimit + 1)
+            for (name, query) in [byConversation, byCustomer, byAddress ?? [:]].joined() {
                 let rows = try await database.query(query)
                 if rows.count > listLimit { isWhole = false }
                 lists.append(.init(name, .list(try rows.prefix(listLimit).map { try $0.document("item") })))

@@ -6,11 +6,15 @@ package enum ErasedConversations {
 
     /// Refuses an erased conversation with 409. Otherwise its erasure waits until the transaction ends.
     package static func refuse(_ conversation: String, in transaction: Transaction) async throws {
-        try await lock(conversation, in: transaction)
-        let rows = try await transaction.query("SELECT FROM erased_conversations WHERE conversation = \(conversation)")
-        guard rows.isEmpty else {
+        guard try await !contains(conversation, in: transaction) else {
             throw Problem.conflict("This conversation was erased with its customer. Nothing can be added to it.")
         }
+    }
+
+    /// If it returns false, the conversation's erasure waits until the transaction ends.
+    static func contains(_ conversation: String, in transaction: Transaction) async throws -> Bool {
+        try await lock(conversation, in: transaction)
+        return try await !among([conversation], in: transaction).isEmpty
     }
 
     /// Returns those that are erased. The caller must hold a lock that its feature's erasure also takes.

@@ -1,4 +1,6 @@
 import Database
+import Foundation
+import JSONDocuments
 import TandemSDK
 
 /// Erases every feature's data of the conversations that the cluster has erased, and then confirms the erasure.
@@ -15,8 +17,9 @@ struct ErasureConsumer: FeedConsumer {
         let customers: [String]
     }
 
-    private static let participant = "tandem-apps"
+    static let participant = "tandem-apps"
     private static let confirmKind = "erasure.confirm"
+    private static let confirmPause: TimeInterval = 3
     /// Conversations that a resynchronization looks up in the cluster at once.
     private static let lookupLimit = 16
     /// A lookup outlasts the failover of a node, because a failure restarts the whole resynchronization.
@@ -24,14 +27,17 @@ struct ErasureConsumer: FeedConsumer {
 
     let name = "erasure"
     let batchInterval = Duration.seconds(1)
+    let needsEveryEvent = true
     let services: Services
     let features: [any PersonalData]
 
-    private var cluster: TandemClient { services.cluster.client(forChannel: "erasure") }
+    private var cluster: TandemClient { services.erasureClient }
+    private var deferred: DeferredEvents { DeferredEvents(self, services) }
 
     /// Retried for about six weeks.
     var confirmJob: JobKind {
         JobKind(Self.confirmKind, .atLeastOnce(attempts: 1_000)) { job in
+            guard try await mayConfirm() else { return .again(at: services.now + Self.confirmPause) }
             do {
                 try await cluster.confirmErasure(job.key, as: Self.participant)
             } catch let error as TandemError where error.status == 404 {
@@ -42,6 +48,12 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     func prepare() async throws { try await cluster.registerErasureParticipant(Self.participant) }
+
+    /// All erasures share one subject, and must not wait for each other.
+    func record(of event: TandemEvent) -> String {
+        guard event.type.hasPrefix("com.tandem.erasure.") else { return event.subject }
+        return event.namedRecord("conversation") ?? event.namedRecord("erasure") ?? event.subject
+    }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         func conversations(_ name: String) -> [String] {
@@ -70,15 +82,27 @@ struct ErasureConsumer: FeedConsumer {
         // An unknown conversation stays: an empty or wrong cluster must not make the applications delete their data.
         try await lookUpStoredConversations(in: database) { erased, _ in
             guard !erased.isEmpty else { return }
-            try await database.transaction { transaction in
-                try await ErasedConversations.add(erased, in: transaction)
-                try await erase(erased, in: transaction)
+            let events = try erased.map {
+                try TandemEvent(missed: "conversation.erased", subject: "conversation/\($0)", at: services.now)
             }
+            try await database.transaction { try await deferred.applyOrDefer(events, in: $0) }
         }
         for erasure in unconfirmed {
             let customers = try await cluster.customers(ofErasure: erasure, awaiting: Self.participant)
-            try await database.transaction { try await erase(customers: customers, in: $0) }
-            try await confirm(erasure, in: database)
+            let data: JSONValue = ["erasure": .text(erasure), "customers": .list(customers.map(JSONValue.text))]
+            let event = try TandemEvent(
+                missed: "erasure.purged", subject: "erasure/\(erasure)", data: data, at: services.now)
+            try await database.transaction { try await deferred.applyOrDefer([event], in: $0) }
+        }
+    }
+
+    /// Removes what a retried event has stored about a conversation or customer that was erased in the meantime.
+    func eraseAgainIfErased(_ record: String, in transaction: Transaction) async throws {
+        let id = String(record.drop { $0 != "/" }.dropFirst())
+        if record.hasPrefix("conversation/"), try await ErasedConversations.contains(id, in: transaction) {
+            try await erase([id], in: transaction)
+        } else if record.hasPrefix("customer/"), try await cluster.customerRecords([id]).isEmpty {
+            try await erase(customers: [id], in: transaction)
         }
     }
 
@@ -97,11 +121,14 @@ struct ErasureConsumer: FeedConsumer {
                 try await feature.erase(customers: page.filter { !known.contains($0) }, in: transaction)
             }
         }
+        try await BackupIdentifiers(services: services).eraseUnknownCustomers(in: transaction)
     }
 
     private func erase(customers: [String], in transaction: Transaction) async throws {
         guard !customers.isEmpty else { return }
         for feature in features { try await feature.erase(customers: customers, in: transaction) }
+        let identifiers = ErasedIdentifiers(services)
+        try await identifiers.erase(identifiers.retained(of: customers).flatMap(\.identifiers), in: transaction)
     }
 
     private func erase(_ conversations: [String], in transaction: Transaction) async throws {
@@ -118,8 +145,16 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     /// Uses a job, so that the cluster receives the confirmation only after the deletions are committed.
-    private func confirm(_ erasure: String, in transaction: some SQLExecutor) async throws {
+    private func confirm(_ erasure: String, in transaction: Transaction) async throws {
         try await services.jobs.schedule(Self.confirmKind, key: erasure, at: services.now, in: transaction)
+    }
+
+    /// The events of a conversation do not name their erasure, so one that fails holds back every confirmation.
+    /// A backup does too: its snapshot can have the erased rows, and then needs the retained identifiers.
+    private func mayConfirm() async throws -> Bool {
+        let failing: Int = try await services.database.query(deferred.count(under: "conversation/"))[0].get("count")
+        guard failing == 0 else { return false }
+        return try await !Backups.isAnyBeingRead(services)
     }
 
     private func lookUpStoredConversations(

@@ -17,30 +17,14 @@ package protocol PersonalData: Sendable {
     func erase(customers: [String], in transaction: Transaction) async throws
     /// Returns the same data for the export of a customer, whose merged records have these ids.
     func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL>
-    /// Returns the lists with data of people who have only claimed to be one of these customers.
-    /// - Parameters:
-    ///   - conversations: those of the export. They confirm the claims of the people in them.
-    ///   - includesUnverified: whether the export also covers the other claims.
-    func export(
-        claimsTo customers: [String], confirmedBy conversations: [String], includesUnverified: Bool, limit: Int
-    ) -> KeyValuePairs<String, SQL>
 }
 
 extension PersonalData {
     package func customers(after cursor: String, limit: Int) -> SQL? { nil }
     package func erase(customers: [String], in transaction: Transaction) async throws {}
     package func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
-    package func export(
-        claimsTo customers: [String], confirmedBy conversations: [String], includesUnverified: Bool, limit: Int
-    ) -> KeyValuePairs<String, SQL> { [:] }
 
     package func expire(_ conversations: [String], in transaction: Transaction) async throws {
         try await erase(conversations, in: transaction)
     }
-}
-
-/// A feature that stores people's data by their phone numbers and email addresses.
-package protocol AddressKeyedFeature: Feature {
-    /// Receives the identifiers of customers who were erased. It must be safe to repeat.
-    static func erase(identifiers: [String], _ services: Services, in transaction: Transaction) async throws
 }

@@ -7,6 +7,8 @@ package protocol FeedConsumer: Sendable {
     var name: String { get }
     /// The pause after a batch that was not full. Events collect meanwhile and share one transaction.
     var batchInterval: Duration { get }
+    /// Whether a failing event is retried until it succeeds. By default ``FeedRetryPolicy`` drops it after a day.
+    var needsEveryEvent: Bool { get }
 
     /// Runs when this instance first becomes the consumer.
     func prepare() async throws
@@ -15,9 +17,21 @@ package protocol FeedConsumer: Sendable {
     /// - Parameter database: the consumer's own connection, which loses the lock if it is idle for a minute.
     func resynchronize(in database: Database) async throws
     /// Applies a batch. The transaction also stores the position, so each event takes effect exactly once.
+    /// If it throws, ``DeferredEvents`` applies parts of the batch, and the failing events later.
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws
+    /// Names the record that an event is about. While an event fails, the later ones of its record wait.
+    func record(of event: TandemEvent) -> String
+    /// Runs in the transaction that drops an event.
+    func didDrop(_ event: TandemEvent, in transaction: Transaction) async throws
 }
 
 extension FeedConsumer {
+    package var needsEveryEvent: Bool { false }
     package func prepare() async throws {}
+    package func didDrop(_ event: TandemEvent, in transaction: Transaction) async throws {}
+
+    /// One conversation must not hold up all events of its queue.
+    package func record(of event: TandemEvent) -> String {
+        event.subject.hasPrefix("queue/") ? event.namedRecord("conversation") ?? event.subject : event.subject
+    }
 }

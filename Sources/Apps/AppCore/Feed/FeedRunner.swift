@@ -14,15 +14,18 @@ final class FeedRunner: Sendable {
         var events = 0
         var resynchronizations = 0
         var lagSeconds = 0
+        var deferred = 0
     }
 
     static let schema = "CREATE TABLE feed_positions (consumer text PRIMARY KEY, position text NOT NULL)"
-    private static let batchLimit = 500
+    static let batchLimit = 500
     private static let retryInterval = Duration.seconds(1)
     /// PostgreSQL ends the session of an instance that hangs or is cut off for this long, which frees the lock.
     private static let silenceLimit = "60s"
 
     private let consumer: any FeedConsumer
+    private let deferred: DeferredEvents
+    private let erasure: ErasureConsumer
     private let services: Services
     private let cluster: TandemClient
     /// One connection outside the pool: it holds the lock, and requests never wait for it.
@@ -30,11 +33,17 @@ final class FeedRunner: Sendable {
     private let isPrepared = Atomic(false)
     private let statistics = Mutex(Statistics())
 
-    init(_ consumer: any FeedConsumer, _ services: Services) {
-        (self.consumer, self.services) = (consumer, services)
+    init(_ consumer: any FeedConsumer, _ erasure: ErasureConsumer, _ services: Services) {
+        self.consumer = consumer
+        self.erasure = erasure
+        self.services = services
+        deferred = DeferredEvents(consumer, services)
         cluster = services.cluster.client(forChannel: "feed")
         database = Database(url: services.database.url, connections: 1)
     }
+
+    /// As of the last claim.
+    private var hasDeferred: Bool { statistics.withLock { $0.deferred > 0 } }
 
     @Sendable func run() async {
         repeat {
@@ -63,6 +72,7 @@ final class FeedRunner: Sendable {
                 try await resynchronize(replacing: stored)
                 continue
             }
+            if hasDeferred { try await deferred.retry(erasure: erasure, in: database) }
             if page.next != stored { try await commit(page.items, from: stored, to: page.next) }
             let lag = page.items.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
             statistics.withLock { ($0.state, $0.lagSeconds) = (.consuming, lag ?? 0) }
@@ -75,10 +85,11 @@ final class FeedRunner: Sendable {
         let row = try await database.query(
             """
             SELECT pg_try_advisory_lock(hashtextextended(\("feed " + consumer.name), 0)) AS held,
-                (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)),
+                (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)), (\(sql: deferred.count())),
                 set_config('idle_session_timeout', \(Self.silenceLimit), false),
                 set_config('idle_in_transaction_session_timeout', \(Self.silenceLimit), false)
             """)[0]
+        try statistics.withLock { $0.deferred = try row.get("count") }
         return (try row.get("held"), try row.optional("position"))
     }
 
@@ -86,7 +97,7 @@ final class FeedRunner: Sendable {
     private func read(after position: String) async throws -> FeedPage? {
         do {
             return try await cluster.feed(
-                after: position, waitSeconds: TandemClient.longestFeedWait, limit: Self.batchLimit)
+                after: position, waitSeconds: hasDeferred ? 1 : TandemClient.longestFeedWait, limit: Self.batchLimit)
         } catch let error as TandemError where error.status == 410 {
             services.failures.report("the feed consumer \(consumer.name) missed events and resynchronizes", error)
             return nil
@@ -96,6 +107,7 @@ final class FeedRunner: Sendable {
     private func resynchronize(replacing stored: String?) async throws {
         let position = try await cluster.feedPosition()
         enter(.resynchronizing)
+        if hasDeferred { try await database.transaction { try await deferred.discardOutdated(in: $0) } }
         try await consumer.resynchronize(in: database)
         try await commit([], from: stored, to: position)
         statistics.withLock {
@@ -104,8 +116,17 @@ final class FeedRunner: Sendable {
         }
     }
 
-    /// Does nothing unless the position is still `old`: the lock may have passed to another instance during the read.
+    /// The first attempt saves the queries that deferring needs, unless events are deferred already.
     private func commit(_ events: [TandemEvent], from old: String?, to new: String) async throws {
+        do {
+            try await commit(events, from: old, to: new, deferring: hasDeferred)
+        } catch  where !hasDeferred && !FeedRetryPolicy.isOutage(error) {
+            try await commit(events, from: old, to: new, deferring: true)
+        }
+    }
+
+    /// Does nothing unless the position is still `old`: the lock may have passed to another instance during the read.
+    private func commit(_ events: [TandemEvent], from old: String?, to new: String, deferring: Bool) async throws {
         let count = try await database.transaction { transaction in
             let moved = try await transaction.query(
                 """
@@ -113,7 +134,11 @@ final class FeedRunner: Sendable {
                 DO UPDATE SET position = excluded.position WHERE feed_positions.position = \(old) RETURNING consumer
                 """)
             guard !moved.isEmpty, !events.isEmpty else { return 0 }
-            try await consumer.apply(events, in: transaction)
+            if deferring {
+                try await deferred.applyOrDefer(events, in: transaction)
+            } else {
+                try await consumer.apply(events, in: transaction)
+            }
             return events.count
         }
         statistics.withLock { $0.events += count }
@@ -126,6 +151,7 @@ final class FeedRunner: Sendable {
         var events = MetricFamily("tandem_apps_feed_events_total", "Events that this instance has applied.")
         var starts = MetricFamily("tandem_apps_feed_resynchronizations_total", "Starts without a usable position.")
         var lag = MetricFamily("tandem_apps_feed_lag_seconds", "The age of the oldest event in the last batch.")
+        var deferred = MetricFamily("tandem_apps_feed_deferred_events", "Events that are set aside for a retry.")
         for runner in runners {
             let (name, current) = (runner.consumer.name, runner.statistics.withLock { $0 })
             for state in State.allCases {
@@ -133,9 +159,10 @@ final class FeedRunner: Sendable {
             }
             events.add(current.events, ["consumer": name])
             starts.add(current.resynchronizations, ["consumer": name])
+            deferred.add(current.deferred, ["consumer": name])
             if current.state == .consuming { lag.add(current.lagSeconds, ["consumer": name]) }
         }
-        return [states, events, starts, lag]
+        return [states, events, starts, lag, deferred]
     }
 }
 

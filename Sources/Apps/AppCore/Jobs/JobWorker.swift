@@ -98,7 +98,8 @@ package final class JobWorker: Sendable {
             guard kind.allows(attempt: job.attempt) else {
                 throw Unfinished(description: "the last run was interrupted")
             }
-            let outcome = try await Self.withTimeout(.seconds(kind.timeLimit)) { try await kind.run(job) }
+            let outcome = try await withTimeLimit(.seconds(kind.timeLimit)) { try await kind.run(job) }
+            guard let outcome else { throw Unfinished(description: "the run timed out") }
             try? await queue.finish(held(), outcome)
         } catch {
             let next = kind.afterFailure(attempt: job.attempt, now: queue.clock.now, jitter: .random(in: 0...1))
@@ -117,22 +118,5 @@ package final class JobWorker: Sendable {
             job = (try? await queue.extend(job, by: Self.shortLease)) ?? job
         }
         return job
-    }
-
-    private static func withTimeout(
-        _ timeout: Duration, _ body: @escaping @Sendable () async throws -> JobKind.Outcome
-    ) async throws -> JobKind.Outcome {
-        try await withThrowingTaskGroup(of: JobKind.Outcome?.self) { group in
-            group.addTask { try await body() }
-            group.addTask {
-                try await Task.sleep(for: timeout)
-                return nil
-            }
-            defer { group.cancelAll() }
-            guard let outcome = try await group.next() ?? nil else {
-                throw Unfinished(description: "the run timed out")
-            }
-            return outcome
-        }
     }
 }

@@ -50,7 +50,7 @@ package struct AppInstance: Service {
             feature: "core",
             [
                 JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedRunner.schema,
-                ErasedConversations.schema,
+                ErasedConversations.schema, DeferredEvents.schema, BackupIdentifiers.schema,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
     }
@@ -97,7 +97,7 @@ package struct AppInstance: Service {
         registry.routes.append(OpenAPIDocument.route(describing: registry.routes))
         let workers = JobWorker.workers(for: registry.jobs, services)
         registry.backgroundTasks.append { await JobWorker.run(workers, services) }
-        let runners = registry.feedConsumers.map { FeedRunner($0, services) }
+        let runners = registry.feedConsumers.map { FeedRunner($0, erasure, services) }
         for runner in runners { registry.backgroundTasks.append(runner.run) }
         services.metrics.register { FeedRunner.metrics(of: runners) }
         registry.backgroundTasks += [

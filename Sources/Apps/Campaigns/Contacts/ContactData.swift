@@ -2,8 +2,8 @@ import AppCore
 import Channels
 import Database
 
-/// Erases and exports the contacts and attempts that have the addresses of a customer's conversations.
-package struct ContactData: PersonalData {
+/// Erases and exports the contacts and attempts that have the addresses of a customer's profile or conversations.
+package struct ContactData: AddressKeyedData {
     let services: Services
 
     package func conversations(after cursor: String, limit: Int) -> SQL {
@@ -21,16 +21,36 @@ package struct ContactData: PersonalData {
         )
     }
 
-    package func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
-        let addresses = try await addresses(of: conversations, in: services.database)
+    package func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        let addresses = identifiers.compactMap(Self.address)
+        let found = try await transaction.identifiers(
+            among: addresses,
+            where: """
+                EXISTS (SELECT FROM contacts WHERE addresses && ARRAY[identifier])
+                OR EXISTS (SELECT FROM campaign_attempts WHERE address = identifier)
+                OR identifier IN (SELECT address FROM do_not_contact WHERE id = ANY(\(addresses.map(\.digest))))
+                """)
+        return identifiers.filter { Self.address($0).map { found.contains($0) } ?? false }
+    }
+
+    package func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await Self.erase(addresses: identifiers.compactMap(Self.address), services, in: transaction)
+    }
+
+    package func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let addresses = try await addresses(of: subject.conversations, in: services.database)
+        let own = subject.identifiers.compactMap(Self.address)
+        let division: SQL = "(SELECT division FROM configuration WHERE kind = \(ContactList.info.path) AND id = list)"
         return [
             "campaignContacts": """
             SELECT json_build_object('list', list, 'values', cells) AS item FROM contacts
-            WHERE addresses && \(addresses)::text[] ORDER BY id LIMIT \(limit)
+            WHERE addresses && \(addresses)::text[] OR addresses && \(own)::text[] AND \(sql: subject.isVisible(division))
+            ORDER BY id LIMIT \(limit)
             """,
             "campaignAttempts": """
             SELECT json_build_object('campaign', campaign, 'time', began, 'address', address, 'result', result) AS item
-            FROM campaign_attempts WHERE address = ANY(\(addresses)) ORDER BY position LIMIT \(limit)
+            FROM campaign_attempts WHERE address = ANY(\(addresses)) OR address = ANY(\(own)) AND \(sql: subject.isVisible("division"))
+            ORDER BY position LIMIT \(limit)
             """,
         ]
     }
@@ -47,6 +67,10 @@ package struct ContactData: PersonalData {
         try await transaction.query(
             "UPDATE do_not_contact SET address = NULL WHERE id = ANY(\(addresses.map(\.digest)))")
         return try await ContactStore.delete(where: "addresses && \(addresses)::text[]", in: transaction)
+    }
+
+    private static func address(_ identifier: String) -> String? {
+        try? ContactReader.address(identifier, country: nil)
     }
 
     private func addresses(of conversations: [String], in database: some SQLExecutor) async throws -> [String] {

@@ -3,7 +3,7 @@ import Database
 import Foundation
 
 /// Erases, expires and exports what was tracked. The counts of visits and offers stay for reports, without their visitor.
-struct VisitorData: PersonalData {
+struct VisitorData: AddressKeyedData {
     static let expiryName = "engagement.expire"
     private static let expiredAtOnce = 500
     /// How long the counts stay.
@@ -39,14 +39,22 @@ struct VisitorData: PersonalData {
         ]
     }
 
-    func export(
-        claimsTo customers: [String], confirmedBy conversations: [String], includesUnverified: Bool, limit: Int
-    ) -> KeyValuePairs<String, SQL> {
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        try await transaction.identifiers(
+            among: identifiers, where: "EXISTS (SELECT FROM web_visitors WHERE email = identifier)")
+    }
+
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await erase(where: "email = ANY(\(identifiers))", in: transaction)
+    }
+
+    /// An address that a visitor has typed proves nothing, so the export does not search by it.
+    func export(_ subject: DataSubject, limit: Int) -> KeyValuePairs<String, SQL> {
         let visitors: SQL = """
             web_visitors.id IN (
-                SELECT id FROM web_visitors WHERE \(sql: Self.visitors(of: conversations)) AND customer IS NOT NULL
+                SELECT id FROM web_visitors WHERE \(sql: Self.visitors(of: subject.conversations)) AND customer IS NOT NULL
                 UNION SELECT id FROM web_visitors
-                WHERE \(sql: Self.visitors(ofCustomers: customers)) AND (\(includesUnverified) OR customer IS NULL))
+                WHERE \(sql: Self.visitors(ofCustomers: subject.customers)) AND (\(subject.includesUnverified) OR customer IS NULL))
             """
         return ["siteVisits": Self.export(visitors, limit: limit)]
     }

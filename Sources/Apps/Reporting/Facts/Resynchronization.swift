@@ -49,7 +49,9 @@ struct Resynchronization {
         var (position, oldest) = (String?.none, start)
         while true {
             let page = try await cluster.feed(after: position, limit: Self.pageSize)
-            try await database.transaction { try await consumer.apply(page.items, in: $0) }
+            try await database.transaction {
+                try await DeferredEvents(consumer, consumer.services).applyOrDefer(page.items, in: $0)
+            }
             let first = page.items.map(\.time).min() ?? start
             if first >= start, page.items.count < Self.pageSize { return oldest }
             (position, oldest) = (page.next, min(oldest, first))

@@ -9,7 +9,7 @@ import Payments
 import TandemSDK
 
 /// Stores the records of calls, and reports on them.
-struct CallLog: PersonalData {
+struct CallLog: AddressKeyedData {
     private struct ConversationCalls: APIModel {
         let calls: [CallRecord]
         let payments: [Payment]
@@ -99,13 +99,27 @@ struct CallLog: PersonalData {
             """)
     }
 
-    func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        try await transaction.identifiers(
+            among: identifiers, where: "EXISTS (SELECT FROM call_details WHERE numbers && ARRAY[identifier])")
+    }
+
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await SetAsideFiles.erase(naming: identifiers, in: transaction)
+        try await CallDetails.anonymize(where: "numbers && \(identifiers)::text[]", in: transaction)
+    }
+
+    func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let conversations = subject.conversations
         let numbers = try await Voice.numbers(in: conversations, services.database)
         return [
             "calls":
                 "SELECT record::json AS item FROM calls WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)",
-            "callDetails":
-                "SELECT detail::json AS item FROM call_details WHERE conversation = ANY(\(conversations)) OR numbers && \(numbers)::text[] ORDER BY began LIMIT \(limit)",
+            "callDetails": """
+            SELECT detail::json AS item FROM call_details WHERE conversation = ANY(\(conversations)) OR numbers && \(numbers)::text[]
+                OR numbers && \(subject.identifiers)::text[] AND \(sql: subject.isVisible("division"))
+            ORDER BY began LIMIT \(limit)
+            """,
         ]
     }
 

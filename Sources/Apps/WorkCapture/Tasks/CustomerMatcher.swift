@@ -2,12 +2,21 @@ import AppCore
 import Database
 import Foundation
 import JSONDocuments
+import PhoneNumbers
 import TandemSDK
 
 /// Links tasks without an item to their customers ahead of an erasure, whose events name only a customer's id.
 ///
 /// A job looks up each task that stays pending, and again each one that a new or changed customer may match.
 struct CustomerMatcher: FeedConsumer {
+    struct UnmatchedTask {
+        let id: String
+        let division: String?
+        let contact: JSONValue
+        /// Those of the wanted identifiers that it names.
+        let identifiers: [String]
+    }
+
     private static let kind = "capture.match"
     /// Most tasks have their item by then, and need no look-up.
     private static let delay: TimeInterval = 1
@@ -50,6 +59,34 @@ struct CustomerMatcher: FeedConsumer {
             }
         }
         return nil
+    }
+
+    /// Returns the tasks without a customer that name one of these identifiers, in any spelling.
+    func unmatchedTasks(naming identifiers: [String], in database: some SQLExecutor) async throws -> [UnmatchedTask] {
+        let rows = try await database.query(
+            """
+            SELECT id, contact, division FROM captured_tasks
+            WHERE \(sql: Self.unmatched) AND contact->'keys' ?| \(identifiers.map(Self.key))::text[]
+            """)
+        guard !rows.isEmpty else { return [] }
+        let country = try await services.captureClient(division: nil).json("organization")["country"]?.text
+        return try rows.compactMap { row in
+            let contact = try row.document("contact")
+            let named = (contact["identifiers"]?.members ?? []).compactMap { Self.normalized($0, country: country) }
+                .filter { identifiers.contains($0) }
+            guard !named.isEmpty else { return nil }
+            return try UnmatchedTask(
+                id: row.get("id"), division: row.optional("division"), contact: contact, identifiers: named)
+        }
+    }
+
+    private static func normalized(_ identifier: JSONValue.Member, country: String?) -> String? {
+        guard let text = identifier.value.text else { return nil }
+        return switch identifier.name {
+        case "phone": try? PhoneNumber(text, country: country).e164
+        case "email": text.lowercased()
+        default: text
+        }
     }
 
     func wake(_ batch: String, in transaction: any SQLExecutor) async throws {

@@ -3,7 +3,7 @@ import Database
 import Foundation
 
 /// Deletes tasks. One that created an item lasts as long as the item, and a pending or held one until it is resolved.
-struct TaskRetention: PersonalData {
+struct TaskRetention: AddressKeyedData {
     static let kind = "capture.sweep"
     /// Assignments that clear the received row, and those that also clear the rest of a task's content.
     static let input: SQL = "input = NULL, notation = NULL, fields = NULL, customer = NULL, contact = NULL"
@@ -14,6 +14,8 @@ struct TaskRetention: PersonalData {
     private static let rowsPerRun = 10_000
 
     let services: Services
+
+    private var matcher: CustomerMatcher { CustomerMatcher(services: services) }
 
     static func job(_ services: Services) -> JobKind {
         JobKind(kind, .atLeastOnce(attempts: .max)) { _ in
@@ -43,11 +45,26 @@ struct TaskRetention: PersonalData {
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
-        ["capturedTasks": items("conversation", conversations, limit)]
+        ["capturedTasks": items(where: "conversation = ANY(\(conversations))", limit)]
     }
 
-    func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> {
-        ["tasksWithoutItem": items("customer", customers, limit)]
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        try await matcher.unmatchedTasks(naming: identifiers, in: transaction).flatMap(\.identifiers)
+    }
+
+    /// Covers the tasks that ``CustomerMatcher`` has not linked yet, except those of a customer who shares the identifier.
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        for task in try await matcher.unmatchedTasks(naming: identifiers, in: transaction)
+        where try await matcher.customer(of: task.contact, division: task.division) == nil {
+            try await delete("id", [task.id], in: transaction)
+        }
+    }
+
+    func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let unmatched = try await matcher.unmatchedTasks(naming: subject.identifiers, in: services.database).map(\.id)
+        let condition: SQL =
+            "customer = ANY(\(subject.customers)) OR id = ANY(\(unmatched)) AND \(sql: subject.isVisible("division"))"
+        return ["tasksWithoutItem": items(where: condition, limit)]
     }
 
     private func ids(_ column: SQL, after cursor: String, _ limit: Int) -> SQL {
@@ -68,11 +85,11 @@ struct TaskRetention: PersonalData {
         }
     }
 
-    private func items(_ column: SQL, _ ids: [String], _ limit: Int) -> SQL {
+    private func items(where condition: SQL, _ limit: Int) -> SQL {
         """
         SELECT json_build_object('capturePoint', point, 'externalTag', tag, 'name', name, 'state', state,
             'item', conversation, 'receivedAt', received_at, 'input', input, 'steps', steps) AS item
-        FROM captured_tasks WHERE \(sql: column) = ANY(\(ids)) ORDER BY id LIMIT \(limit)
+        FROM captured_tasks WHERE \(sql: condition) ORDER BY id LIMIT \(limit)
         """
     }
 }

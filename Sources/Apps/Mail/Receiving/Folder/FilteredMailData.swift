@@ -1,9 +1,10 @@
 import AppCore
 import Channels
 import Database
+import MailFormat
 
-/// Erases and exports filtered mail: by the customer that it is linked to, and by the addresses of email conversations.
-struct FilteredMailData: PersonalData {
+/// Erases and exports filtered mail: by the customer that it is linked to, and by the addresses of the profile and its conversations.
+struct FilteredMailData: AddressKeyedData {
     let services: Services
 
     /// No row belongs to a conversation.
@@ -16,8 +17,21 @@ struct FilteredMailData: PersonalData {
         try await FilteredFolder(services: services).delete(where: condition, in: transaction)
     }
 
-    func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
-        let condition = try await Self.isParty(of: conversations, in: services.database)
+    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
+        let parties = try await transaction.identifiers(
+            among: identifiers.map(Self.party), where: "EXISTS (SELECT FROM mail_filtered WHERE party = identifier)")
+        return identifiers.filter { parties.contains(Self.party($0)) }
+    }
+
+    func erase(identifiers: [String], in transaction: Transaction) async throws {
+        try await FilteredFolder(services: services).delete(
+            where: "party = ANY(\(identifiers.map(Self.party)))", in: transaction)
+    }
+
+    func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
+        let isParty = try await Self.isParty(of: subject.conversations, in: services.database)
+        let condition: SQL =
+            "(\(sql: isParty) OR party = ANY(\(subject.identifiers.map(Self.party))) AND \(sql: subject.isVisible("division")))"
         return ["filteredMailByAddress": Self.items(where: "customer IS NULL AND \(sql: condition)", limit: limit)]
     }
 
@@ -32,6 +46,9 @@ struct FilteredMailData: PersonalData {
     func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         ["filteredMail": Self.items(where: "customer = ANY(\(customers))", limit: limit)]
     }
+
+    /// Mail has its domains in ASCII, and the cluster in Unicode.
+    private static func party(_ identifier: String) -> String { MailParty.normalized(identifier) ?? identifier }
 
     private static func isParty(of conversations: [String], in database: some SQLExecutor) async throws -> SQL {
         let addresses = try await ChannelConversation.among(conversations, in: database).map(\.thread.address)

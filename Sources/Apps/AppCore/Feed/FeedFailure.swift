@@ -1,0 +1,23 @@
+import Database
+
+/// An event that a consumer could not apply. It holds only ids, because the error can quote personal data.
+package struct FeedFailure: Sendable {
+    package let record: String
+    package let eventID: String
+    package let eventType: String
+
+    init(_ row: Row) throws {
+        record = try row.get("record")
+        eventID = try row.get("event_id")
+        eventType = try row.get("type")
+    }
+}
+
+/// A feature that informs people of events that keep failing.
+package protocol FeedFailureReporter: Feature {
+    /// Receives a consumer's oldest failures whenever they may have changed, and none once all are resolved.
+    static func report(
+        failing: [FeedFailure], of consumer: String, _ services: Services, in transaction: Transaction) async throws
+    static func report(
+        dropped: FeedFailure, of consumer: String, _ services: Services, in transaction: Transaction) async throws
+}
