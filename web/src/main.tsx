@@ -7,8 +7,9 @@ import { channelExtensions } from "./channelExtensions";
 import { installedExtensions } from "./channels";
 import { EmbeddedApp, prepareEmbedding, signInPages } from "./desktop/embed";
 import { App } from "./shell/App";
-import { prepareInstallation, restoreTheme } from "./ui";
+import { guardInputMethod, prepareInstallation, restoreTheme } from "./ui";
 
+guardInputMethod(window);
 installedExtensions.push(...channelExtensions);
 const embedded = prepareEmbedding();
 // A browser that blocks third-party cookies also refuses a frame its local storage.

@@ -24,7 +24,7 @@ export function NoteForm({ id, placeholder, onSent }: { id: string; placeholder:
     onSent();
   });
   const sendOnEnter = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+    if (event.key !== "Enter" || event.shiftKey) return;
     event.preventDefault();
     send.run();
   };

@@ -1,5 +1,6 @@
 // The entry of offers.js: an offer's card. The tracking script loads it when the first offer arrives.
 
+import { guardInputMethod } from "../ui/inputMethod";
 import { defaultColor, palette } from "../widget/logic/color";
 import baseStyles from "../widget/styles/base.css";
 import { chatLink, chatOpenEvent } from "../widget/trackingLink";
@@ -40,6 +41,7 @@ const showCard: ShowCard = (offer, onAnswer) => {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(baseStyles + offerStyles);
   const shadow = host.attachShadow({ mode: "open" });
+  guardInputMethod(shadow);
   shadow.adoptedStyleSheets = [sheet];
   shadow.append(root);
   document.body.append(host);

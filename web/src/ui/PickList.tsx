@@ -38,7 +38,7 @@ export function PickList<Item extends PickItem>(props: PickListProps<Item>) {
   }, [activeId]);
 
   const handleKey = (event: KeyboardEvent) => {
-    if (!active || event.nativeEvent.isComposing) return;
+    if (!active) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step) setChosenId(items.at((items.indexOf(active) + step) % items.length)?.id);
     else if (event.key === "Enter") onPick(active);

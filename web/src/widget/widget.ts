@@ -1,3 +1,4 @@
+import { guardInputMethod } from "../ui/inputMethod";
 import type { Api } from "./api";
 import { BrowserStorage } from "./browserStorage";
 import { Chat } from "./chat";
@@ -61,6 +62,7 @@ export class Widget {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(baseStyles + panelStyles + threadStyles + cardStyles + inputStyles);
     const shadow = this.host.attachShadow({ mode: "open" });
+    guardInputMethod(shadow);
     shadow.adoptedStyleSheets = [sheet];
     shadow.append(this.root);
     document.body.append(this.host);

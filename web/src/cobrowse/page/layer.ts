@@ -1,3 +1,4 @@
+import { guardInputMethod } from "../../ui/inputMethod";
 import type { CoBrowseHost } from "../../widget/coBrowseHost";
 import baseStyles from "../../widget/styles/base.css";
 import { element } from "../../widget/view/dom";
@@ -16,6 +17,7 @@ export function createLayer(host: CoBrowseHost, content: HTMLElement): HTMLEleme
   sheet.replaceSync(baseStyles + ownStyles);
   const layer = document.createElement("tandem-cobrowse");
   const shadow = layer.attachShadow({ mode: "open" });
+  guardInputMethod(shadow);
   shadow.adoptedStyleSheets = [sheet];
   shadow.append(root);
   return layer;

@@ -95,7 +95,6 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   }));
 
   const handleKey = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return;
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey || !(event.shiftKey || entersLines))) send();
     else if (event.key === "/" && /(^|\n)$/.test(text.slice(0, field.selection().start))) setPicker("slash");
     else return;

@@ -47,7 +47,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
     onClose();
   });
   const submitOnEnter = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing || !chosen) return;
+    if (event.key !== "Enter" || event.shiftKey || !chosen) return;
     event.preventDefault();
     submit.run(chosen);
   };

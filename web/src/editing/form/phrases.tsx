@@ -61,7 +61,7 @@ export function PhrasesField({ at, noun, ...field }: PhrasesProps) {
   };
   // Enter must not submit the form around the list.
   const handleKey = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.nativeEvent.isComposing) return;
+    if (event.key !== "Enter") return;
     event.preventDefault();
     add(typed);
   };

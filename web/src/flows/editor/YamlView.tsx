@@ -27,7 +27,7 @@ export function YamlView({ editor }: { editor: Editor }) {
     draft.change(fromYaml(value, editor.flow), `yaml ${value.slice(0, selectionStart).split("\n").length}`);
   };
   const keepIndent = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (event.key !== "Enter" || event.nativeEvent.isComposing || !editor.canEdit) return;
+    if (event.key !== "Enter" || !editor.canEdit) return;
     event.preventDefault();
     const area = event.currentTarget;
     const line = text.slice(0, area.selectionStart).split("\n").at(-1) ?? "";

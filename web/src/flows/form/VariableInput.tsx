@@ -82,7 +82,6 @@ function useSuggestions({ value, kind, onChange }: VariableInputProps) {
     setList({ caret: start.length });
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return;
     const option = options[active];
     const step = { ArrowDown: 1, ArrowUp: options.length - 1 }[event.key];
     if (option && step !== undefined) setList({ caret, active: (active + step) % options.length });

@@ -30,7 +30,6 @@ export function CellEditor({ column, value, typed, onClose, onPasteCells }: Cell
   const handleKey = (event: KeyboardEvent) => {
     // Undo belongs to the text while it is being edited.
     event.stopPropagation();
-    if (event.nativeEvent.isComposing) return;
     const { key } = event;
     const step = { ArrowDown: 1, ArrowUp: -1 }[key];
     const choice = choices[current];

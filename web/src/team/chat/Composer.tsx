@@ -44,7 +44,7 @@ export function Composer({ chat, title, conversation }: { chat: string; title: s
     askForAttention();
   };
   const sendOnEnter = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing || isTouchScreen()) return;
+    if (event.key !== "Enter" || event.shiftKey || isTouchScreen()) return;
     event.preventDefault();
     send();
   };

@@ -4,9 +4,6 @@ import { fileRefusal, lengthRefusal } from "../logic/limits";
 import { texts } from "../texts";
 import { element, icon, iconButton, setText } from "./dom";
 
-/** The key code of a key press that an input method has taken. */
-const imeKeyCode = 229;
-
 /** Laying out a megabyte of text freezes the page for seconds, so a paste of more than this is cancelled. */
 const maxPasteLength = 100_000;
 
@@ -52,8 +49,7 @@ export class Composer {
       chat.editDraft({ text });
     });
     this.input.addEventListener("keydown", (event) => {
-      // Safari ends the composition before it reports the Enter that confirmed it; only the key code shows that.
-      if (event.key !== "Enter" || event.shiftKey || event.isComposing || event.keyCode === imeKeyCode) return;
+      if (event.key !== "Enter" || event.shiftKey) return;
       event.preventDefault();
       this.send();
     });

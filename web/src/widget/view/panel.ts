@@ -58,7 +58,7 @@ export class Panel {
       else minimise();
     };
     this.element.addEventListener("keydown", (event) => {
-      if (event.key === "Escape" && !event.isComposing) dismiss(event);
+      if (event.key === "Escape") dismiss(event);
     });
     // A phone's back gesture cancels the dialog. The file picker's own cancel event bubbles up to here too.
     this.element.addEventListener("cancel", (event) => {

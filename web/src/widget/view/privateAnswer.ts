@@ -30,7 +30,7 @@ export class PrivateAnswer {
       this.clientId = randomId();
     });
     this.input.addEventListener("keydown", (event) => {
-      if (event.key === "Enter" && !event.isComposing) void this.send();
+      if (event.key === "Enter") void this.send();
     });
   }
 
