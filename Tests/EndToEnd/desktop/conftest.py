@@ -6,12 +6,12 @@ from support.desktop_page import DesktopPage
 
 
 class Desk:
-    def __init__(self, centre, people, page_options=None, **queue_fields):
+    def __init__(self, centre, people, page_options=None, agent_fields=None, **queue_fields):
         self.centre = centre
         self.people = people
         self.queue = centre.queue("Support", **queue_fields)
         self.deployment = centre.deployment(self.queue, askName=True, askEmail=True)
-        self.agent = centre.agent("Ann Lee", self.queue)
+        self.agent = centre.agent("Ann Lee", self.queue, **agent_fields or {})
         self.page = people.signed_in(self.agent, **page_options or {})
         self.ui = DesktopPage(self.page).go_on_queue()
 

@@ -45,6 +45,8 @@ export interface ChannelExtension {
   ComposerFooter?: ComponentType<ChannelComposerProps>;
   /** Returns why the draft cannot be sent. */
   refusal?: (draft: ReplyDraft) => string | undefined;
+  /** Deletes the server's copy of a draft that was sent or discarded outside the composer. */
+  clearDraft?: (conversation: string) => void;
   /** Below the conversation's facts, beside the thread. */
   Details?: ComponentType<ChannelProps>;
   /** Below My work, for every agent. `conversations` are those of the media type that the agent is serving. */

@@ -4,6 +4,8 @@ import { usePageTitle } from "../router";
 import { useStore } from "../state";
 import { EmptyState, KeyHint, paletteShortcut } from "../ui";
 import { ConversationView } from "./conversation/ConversationView";
+import { OpeningView } from "./conversation/OpeningView";
+import { releaseFocus } from "./focus";
 import { useSelectedId } from "./paths";
 import { shortcuts } from "./shortcuts";
 import { useAgent, useDesktop } from "./state/context";
@@ -16,9 +18,15 @@ import "./DesktopPage.css";
 export function DesktopPage() {
   const desktop = useDesktop();
   const selected = useSelectedId();
+  const opening = useStore(desktop.openings.all).get(selected ?? "");
+  const viewed = opening ? undefined : selected;
   useEffect(() => {
-    desktop.view(selected);
+    desktop.view(viewed);
     return () => desktop.view(undefined);
+  }, [desktop, viewed]);
+  useEffect(() => {
+    desktop.openings.removeEmpty(selected);
+    return releaseFocus;
   }, [desktop, selected]);
   const { offers } = useAgent();
   const unread = useUnreadCount();
@@ -26,7 +34,9 @@ export function DesktopPage() {
   return (
     <div className="desktop" data-has-selection={selected !== undefined}>
       <WorkPane selected={selected} />
-      {selected ? <ConversationView key={selected} id={selected} /> : <NoSelection />}
+      {selected && opening && <OpeningView key={selected} id={selected} opening={opening} />}
+      {viewed && <ConversationView key={viewed} id={viewed} />}
+      {!selected && <NoSelection />}
     </div>
   );
 }

@@ -1,6 +1,9 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { useSession } from "../api";
+import { useSignOutWarning } from "../ui";
 import { NewMessageCommand } from "./channel/NewMessage";
+import { watchTyping } from "./focus";
+import { titleOf } from "./model/identity";
 import { OfferStack } from "./offers/OfferStack";
 import { PresenceCommands } from "./presence/PresenceCommands";
 import { Signals } from "./Signals";
@@ -13,6 +16,11 @@ export function DesktopProvider({ children }: { children: ReactNode }) {
   const { user } = useSession();
   const [desktop] = useState(() => new Desktop(user.id));
   useEffect(() => desktop.start(), [desktop]);
+  useEffect(watchTyping, []);
+  useSignOutWarning(() => [
+    ...desktop.work.get().flatMap((work) => (desktop.unsent.exists(work) ? [titleOf(work.data)] : [])),
+    ...[...desktop.openings.all.get().values()].flatMap(({ title, text }) => (text ? [title] : [])),
+  ]);
   return (
     <DesktopContext.Provider value={desktop}>
       <OfferStack />

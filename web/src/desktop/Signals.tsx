@@ -4,6 +4,7 @@ import { currentPath, navigate } from "../router";
 import { notify, toast } from "../ui";
 import { t as channelText } from "./channel/texts";
 import { isOfCampaign, titleOf } from "./model/identity";
+import { openAtPause } from "./navigation";
 import { conversationPath, desktopPath } from "./paths";
 import { useDesktop } from "./state/context";
 import type { Desktop, Signal } from "./state/Desktop";
@@ -18,7 +19,7 @@ export function Signals() {
     desktop.onSignal = (signal) => announce(desktop, signal);
     softphone.onDial = async (request) => {
       const conversation = await desktop.openStarted(request);
-      if (conversation) navigate(conversationPath(conversation));
+      if (conversation) openAtPause(desktop, conversation);
     };
   }, [desktop, softphone]);
   return null;
@@ -36,8 +37,8 @@ function announce(desktop: Desktop, signal: Signal): void {
     alerts.play("offer");
     notify(signal.conversation, t("newWork"), t("assigned"), open);
     toast(t("assigned"), "accent");
-    if (currentPath() === desktopPath) open();
-    else openIfCampaignCall(desktop, signal.conversation, open);
+    if (currentPath() === desktopPath) openAtPause(desktop, signal.conversation);
+    else openIfCampaignCall(desktop, signal.conversation);
     return;
   }
   const data = desktop.conversation(signal.conversation)?.data;
@@ -50,11 +51,11 @@ function announce(desktop: Desktop, signal: Signal): void {
 }
 
 /** A campaign's call starts without a click, so it must be on screen wherever the agent is. */
-function openIfCampaignCall(desktop: Desktop, id: string, open: () => void): void {
+function openIfCampaignCall(desktop: Desktop, id: string): void {
   const unsubscribe = desktop.conversations.subscribe(() => {
     const data = desktop.conversations.get().get(id);
     if (data && !data.conversation) return;
     unsubscribe();
-    if (data?.conversation?.mediaType === "voice" && isOfCampaign(data)) open();
+    if (data?.conversation?.mediaType === "voice" && isOfCampaign(data)) openAtPause(desktop, id);
   });
 }

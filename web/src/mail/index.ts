@@ -4,6 +4,7 @@ import type { Area } from "../shell";
 import { MailFields } from "./composer/MailFields";
 import { MailFooter } from "./composer/MailFooter";
 import { mailRefusal } from "./composer/recipients";
+import { clearServerDraft } from "./composer/useServerDraft";
 import { MailMessage, MailStatus } from "./reading/MailMessage";
 import { ReviewPages } from "./review/ReviewPages";
 import { t } from "./texts";
@@ -15,6 +16,7 @@ export const mailExtension: ChannelExtension = {
   ComposerFields: MailFields,
   ComposerFooter: MailFooter,
   refusal: mailRefusal,
+  clearDraft: clearServerDraft,
 };
 
 export const mailReviewArea: Area = {

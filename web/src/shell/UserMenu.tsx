@@ -18,8 +18,8 @@ import {
   MenuItem,
   theme,
   themes,
-  toastError,
   useCommands,
+  useSignOut,
 } from "../ui";
 import { InstallDialog } from "./InstallDialog";
 import { PasswordDialog } from "./PasswordDialog";
@@ -29,21 +29,18 @@ import "./UserMenu.css";
 
 const themeIcons = { system: systemIcon, light: lightIcon, dark: darkIcon };
 
-function leave(): void {
-  signOut().then(() => navigate("/sign-in", { replace: true, force: true }), toastError);
-}
-
 export function UserMenu() {
   const { user, provider } = useSession();
   const currentTheme = useStore(theme);
   const [isChangingPassword, setChangingPassword] = useState(false);
   const [showsInstallSteps, setShowsInstallSteps] = useState(false);
   const install = useStore(installPrompt) ?? (() => setShowsInstallSteps(true));
+  const leave = useSignOut(() => signOut().then(() => navigate("/sign-in", { replace: true, force: true })));
   const group = t("accountGroup");
   const accountCommands = [
     { id: "shell.password", label: t("changePassword"), group, icon: keyIcon, run: () => setChangingPassword(true) },
     ...(isInstalled() ? [] : [{ id: "shell.install", label: t("install"), group, icon: installIcon, run: install }]),
-    { id: "shell.signOut", label: t("signOut"), group, icon: signOutIcon, run: leave },
+    { id: "shell.signOut", label: t("signOut"), group, icon: signOutIcon, run: leave.run },
   ].filter(({ id }) => !provider || id !== "shell.password");
   useCommands([
     ...themes.map((name) => ({
@@ -92,6 +89,7 @@ export function UserMenu() {
           ))}
         </MenuGroup>
       </Menu>
+      {leave.dialog}
       {showsInstallSteps && <InstallDialog onClose={() => setShowsInstallSteps(false)} />}
       {isChangingPassword && <PasswordDialog onClose={() => setChangingPassword(false)} />}
     </>

@@ -13,6 +13,20 @@ export class Store<T> {
     return () => this.listeners.delete(listener);
   };
 
+  /** Resolves to true once the value passes `test`, or to false after `timeoutMs`. */
+  until(test: (value: T) => boolean, timeoutMs: number): Promise<boolean> {
+    if (test(this.value)) return Promise.resolve(true);
+    return new Promise((resolve) => {
+      const finish = (hasPassed: boolean) => {
+        clearTimeout(timer);
+        unsubscribe();
+        resolve(hasPassed);
+      };
+      const timer = setTimeout(() => finish(false), timeoutMs);
+      const unsubscribe = this.subscribe(() => test(this.value) && finish(true));
+    });
+  }
+
   set(value: T): void {
     if (Object.is(value, this.value)) return;
     this.value = value;

@@ -2,7 +2,7 @@ import askIcon from "icons/chat-left-dots.svg";
 import closeIcon from "icons/x-lg.svg";
 import { Suspense } from "react";
 import { useStore } from "../state";
-import { Dialog, IconButton, Skeleton, useCommands } from "../ui";
+import { Dialog, IconButton, isTextField, Skeleton, useCommands } from "../ui";
 import { AskPanel } from "./lazy";
 import { useTeam } from "./state/context";
 import { t } from "./texts";
@@ -14,7 +14,11 @@ export function useIsAsking(conversation: string): boolean {
 export function AskColleagueButton({ conversation }: { conversation: string }) {
   const team = useTeam();
   const isAsking = useIsAsking(conversation);
-  const run = () => team.ask(conversation, isAsking ? undefined : "");
+  const run = () => {
+    // The next words are for a colleague, so they must not reach the reply while the pane loads.
+    if (!isAsking && isTextField(document.activeElement)) document.activeElement.blur();
+    team.ask(conversation, isAsking ? undefined : "");
+  };
   useCommands([{ id: "team.ask", label: t("ask"), group: t("conversationGroup"), icon: askIcon, run }]);
   return <IconButton icon={askIcon} label={t("ask")} aria-pressed={isAsking} onClick={run} />;
 }

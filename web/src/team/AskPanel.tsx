@@ -1,5 +1,6 @@
+import { useEffect } from "react";
 import { useStore } from "../state";
-import { toastError } from "../ui";
+import { mayTakeFocus, toastError } from "../ui";
 import { ChatLabel } from "./ChatList";
 import { ColleaguePicker } from "./ColleaguePicker";
 import { ChatView } from "./chat/ChatView";
@@ -14,6 +15,9 @@ export function AskPanel({ conversation }: { conversation: string }) {
   const chosen = useStore(team.asking)[conversation];
   const recent = (useChats().data ?? []).filter(({ lastMessage }) => lastMessage).slice(0, recentCount);
   const choose = (chat: string) => team.ask(conversation, chat);
+  useEffect(() => {
+    if (!chosen && mayTakeFocus()) document.querySelector<HTMLElement>(".team-ask-panel input")?.focus();
+  }, [chosen]);
   if (chosen) return <ChatView key={chosen} id={chosen} conversation={conversation} onBack={() => choose("")} />;
   return (
     <>

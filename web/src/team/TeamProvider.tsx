@@ -3,8 +3,8 @@ import { useSession } from "../api";
 import type { TeamChat } from "../api/generated";
 import { navigate, usePath } from "../router";
 import { useStore } from "../state";
-import { notify, toast } from "../ui";
-import { summaryOf } from "./describe";
+import { notify, toast, useSignOutWarning } from "../ui";
+import { summaryOf, titleOf } from "./describe";
 import { FloatingMeeting } from "./lazy";
 import { IncomingCall } from "./meeting/IncomingCall";
 import { chatPath } from "./paths";
@@ -17,6 +17,7 @@ export function TeamProvider({ children }: { children: ReactNode }) {
   const { user } = useSession();
   const [team] = useState(() => new Team(user.id, announce));
   useEffect(() => team.start(), [team]);
+  useSignOutWarning(() => team.chatsWithUnsent().map((chat) => titleOf(chat, team.me)));
   return (
     <TeamContext.Provider value={team}>
       {children}

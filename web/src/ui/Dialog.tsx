@@ -3,6 +3,7 @@ import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
 import { errorMessage, useAction } from "../api";
 import { Banner } from "./Banner";
 import { Button } from "./Button";
+import { isTextField } from "./textFields";
 import { t } from "./texts";
 import "./Dialog.css";
 
@@ -29,7 +30,14 @@ export function Modal({ label, className, onClose, closeOnOutsideClick, describe
     dialog.showModal();
     const find = (selector: string) => dialog.querySelector<HTMLElement>(selector);
     (find("[data-autofocus]") ?? find(":is(input, select, textarea):not([readonly], [hidden], :disabled)"))?.focus();
-    return () => dialog.close();
+    return () => {
+      dialog.close();
+      // Chromium returns the focus to a text field without its cursor, and typing then has no effect.
+      const field = document.activeElement;
+      if (!isTextField(field)) return;
+      field.blur();
+      field.focus({ preventScroll: true });
+    };
   }, []);
   return (
     <dialog

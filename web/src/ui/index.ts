@@ -59,5 +59,6 @@ export { useFileDrop } from "./useFileDrop";
 export { useFloating } from "./useFloating";
 export { usePageIsVisible } from "./usePageIsVisible";
 export { useRunOnce } from "./useRunOnce";
+export { useSignOut, useSignOutWarning } from "./useSignOut";
 export { DayPicker, WeekHours } from "./WeekHours";
 export { describeHours } from "./week";

@@ -84,6 +84,11 @@ export class Chat {
     return this.saved.draft;
   }
 
+  /** Whether the visitor has written or attached something that the server does not have. */
+  get hasUnsent(): boolean {
+    return this.draft.text.trim() !== "" || this.draft.files.length + this.unconfirmed.length > 0;
+  }
+
   editDraft(change: Partial<Draft>): void {
     this.saved.draft = { ...this.saved.draft, ...change };
     this.changed();
@@ -142,8 +147,7 @@ export class Chat {
   /** Leaves the session. Text that was never sent returns to the draft. */
   restart(): void {
     if (this.status.state !== "new") this.offer = undefined;
-    const unsent = notInThread(this.saved.outbox, this.messages).filter((entry) => !entry.id);
-    const text = [...unsent, this.draft].map((content) => content.text).filter(Boolean);
+    const text = [...this.unconfirmed, this.draft].map((content) => content.text).filter(Boolean);
     this.saved.clear();
     this.saved.draft = { text: text.join("\n"), files: [] };
     this.adoptSavedSession();
@@ -185,6 +189,10 @@ export class Chat {
 
   private get messages(): Message[] {
     return this.session?.messages ?? [];
+  }
+
+  private get unconfirmed(): Outgoing[] {
+    return notInThread(this.saved.outbox, this.messages).filter((entry) => !entry.id);
   }
 
   private get sessionState(): "none" | "loading" | "loaded" {

@@ -6,7 +6,7 @@ import { Countdown } from "../Countdown";
 import { t as callText } from "../call/texts";
 import { commandsFor } from "../conversation/commands";
 import type { Work } from "../model/work";
-import { closeAndMoveOn } from "../paths";
+import { closeAndMoveOn } from "../navigation";
 import { useDesktop } from "../state/context";
 import { t } from "./texts";
 

@@ -1,10 +1,10 @@
-import { useId, useState } from "react";
+import { useEffect, useId, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { api, hasStatus, randomId, useLoad } from "../../api";
 import type { ChannelSummary, Customer } from "../../api/generated";
 import { channelOf } from "../../channels";
-import { navigate } from "../../router";
 import { Banner, Checkbox, Field, FormDialog, Input, rejectFields, Select, WhenLoaded } from "../../ui";
-import { conversationPath } from "../paths";
+import { openAtPause, openRequested } from "../navigation";
 import { useAgent, useDesktop } from "../state/context";
 import { t } from "./texts";
 
@@ -26,8 +26,15 @@ function addressesOf(customer: Customer | undefined, { channel }: ChannelSummary
   return { email: customer?.emails, phone: customer?.phones, handle }[addressKind(channel)] ?? [];
 }
 
-function useNewMessage(customer: Customer | undefined) {
+function useNewMessage(customer: Customer | undefined, onClose: () => void) {
   const desktop = useDesktop();
+  const isClosed = useRef(false);
+  useEffect(
+    () => () => {
+      isClosed.current = true;
+    },
+    [],
+  );
   const accounts = useLoad(async (signal) => {
     const { items } = await api.get("/channels", { signal });
     const reaches = (each: ChannelSummary) => Number(addressesOf(customer, each).length > 0);
@@ -50,7 +57,10 @@ function useNewMessage(customer: Customer | undefined) {
       body: { clientId, to: address, queue: queue || undefined },
     };
     try {
-      navigate(conversationPath(await desktop.openStarted(api.post("/channels/{kind}/{id}/conversations", request))));
+      const id = await desktop.openStarted(api.post("/channels/{kind}/{id}/conversations", request));
+      if (isClosed.current) return openAtPause(desktop, id);
+      flushSync(onClose);
+      await openRequested(desktop, address, Promise.resolve(id), id);
     } catch (error) {
       if (hasStatus(error, 409) && error.type === "no-opt-in") setRecipient({ ...recipient, hasAgreed: false });
       throw error;
@@ -61,7 +71,10 @@ function useNewMessage(customer: Customer | undefined) {
 
 /** Starts a conversation on an account that lets agents write first. */
 export function NewMessageDialog({ customer, onClose }: { customer?: Customer; onClose: () => void }) {
-  const { accounts, account, known, to, recipient, setRecipient, queue, setQueue, start } = useNewMessage(customer);
+  const { accounts, account, known, to, recipient, setRecipient, queue, setQueue, start } = useNewMessage(
+    customer,
+    onClose,
+  );
   const { queues = [] } = useAgent();
   const list = useId();
   const fields = (items: ChannelSummary[], channel: string, errors: Readonly<Record<string, string>>) => (

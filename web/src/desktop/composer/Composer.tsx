@@ -7,13 +7,12 @@ import consultIcon from "icons/people.svg";
 import sendIcon from "icons/send.svg";
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useImperativeHandle, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { events, serverNow, useSession } from "../../api";
-import { accountChannel, extensionOf } from "../../channels";
+import { events, useSession } from "../../api";
 import { Banner, Button, Icon, IconButton, Tabs, useCommands } from "../../ui";
 import { ReplyFields, ReplyFooter } from "../channel/ReplyFields";
-import { channelRefusal, planReply } from "../channel/replying";
+import { planReply } from "../channel/replying";
 import { t as channelText } from "../channel/texts";
-import { composerKinds, type Refusal, sendRefusal, tooLong } from "../model/composing";
+import { composerKinds, type Refusal, tooLong } from "../model/composing";
 import { fileExtensions } from "../model/files";
 import { titleOf } from "../model/identity";
 import type { TextKind } from "../model/outgoing";
@@ -39,7 +38,7 @@ export interface ComposerHandle {
 /** Where the agent writes replies, notes and consult talk. */
 export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHandle> }) {
   const { id, data } = work;
-  const { outbox, drafts } = useDesktop();
+  const { unsent, drafts } = useDesktop();
   const { user } = useSession();
   const [draft, updateDraft] = useDraft(id);
   const { kinds, kind } = composerKinds(work, draft);
@@ -52,7 +51,7 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   const filePicker = useRef<HTMLInputElement>(null);
   const [picker, setPicker] = useState<"slash" | "button">();
   const [refusal, setRefusal] = useState<Refusal>();
-  const field = useTextField(text, !isTouch, (length) => setRefusal(tooLong(kind, length)));
+  const field = useTextField(text, (length) => setRefusal(tooLong(kind, length)));
 
   const setText = (next: string) => {
     setRefusal(undefined);
@@ -63,22 +62,9 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
     updateDraft({ kind: next });
   };
   const send = ({ allowPlaceholders = false } = {}) => {
-    const attachments = isReply ? draft.attachments : [];
-    const message =
-      isReply &&
-      accountChannel(data.conversation) &&
-      (channelRefusal(data.channel, draft, serverNow()) ?? extensionOf(data.channel).refusal?.(draft));
-    const reason: Refusal | undefined = message
-      ? { message }
-      : sendRefusal(kind, draft, outbox.entries.get().length, allowPlaceholders);
+    const reason = unsent.send(work, kind, allowPlaceholders);
     field.focus(reason?.placeholder);
-    if (!reason && !text.trim() && attachments.length === 0) return;
     setRefusal(reason);
-    if (reason) return;
-    outbox.add({ conversation: id, kind, text: text.trim(), attachments, options: plan?.options });
-    // A private reply keeps the next one private, even before the server has it.
-    const options = draft.options?.visibility === "private" ? { visibility: draft.options.visibility } : undefined;
-    updateDraft(isReply ? { reply: "", attachments: [], options, fileError: undefined } : { [kind]: "" });
   };
   /** Puts text at the cursor, and selects the first placeholder so that typing replaces it. */
   const insert = (added: string) => {

@@ -1,8 +1,9 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { useLatest } from "../../state";
+import { mayAutoFocus } from "../focus";
 
 /** Laying out a megabyte of text freezes the page for seconds, so a paste this far over every limit is cancelled. */
-const maxFieldLength = 100_000;
+export const maxFieldLength = 100_000;
 
 interface Selection {
   start: number;
@@ -11,25 +12,32 @@ interface Selection {
 
 /** Gives the composer the focus if it was lost because the focused button has disappeared. */
 export function recoverFocus(): void {
-  if (document.activeElement !== document.body || matchMedia("(pointer: coarse)").matches) return;
+  if (document.activeElement !== document.body || !mayAutoFocus()) return;
   document.querySelector<HTMLElement>(".composer textarea")?.focus();
 }
 
-/** Drives the composer's text area: it grows with its text, and takes the focus when a conversation opens. */
-export function useTextField(text: string, focusAtStart: boolean, onOverflow: (length: number) => void) {
+/** Puts the cursor at the end of a text area as it appears, so that no key press is lost when it replaces another. */
+export function useAutoFocus(isWanted: boolean) {
   const ref = useRef<HTMLTextAreaElement>(null);
+  const wasWanted = useRef(isWanted);
+  useLayoutEffect(() => {
+    const field = ref.current;
+    if (!field || !wasWanted.current || !mayAutoFocus()) return;
+    field.focus();
+    field.setSelectionRange(field.value.length, field.value.length);
+  }, []);
+  return ref;
+}
+
+/** Drives the composer's text area: it grows with its text, and takes the focus when a conversation opens. */
+export function useTextField(text: string, onOverflow: (length: number) => void) {
+  const ref = useAutoFocus(true);
   useLayoutEffect(() => {
     const field = ref.current;
     if (!field) return;
     field.style.height = "";
     if (text) field.style.height = `${field.scrollHeight}px`;
-  }, [text]);
-  useEffect(() => {
-    const field = ref.current;
-    if (!field || !focusAtStart) return;
-    field.focus();
-    field.setSelectionRange(field.value.length, field.value.length);
-  }, [focusAtStart]);
+  }, [ref, text]);
   const guard = useLatest((event: InputEvent) => {
     const length = text.length + (event.data?.length ?? 0);
     if (length <= maxFieldLength) return;
@@ -40,7 +48,7 @@ export function useTextField(text: string, focusAtStart: boolean, onOverflow: (l
     const field = ref.current;
     field?.addEventListener("beforeinput", guard);
     return () => field?.removeEventListener("beforeinput", guard);
-  }, [guard]);
+  }, [ref, guard]);
   return {
     ref,
     selection: (): Selection => ({ start: ref.current?.selectionStart ?? 0, end: ref.current?.selectionEnd ?? 0 }),

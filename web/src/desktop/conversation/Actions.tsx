@@ -11,11 +11,9 @@ import resumeIcon from "icons/play-circle.svg";
 import { useEffect, useState } from "react";
 import type { PhoneCall } from "../../api/generated";
 import { useCall } from "../../phone";
-import { Button, ConfirmDialog, Tooltip, toast, toastError, useCommands, useRunOnce } from "../../ui";
+import { Button, Tooltip, toast, toastError, useCommands, useRunOnce } from "../../ui";
 import { CompleteDialog } from "../../workitem";
-import { t as channelText } from "../channel/texts";
 import { recoverFocus } from "../composer/useTextField";
-import { titleOf } from "../model/identity";
 import { allowedActions, type Work } from "../model/work";
 import { shortcuts } from "../shortcuts";
 import { useDesktop } from "../state/context";
@@ -23,6 +21,7 @@ import { type TaskAction, taskActions } from "../task/actions";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
+import { EndDialog } from "./EndDialog";
 import { HandOverDialog } from "./HandOverDialog";
 
 const looks: Record<TaskAction, { icon: string; shortcut: string }> = {
@@ -75,7 +74,6 @@ export function Actions({ work }: { work: Work }) {
   const call = useCall(work.id);
   const actions = labelledActions(work).filter(({ action }) => !call || suitsCall(action, call));
   const { item, worktype } = work.data;
-  const title = titleOf(work.data);
   const group = item ? taskText("workItem") : t("conversation");
   useCommands([
     ...actions.map(({ action, command }) => ({
@@ -112,15 +110,7 @@ export function Actions({ work }: { work: Work }) {
       {dialog === "end" && item && (
         <CompleteDialog item={item} worktype={worktype} onComplete={commands.complete} onClose={close} />
       )}
-      {dialog === "end" && !item && (
-        <ConfirmDialog
-          title={t("endQuestion")}
-          description={work.data.channel ? channelText("endHint", { title }) : t("endHint", { title })}
-          confirmLabel={t("command.end")}
-          onConfirm={commands.end}
-          onClose={close}
-        />
-      )}
+      {dialog === "end" && !item && <EndDialog work={work} onClose={close} />}
       {(dialog === "consult" || dialog === "transfer") && <HandOverDialog work={work} kind={dialog} onClose={close} />}
     </div>
   );

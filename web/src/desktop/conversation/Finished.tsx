@@ -1,16 +1,19 @@
 import closeIcon from "icons/x-lg.svg";
-import { useEffect, useRef } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
 import { api, useLoad } from "../../api";
-import { Button, ErrorState, Skeleton, useCommands } from "../../ui";
+import { useStore } from "../../state";
+import { Button, ConfirmDialog, ErrorState, isTextField, Skeleton, useCommands } from "../../ui";
 import { endText } from "../../workitem";
 import { SummaryEditor } from "../assist/SummaryEditor";
 import { type ConversationData, nameOf } from "../model/conversationData";
+import { hasReply, unsavedNotes } from "../model/unsent";
 import type { Work } from "../model/work";
-import { closeAndMoveOn } from "../paths";
+import { closeAndMoveOn, discardAndMoveOn } from "../navigation";
 import { shortcuts } from "../shortcuts";
 import { useDesktop, useDraft } from "../state/context";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
+import { NotesField, UnsentReplyField } from "./UnsentFields";
 import { WrapUpForm } from "./WrapUpForm";
 import "./Finished.css";
 
@@ -28,19 +31,34 @@ export function Finished({ work }: { work: Work }) {
   const command = { id: "desktop.close", label: t("closeConversation"), group: t("conversation"), icon: closeIcon };
   useCommands(close ? [{ ...command, shortcut: shortcuts.end, run: close }] : []);
 
-  // The panel takes the focus, and not one of its controls: the agent may be in the middle of typing a reply.
+  // The panel takes the focus, and not one of its buttons: the agent may be about to type.
   useEffect(() => {
-    if (!segment) root.current?.focus();
+    if (!segment && !isTextField(document.activeElement)) root.current?.focus();
   }, [segment]);
 
-  const unsent = segment ? "" : draft.reply || draft.note || draft.consult;
+  // A returning customer ends an optional wrap-up. The notes being typed continue as a note, never as a reply.
+  useLayoutEffect(
+    () => () => {
+      const now = desktop.find(id);
+      if (
+        !isTextField(document.activeElement) ||
+        document.activeElement.closest(".finished") === null ||
+        !now?.segment ||
+        now.wrapUp
+      )
+        return;
+      const { wrapUpNotes = "" } = desktop.drafts.of(id).get();
+      desktop.drafts.append(id, "note", wrapUpNotes);
+      desktop.drafts.update(id, { kind: "note", wrapUpNotes: undefined });
+    },
+    [desktop, id],
+  );
+
+  const hasNotes = draft.wrapUpNotes !== undefined || unsavedNotes(work, draft) !== "";
   return (
     <div ref={root} className="finished" tabIndex={-1}>
-      {unsent && (
-        <p className="finished-draft">
-          <strong>{t("unsentDraft")}</strong> {unsent}
-        </p>
-      )}
+      {!segment && hasReply(draft) && <UnsentReplyField conversation={id} />}
+      {!segment && <DiscardDialog work={work} />}
       {wrapUp && codes.data?.items.length ? (
         <WrapUpForm work={work} wrapUp={wrapUp} codes={codes.data} summary={summarise(work)} onSkip={close} />
       ) : (
@@ -49,12 +67,34 @@ export function Finished({ work }: { work: Work }) {
             <p>{summarise(work)}</p>
             {close && <Button onClick={close}>{t("close")}</Button>}
           </div>
+          {hasNotes && <NotesField work={work} hint={t("notesSavedOnClose")} />}
           {wrapUp && codes.loading && <Skeleton lines={2} />}
           {!codes.loading && <SummaryEditor work={work} />}
           {codes.error !== undefined && <ErrorState error={codes.error} onRetry={codes.reload} />}
         </>
       )}
     </div>
+  );
+}
+
+/** Asks before closing discards a reply, a refused note or edits of case data. */
+function DiscardDialog({ work }: { work: Work }) {
+  const desktop = useDesktop();
+  useEffect(() => () => desktop.closing.set(undefined), [desktop]);
+  if (useStore(desktop.closing) !== work.id) return null;
+  const discard = () => {
+    desktop.unsent.discardReplies(work);
+    discardAndMoveOn(desktop, work.id);
+  };
+  return (
+    <ConfirmDialog
+      title={t("discardQuestion")}
+      description={t(work.data.item ? "discardEditsHint" : "discardHint")}
+      confirmLabel={t("discardAndClose")}
+      danger
+      onConfirm={discard}
+      onClose={() => desktop.closing.set(undefined)}
+    />
   );
 }
 

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { api, errorMessage, randomId, useAction } from "../../api";
 import { PickedItem } from "../../directory";
 import { useCall, useSoftphone } from "../../phone";
-import { Banner, Button, Dialog, Field, Form, TextArea, toast } from "../../ui";
+import { Banner, Button, Checkbox, Dialog, Field, Form, TextArea, toast } from "../../ui";
 import { t as callText } from "../call/texts";
 import { maxTextLength } from "../model/outgoing";
 import type { Work } from "../model/work";
@@ -11,6 +11,7 @@ import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
 import { Directory, type DirectoryItem } from "./Directory";
+import { ReplyPreview, useUnsentReply } from "./ReplyPreview";
 
 interface HandOverProps {
   work: Work;
@@ -26,8 +27,9 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
   const formId = useId();
   const noteField = useRef<HTMLTextAreaElement>(null);
   const [chosen, setChosen] = useState<DirectoryItem>();
-  // The id changes with the text, so that a second attempt does not store the same note twice.
-  const [note, setNote] = useState({ text: "", clientId: "" });
+  const note = useHandOverNote(work.id, kind === "consult" ? "consult" : "note");
+  const reply = useUnsentReply(work);
+  const [sendsReply, setSendsReply] = useState(false);
   useEffect(() => {
     if (chosen) noteField.current?.focus();
   }, [chosen]);
@@ -37,12 +39,10 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
       await softphone.command(call?.id ?? "", { action: kind, ...target });
       return onClose();
     }
-    if (note.text.trim()) {
-      const body = { ...note, kind: kind === "consult" ? ("consult" as const) : ("note" as const) };
-      const stored = await api.post("/conversations/{id}/notes", { path: { id: work.id }, body });
-      desktop.conversation(work.id)?.addNote(stored);
-    }
-    await commandsFor(desktop, work)[kind](target);
+    const commands = commandsFor(desktop, work);
+    if (sendsReply) await commands.sendReply();
+    await note.store();
+    await commands[kind](target);
     if (kind === "transfer") toast(t("transferred", { name }));
     onClose();
   });
@@ -77,10 +77,14 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
                 ref={noteField}
                 value={note.text}
                 maxLength={maxTextLength.note}
-                onChange={(event) => setNote({ text: event.target.value, clientId: randomId() })}
+                onChange={(event) => note.edit(event.target.value)}
                 onKeyDown={submitOnEnter}
               />
             </Field>
+          )}
+          {kind === "transfer" && reply && <ReplyPreview reply={reply} />}
+          {kind === "transfer" && reply?.canSend && (
+            <Checkbox label={t("sendReplyFirst")} checked={sendsReply} onChange={setSendsReply} />
           )}
         </Form>
       ) : (
@@ -88,4 +92,31 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
       )}
     </Dialog>
   );
+}
+
+/** Holds the note for the colleague. It moves into the wrap-up if the conversation ends while the dialog is open. */
+function useHandOverNote(id: string, kind: "note" | "consult") {
+  const desktop = useDesktop();
+  // The id changes with the text, so that a second attempt does not store the same note twice.
+  const [note, setNote] = useState({ text: "", clientId: "" });
+  const unstored = useRef("");
+  useEffect(
+    () => () => {
+      if (!desktop.find(id)?.segment) desktop.drafts.append(id, "note", unstored.current);
+    },
+    [desktop, id],
+  );
+  return {
+    text: note.text,
+    edit: (text: string) => {
+      unstored.current = text;
+      setNote({ text, clientId: randomId() });
+    },
+    store: async () => {
+      if (!note.text.trim()) return;
+      const stored = await api.post("/conversations/{id}/notes", { path: { id }, body: { ...note, kind } });
+      unstored.current = "";
+      desktop.conversation(id)?.addNote(stored);
+    },
+  };
 }

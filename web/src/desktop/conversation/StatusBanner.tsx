@@ -7,8 +7,9 @@ import { DialingBanner } from "../call/DialingBanner";
 import { ConferenceBanner, GuestBanner } from "../call/Parties";
 import { t as callText } from "../call/texts";
 import { nameOf } from "../model/conversationData";
+import { hasReply } from "../model/unsent";
 import type { Work } from "../model/work";
-import { useDesktop } from "../state/context";
+import { useDesktop, useDraft } from "../state/context";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
@@ -17,6 +18,7 @@ import { commandsFor } from "./commands";
 export function StatusBanner({ work }: { work: Work }) {
   const { conversation, names, item } = work.data;
   const call = useCall(work.id);
+  const [draft] = useDraft(work.id);
   if (call?.guest && work.segment?.role === "owner") return <GuestBanner call={call} guest={call.guest} />;
   if (call && (work.state === "active" || work.state === "held")) return <ConferenceBanner work={work} />;
   switch (work.state) {
@@ -29,7 +31,7 @@ export function StatusBanner({ work }: { work: Work }) {
     case "parked":
       return (
         <Banner flush tone="neutral" icon={parkIcon}>
-          {item ? taskText("hint.parked") : t("parkedHint")}
+          {item ? taskText("hint.parked") : t(hasReply(draft) ? "parkedWithReply" : "parkedHint")}
         </Banner>
       );
     case "consulted":

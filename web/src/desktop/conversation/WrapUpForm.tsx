@@ -1,14 +1,16 @@
 import { type FormEvent, type KeyboardEvent, useState } from "react";
 import { errorMessage, type ResponseOf, useAction } from "../../api";
-import { Banner, Button, TextArea, toast } from "../../ui";
+import { Banner, Button, toast } from "../../ui";
 import { SummaryEditor } from "../assist/SummaryEditor";
 import { useProposal } from "../assist/useAssist";
 import { Countdown } from "../Countdown";
+import { joinLines, maxWrapUpNotes, withWrapUpNotes, wrapUpNotes } from "../model/unsent";
 import type { Work, WrapUp } from "../model/work";
-import { closeAndMoveOn } from "../paths";
+import { closeAndMoveOn } from "../navigation";
 import { useDesktop, useDraft } from "../state/context";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
+import { NotesField } from "./UnsentFields";
 import { WrapUpCodes } from "./WrapUpCodes";
 
 interface WrapUpFormProps {
@@ -20,8 +22,6 @@ interface WrapUpFormProps {
   onSkip?: () => void;
 }
 
-const maxNotesLength = 4096;
-
 export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, onSkip }: WrapUpFormProps) {
   const desktop = useDesktop();
   const proposal = useProposal(work);
@@ -29,18 +29,20 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
   const [wasSubmitted, setSubmitted] = useState(false);
   const nameOfCode = (id: string | null | undefined) => codes.items.find((each) => each.id === id)?.name;
   const code = (nameOfCode(draft.wrapUpCode) ? draft.wrapUpCode : segment.wrapUpCode) ?? "";
-  const notes = draft.wrapUpNotes ?? segment.notes ?? "";
+  const notes = wrapUpNotes(work, draft);
+  const isLong = [...notes].length > maxWrapUpNotes;
   const addToNotes = (text: string) => {
-    if (!notes.includes(text)) updateDraft({ wrapUpNotes: `${notes.trim()}\n${text}`.trim().slice(0, maxNotesLength) });
+    if (!notes.includes(text)) updateDraft(withWrapUpNotes(work, joinLines(notes.trim(), text)));
   };
 
   const finish = useAction(async () => {
-    await commandsFor(desktop, work).wrapUp(segment.id, code, notes);
+    if (isLong && desktop.unsent.saveNotes(work)) await desktop.outbox.settled(work.id, "note");
+    await commandsFor(desktop, work).wrapUp(segment.id, code, [...notes].slice(0, maxWrapUpNotes).join(""));
+    if (wrapUpNotes(work, desktop.drafts.of(work.id).get()) !== notes) return toast(t("notesChanged"), "warning");
     toast(t("wrappedUp", { code: nameOfCode(code) ?? code }));
+    updateDraft({ wrapUpCode: undefined, ...withWrapUpNotes(work, undefined) });
     // The customer may have written again, and be back with this agent.
-    const isOver = !desktop.work.get().find(({ id }) => id === work.id)?.segment;
-    if (isOver) closeAndMoveOn(desktop, work.id);
-    else updateDraft({ wrapUpCode: undefined, wrapUpNotes: undefined });
+    if (!desktop.find(work.id)?.segment) await closeAndMoveOn(desktop, work.id);
   });
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -74,14 +76,7 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
         error={wasSubmitted && !code ? t("chooseCode") : undefined}
         onChoose={(wrapUpCode) => updateDraft({ wrapUpCode })}
       />
-      <TextArea
-        aria-label={t("notes")}
-        placeholder={t("wrapUpNotesHint")}
-        rows={2}
-        maxLength={maxNotesLength}
-        value={notes}
-        onChange={(event) => updateDraft({ wrapUpNotes: event.target.value })}
-      />
+      <NotesField work={work} hint={isLong ? t("longNotes", { limit: maxWrapUpNotes }) : undefined} />
       {finish.error !== undefined && <Banner tone="danger">{errorMessage(finish.error)}</Banner>}
       <div className="wrap-up-buttons">
         {onSkip && <Button onClick={onSkip}>{t(segment.wrapUpCode ? "close" : "closeWithoutCode")}</Button>}

@@ -1,13 +1,12 @@
 import { ApiError, api } from "../../api";
+import { extensionOf } from "../../channels";
 import { CaseDrafts } from "../../workitem";
+import type { Outgoing } from "../model/outgoing";
 import type { Work } from "../model/work";
-import { closeAndMoveOn } from "../paths";
+import { closeAndMoveOn } from "../navigation";
 import type { Desktop } from "../state/Desktop";
 import { itemPropsOf } from "../task/itemProps";
 import { t } from "../texts";
-
-/** How long ending or transferring waits for replies that are still being sent. */
-const replyWaitMs = 5000;
 
 export type Target = { queue: string } | { agent: string };
 export type DialOutcome = "connected" | "busy" | "noAnswer" | "wrongNumber" | "machine" | "failed";
@@ -21,7 +20,7 @@ export function commandsFor(desktop: Desktop, work: Work) {
 
   /** The cluster refuses an agent's replies and edits after the agent has left, so they go first. */
   const leaveWith = async (send: () => Promise<unknown>) => {
-    if (!(await desktop.outbox.repliesSent(id, replyWaitMs))) throw new ApiError(409, { detail: t("repliesUnsent") });
+    await awaitReplies(desktop, id, desktop.outbox.refusedReplies(id));
     await desktop.conversation(id)?.script.save();
     const task = itemPropsOf(desktop, work);
     if (task?.canEdit) await CaseDrafts.of(desktop.me).save(task);
@@ -29,6 +28,7 @@ export function commandsFor(desktop: Desktop, work: Work) {
   };
 
   return {
+    sendReply: () => sendReply(desktop, work),
     handle: (change: "hold" | "resume" | "park" | "unpark") =>
       work.data.item && (change === "resume" || change === "unpark")
         ? apply(api.post("/workitems/{id}/resume", request))
@@ -44,13 +44,14 @@ export function commandsFor(desktop: Desktop, work: Work) {
       await apply(api.post("/conversations/{id}/consult", { ...request, body }));
       switchTo("consult");
     },
-    cancelConsult: async () => {
-      await apply(api.post("/conversations/{id}/consult/cancel", request));
+    // The tab changes before the response, because the agent's next words are already for the other party.
+    cancelConsult: () => {
       switchTo("reply");
+      return apply(api.post("/conversations/{id}/consult/cancel", request));
     },
-    swapConsult: async () => {
-      await apply(api.post("/conversations/{id}/consult/swap", request));
-      switchTo(desktop.conversation(id)?.data.conversation?.consult === "held" ? "reply" : "consult");
+    swapConsult: () => {
+      switchTo(work.data.conversation?.consult === "held" ? "consult" : "reply");
+      return apply(api.post("/conversations/{id}/consult/swap", request));
     },
     conference: (agent: string) => apply(api.post("/conversations/{id}/participants", { ...request, body: { agent } })),
     remove: (participant: string) =>
@@ -69,4 +70,22 @@ export function commandsFor(desktop: Desktop, work: Work) {
     reportCall: (outcome: DialOutcome) =>
       apply(api.post("/callbacks/{id}/attempts", { ...request, body: { outcome } })),
   };
+}
+
+/** Sends the reply's draft, and resolves once the server has every reply. */
+async function sendReply(desktop: Desktop, work: Work): Promise<void> {
+  const refusal = desktop.unsent.send(work, "reply");
+  if (refusal) throw new ApiError(409, { detail: refusal.message });
+  extensionOf(work.data.channel).clearDraft?.(work.id);
+  await awaitReplies(desktop, work.id, []);
+}
+
+/**
+ * Waits for the replies that are being sent. Throws if one is late, or is refused and not among those `seen` by the
+ * agent.
+ */
+async function awaitReplies({ outbox }: Desktop, id: string, seen: readonly Outgoing[]): Promise<void> {
+  if (!(await outbox.settled(id, "reply"))) throw new ApiError(409, { detail: t("repliesUnsent") });
+  const refused = outbox.refusedReplies(id).find((entry) => !seen.includes(entry));
+  if (refused) throw new ApiError(409, { detail: t("replyRefused", { reason: refused.reason ?? "" }) });
 }

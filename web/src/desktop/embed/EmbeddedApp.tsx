@@ -7,7 +7,7 @@ import { isWithin, navigate, usePath } from "../../router";
 import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../shell";
 import { useStore } from "../../state";
 import { TeamProvider, TeamUnread, teamArea } from "../../team";
-import { Banner, Button, CommandPalette, IconButton, Modal, Skeleton, Toasts, toastError, WhenLoaded } from "../../ui";
+import { Banner, Button, CommandPalette, IconButton, Modal, Skeleton, Toasts, useSignOut, WhenLoaded } from "../../ui";
 import { DesktopPage } from "../DesktopPage";
 import { DesktopProvider } from "../DesktopProvider";
 import { desktopPath } from "../paths";
@@ -83,6 +83,7 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
   const path = usePath();
   const areas = [teamArea, ...(activity ? [activity] : [])].filter(({ allows }) => allows(session));
   const shown = areas.find((area) => isWithin(area.path, path));
+  const leave = useSignOut(signOut);
   useEventStream();
   useEffect(() => (isSignedIn ? parent.attach(desktop) : undefined), [parent, desktop, isSignedIn]);
   useEffect(() => () => navigate(desktopPath), []);
@@ -102,7 +103,7 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
             onClick={() => navigate(area === shown ? desktopPath : area.path)}
           />
         ))}
-        <IconButton icon={signOutIcon} label={t("signOut")} onClick={() => signOut().catch(toastError)} />
+        <IconButton icon={signOutIcon} label={t("signOut")} onClick={leave.run} />
       </header>
       <main className="embed-content" tabIndex={-1}>
         <ConnectionBanner />
@@ -110,6 +111,7 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
         {shown ? <shown.Page /> : <DesktopPage />}
       </main>
       <CommandPalette />
+      {leave.dialog}
     </>
   );
 }

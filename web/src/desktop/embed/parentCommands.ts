@@ -1,8 +1,9 @@
 import { ApiError, api, signOut } from "../../api";
-import { navigate } from "../../router";
 import { commandsFor } from "../conversation/commands";
+import { isInField } from "../focus";
+import { titleOf } from "../model/identity";
 import { presences } from "../model/presence";
-import { closeAndMoveOn, conversationPath } from "../paths";
+import { closeAndMoveOn, openAtPause, openRequested } from "../navigation";
 import type { Desktop } from "../state/Desktop";
 import { describeDesktop } from "./parentEvents";
 
@@ -39,13 +40,15 @@ async function change(desktop: Desktop, name: unknown, given: CommandData): Prom
     }
     case "accept": {
       const { offer } = given;
-      await desktop.accept(offer);
-      return navigate(conversationPath(offer.conversation));
+      // The parent may accept by itself while the agent writes to another customer.
+      if (isInField()) return openAtPause(desktop, await desktop.accept(offer));
+      const title = titleOf(desktop.find(offer.conversation)?.data ?? { id: offer.conversation, names: {} });
+      return openRequested(desktop, title, desktop.accept(offer), offer.conversation);
     }
     case "decline":
       return desktop.decline(given.offer);
     case "show":
-      return navigate(conversationPath(given.work.id));
+      return openAtPause(desktop, given.work.id);
     case "hold":
     case "resume":
     case "park":

@@ -11,6 +11,8 @@ export interface Draft extends ReplyDraft {
   consult: string;
   wrapUpCode?: string;
   wrapUpNotes?: string;
+  /** The wrap-up notes as they were when they were last saved as an internal note. */
+  copiedNotes?: string;
   /** Files on their way to the server. A reload cancels them. */
   uploads: readonly { id: string; name: string }[];
   fileError?: string;

@@ -7,7 +7,6 @@ import type { Offer } from "../../api/generated";
 import { accountChannel, channelOf } from "../../channels";
 import { type Fact, Facts } from "../../conversation";
 import { PhoneWarning } from "../../phone";
-import { navigate } from "../../router";
 import { formatDateTime, labelOf, textFields } from "../../text";
 import { Avatar, Badge, Button, Icon, KeyHint, mediumOf, notify, toast, toastError, useCommands } from "../../ui";
 import { caseFacts, RiskBadge } from "../../workitem";
@@ -20,7 +19,7 @@ import { WhyMe } from "../customer/WhyMe";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { addressBesideName, personName, skillNamesOf, titleOf, topicOf, unverifiedEmail } from "../model/identity";
 import { noteSummary, offerPreview } from "../model/preview";
-import { conversationPath } from "../paths";
+import { openRequested } from "../navigation";
 import { shortcuts } from "../shortcuts";
 import { useConversationData, useDesktop } from "../state/context";
 import { t as taskText } from "../task/texts";
@@ -33,10 +32,11 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
   const desktop = useDesktop();
   const data = useConversationData(offer.conversation);
   const [isExplained, setExplained] = useState(false);
+  const name = offer.workItem?.name || offer.customer?.name || titleOf(data);
   const answer = useAction(async (isAccepted: boolean) => {
     try {
-      await (isAccepted ? desktop.accept(offer) : desktop.decline(offer));
-      if (isAccepted) navigate(conversationPath(offer.conversation));
+      if (isAccepted) await openRequested(desktop, name, desktop.accept(offer), offer.conversation);
+      else await desktop.decline(offer);
     } catch (error) {
       if (hasStatus(error, 410)) toast(t("offerOver"), "warning");
       else toastError(error);
@@ -59,7 +59,6 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
   useCommands(isFirst ? commands.map((command) => ({ ...command, priority: 2 })) : []);
 
   const kind = kindOf(offer, data);
-  const name = offer.workItem?.name || offer.customer?.name || titleOf(data);
   const preview = offerPreview(data);
   const context = data.conversation && [topicOf(data), nameOf(data.names, "queues", offer.queue)].filter(Boolean);
   const [title, body] = [`${kind}: ${name}`, preview.message ?? context?.join(" · ") ?? ""];

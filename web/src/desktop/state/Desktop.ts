@@ -1,7 +1,6 @@
 import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEvent } from "../../api";
 import type { Offer } from "../../api/generated";
 import { SavedValues, Store } from "../../state";
-import { CaseDrafts } from "../../workitem";
 import { SummaryEdits } from "../assist/SummaryEdits";
 import type { ConversationData } from "../model/conversationData";
 import { lastWritten, noteSummary } from "../model/preview";
@@ -10,7 +9,9 @@ import { Alerts } from "./Alerts";
 import { Drafts } from "./Drafts";
 import { LiveAgent } from "./LiveAgent";
 import { LiveConversation } from "./LiveConversation";
+import { Openings } from "./Openings";
 import { Outbox } from "./Outbox";
+import { UnsentInput } from "./UnsentInput";
 
 /** Queue counts have no events, and a failed load needs another attempt. */
 const pollMs = 10_000;
@@ -33,6 +34,10 @@ export class Desktop {
   readonly alerts: Alerts;
   readonly drafts: Drafts;
   readonly outbox: Outbox;
+  readonly unsent: UnsentInput;
+  readonly openings: Openings;
+  /** The conversation that stays open until the agent agrees to discard its unsent input. */
+  readonly closing = new Store<string | undefined>(undefined);
   readonly summaryEdits: SummaryEdits;
   /** The conversations in My work, the oldest first. Finished ones stay until the agent closes them. */
   readonly work = new Store<readonly Work[]>([]);
@@ -61,6 +66,8 @@ export class Desktop {
     this.alerts = new Alerts(me);
     this.drafts = new Drafts(me, (id) => this.live.get(id)?.data.channel);
     this.outbox = new Outbox(me, (id) => this.live.get(id));
+    this.unsent = new UnsentInput(me, this.drafts, this.outbox);
+    this.openings = new Openings(me, this.drafts);
     this.summaryEdits = new SummaryEdits(me, (id, summary) => this.live.get(id)?.assist.showSaved(summary));
     this.savedOpen = new SavedValues(me, "open");
     this.open = [...this.savedOpen.readAll()].sort((a, b) => a[1] - b[1]).map(([id]) => id);
@@ -91,6 +98,12 @@ export class Desktop {
     return this.live.get(id);
   }
 
+  /** Returns the present state of a loaded conversation. */
+  find(id: string): Work | undefined {
+    const data = this.live.get(id)?.data;
+    return data && this.describe(data);
+  }
+
   describe(data: ConversationData): Work {
     return describeWork(data, this.slots ?? [], this.me);
   }
@@ -101,8 +114,10 @@ export class Desktop {
     this.track();
   }
 
-  accept({ offerId, conversation }: Offer): Promise<void> {
-    return this.begin(conversation, api.post("/offers/{id}/accept", { path: { id: offerId } }), offerId);
+  /** Accepts an offer and returns its conversation's id. */
+  async accept({ offerId, conversation }: Offer): Promise<string> {
+    await this.begin(conversation, api.post("/offers/{id}/accept", { path: { id: offerId } }), offerId);
+    return conversation;
   }
 
   take(id: string): Promise<void> {
@@ -166,21 +181,14 @@ export class Desktop {
     await this.live.get(id)?.reloadConversation();
   }
 
-  /** Whether a note is still to be delivered. Unlike a reply, it can be after the conversation has ended. */
-  hasUnsentNote(id: string): boolean {
-    return this.outbox.of(id).some(({ kind, state }) => kind !== "reply" && state !== "refused");
-  }
-
-  /** Removes a finished conversation from My work, with its draft and the replies that failed, unless it has an unsent note. */
+  /** Removes a finished conversation from My work and discards its unsent input, unless a note is being sent. */
   close(id: string): void {
-    if (this.hasUnsentNote(id)) return;
+    if (this.unsent.isSendingNote(id)) return;
     const finished = this.live.get(id)?.data.conversation?.segments.filter(({ endedAt }) => endedAt) ?? [];
     this.closedSegments.push(...finished.map((segment) => segment.id));
     this.open = this.open.filter((each) => each !== id);
     this.savedOpen.delete(id);
-    this.drafts.discard(id);
-    CaseDrafts.of(this.me).discard(id);
-    for (const { key, state } of this.outbox.of(id)) if (state !== "sending") this.outbox.remove(key);
+    this.unsent.discard(id);
     this.track();
   }
 
@@ -316,7 +324,9 @@ export class Desktop {
   /** Loads and watches exactly the conversations that are needed now. */
   private track(): void {
     const offered = this.agent.data.get().offers.map(({ conversation }) => conversation);
-    const needed = new Set([...offered, ...this.open, ...(this.viewed ? [this.viewed] : [])]);
+    const assigned = this.open.filter((id) => this.slots?.some(({ conversation }) => conversation === id));
+    // Watches are limited, so finished conversations come last.
+    const needed = new Set([...offered, ...assigned, ...(this.viewed ? [this.viewed] : []), ...this.open]);
     for (const id of this.live.keys()) if (!needed.has(id)) this.live.delete(id);
     for (const id of needed) {
       if (this.live.has(id)) continue;
@@ -330,15 +340,16 @@ export class Desktop {
   }
 
   private publish(): void {
-    const work = this.open.flatMap((id) => {
-      const data = this.live.get(id)?.data;
-      return data ? [this.describe(data)] : [];
-    });
+    const work = this.open.flatMap((id) => this.find(id) ?? []);
     this.conversations.set(new Map([...this.live].map(([id, { data }]) => [id, data])));
     this.work.set(work);
     this.outbox.removeEchoed();
-    for (const each of work) this.live.get(each.id)?.assist.follow(each);
-    const obsolete = findObsolete(work, this.slots, this.viewed);
+    for (const each of work) {
+      this.live.get(each.id)?.assist.follow(each);
+      if (each.segment) this.openings.finish(each.id, each);
+      this.unsent.saveNotesAfterTimeout(each);
+    }
+    const obsolete = findObsolete(work, this.slots, (each) => each.id === this.viewed || this.unsent.exists(each));
     if (obsolete) this.close(obsolete.id);
   }
 }
@@ -351,9 +362,9 @@ function changedConversations(before: readonly Slot[], after: readonly Slot[]): 
 }
 
 /** Returns a conversation that no longer exists, or the oldest finished one if too many have piled up. */
-function findObsolete(work: readonly Work[], slots: readonly Slot[] | undefined, viewed: string | undefined) {
+function findObsolete(work: readonly Work[], slots: readonly Slot[] | undefined, isNeeded: (work: Work) => boolean) {
   const idle = work.filter(({ id }) => slots && !slots.some(({ conversation }) => conversation === id));
-  const finished = idle.filter(({ id, state }) => id !== viewed && (state === "ended" || state === "left"));
+  const finished = idle.filter((each) => (each.state === "ended" || each.state === "left") && !isNeeded(each));
   const gone = idle.find(({ data }) => hasStatus(data.conversationError, 404));
   return gone ?? (finished.length > maxFinished ? finished[0] : undefined);
 }

@@ -4,6 +4,8 @@ import { SavedValues, Store } from "../../state";
 import { planReply } from "../channel/replying";
 import { type Draft, emptyDraft } from "../model/composing";
 import { fileRefusal } from "../model/files";
+import type { TextKind } from "../model/outgoing";
+import { joinLines } from "../model/unsent";
 import { t } from "../texts";
 
 /** One user's drafts, saved in the browser with every change. */
@@ -31,6 +33,11 @@ export class Drafts {
     const store = this.of(conversation);
     store.set({ ...store.get(), ...change });
     this.saved.write(conversation, store.get());
+  }
+
+  /** Adds text on a line of its own, and selects its tab. */
+  append(conversation: string, kind: TextKind, text: string): void {
+    if (text) this.update(conversation, { kind, [kind]: joinLines(this.of(conversation).get()[kind], text) });
   }
 
   discard(conversation: string): void {

@@ -9,10 +9,13 @@ import {
   type Outgoing,
   readyToSend,
   retryWindowMs,
+  type TextKind,
 } from "../model/outgoing";
 import type { LiveConversation } from "./LiveConversation";
 
 const pauseMs = 2000;
+/** How long ending, transferring or closing waits for entries that are still being sent. */
+const settleWaitMs = 15_000;
 
 /** Sends replies and notes one at a time and in order, and stores each in the browser until the server has it. */
 export class Outbox {
@@ -76,21 +79,17 @@ export class Outbox {
     }
   }
 
-  /** Resolves to true once the conversation has no reply on its way, or to false after `timeoutMs`. */
-  repliesSent(conversation: string, timeoutMs: number): Promise<boolean> {
-    return new Promise((resolve) => {
-      const finish = (isSent: boolean) => {
-        clearTimeout(timer);
-        unsubscribe();
-        resolve(isSent);
-      };
-      const check = () => {
-        if (!this.of(conversation).some(({ kind, state }) => kind === "reply" && state !== "refused")) finish(true);
-      };
-      const timer = setTimeout(() => finish(false), timeoutMs);
-      const unsubscribe = this.entries.subscribe(check);
-      check();
-    });
+  /**
+   * Resolves to true once the server has stored or refused the conversation's entries of a kind, or to false after a
+   * wait.
+   */
+  settled(conversation: string, kind: TextKind): Promise<boolean> {
+    const isSettled = () => this.of(conversation).every((entry) => entry.kind !== kind || entry.state === "refused");
+    return this.entries.until(isSettled, settleWaitMs);
+  }
+
+  refusedReplies(conversation: string): Outgoing[] {
+    return this.of(conversation).filter(({ kind, state }) => kind === "reply" && state === "refused");
   }
 
   private sendNext(): void {

@@ -2,12 +2,11 @@ import chevronIcon from "icons/chevron-down.svg";
 import binIcon from "icons/inboxes.svg";
 import { api, useAction, usePolled } from "../../api";
 import type { Workbin } from "../../api/generated";
-import { navigate } from "../../router";
 import { useStore } from "../../state";
 import { formatNumber } from "../../text";
 import { Button, Icon, toastError, useCommands } from "../../ui";
 import { readWorkbins, takeNext } from "../../workitem";
-import { conversationPath } from "../paths";
+import { openRequested } from "../navigation";
 import { shortcuts } from "../shortcuts";
 import { useDesktop } from "../state/context";
 import { t } from "./texts";
@@ -34,7 +33,11 @@ function Counts({ bins }: { bins: readonly Workbin[] }) {
     return count ? [{ id, name, count, label: t("takeNextFrom", { name }) }] : [];
   });
   const take = useAction((workbin: string) =>
-    takeNext({ workbin }, (id) => desktop.take(id)).then((id) => navigate(conversationPath(id)), toastError),
+    openRequested(
+      desktop,
+      t("workItem"),
+      takeNext({ workbin }, (id) => desktop.take(id)),
+    ).catch(toastError),
   );
   useCommands(
     filled.map(({ id, label }, index) => ({

@@ -21,8 +21,10 @@ const parts = [
 
 /** A work item's case, notes and history, in the place of a conversation's thread. */
 export function TaskBody({ work, ...props }: ItemProps & { work: Work }) {
-  const { complete } = commandsFor(useDesktop(), work);
-  const [tab, setTab] = useState<(typeof parts)[number]["id"]>("case");
+  const desktop = useDesktop();
+  const { complete } = commandsFor(desktop, work);
+  const isWritingNote = work.segment && desktop.drafts.of(work.id).get().note;
+  const [tab, setTab] = useState<(typeof parts)[number]["id"]>(isWritingNote ? "notes" : "case");
   const isInConsult = work.state === "consulting" || work.state === "consulted";
   useEffect(() => {
     if (isInConsult) setTab("notes");

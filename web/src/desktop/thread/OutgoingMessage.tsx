@@ -5,6 +5,7 @@ import { useStore } from "../../state";
 import { Button, Icon } from "../../ui";
 import { restoredOptions } from "../channel/replying";
 import type { Outgoing } from "../model/outgoing";
+import { joinLines } from "../model/unsent";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 
@@ -39,7 +40,7 @@ function Failure({ entry }: { entry: Outgoing }) {
   const edit = () => {
     const draft = drafts.of(conversation).get();
     const attachments = [...entry.attachments, ...draft.attachments];
-    drafts.update(conversation, { kind, [kind]: [text, draft[kind]].filter(Boolean).join("\n"), attachments });
+    drafts.update(conversation, { kind, [kind]: joinLines(text, draft[kind]), attachments });
     if (entry.options) drafts.update(conversation, { options: restoredOptions(entry.options, draft) });
     outbox.remove(key);
   };

@@ -22,6 +22,7 @@ import { shortcuts } from "../shortcuts";
 import { useAgent, useDesktop } from "../state/context";
 import { MyBins } from "../task/MyBins";
 import { t } from "../texts";
+import { FailedOpenings } from "./FailedOpenings";
 import { MyQueues } from "./MyQueues";
 import { WorkRow } from "./WorkRow";
 import "./WorkPane.css";
@@ -48,6 +49,7 @@ export function WorkPane({ selected }: { selected: string | undefined }) {
       {takesCalls && <PhoneWarning flush>{callText("noPhoneOnQueue")}</PhoneWarning>}
       <nav className="work-list" aria-label={t("myWork")}>
         {work.length === 0 ? <NoWork /> : <ul>{current.map(row)}</ul>}
+        <FailedOpenings selected={selected} />
         {panel.length > 0 && (
           <>
             <h2>{channelText("panelQueue")}</h2>

@@ -8,6 +8,7 @@ import { Countdown } from "../Countdown";
 import { appearanceOf } from "../channel/appearance";
 import { personName, queueNameOf, titleOf, topicOf } from "../model/identity";
 import { lastWritten } from "../model/preview";
+import { unsavedNotes } from "../model/unsent";
 import type { Work } from "../model/work";
 import { conversationPath } from "../paths";
 import { useDesktop, useDraft } from "../state/context";
@@ -23,7 +24,9 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
   const medium = appearanceOf(data);
   const last = lastWritten(data, me);
   const task = data.item && [data.item.status, dueText(data.item, serverNow())].filter(Boolean).join(" · ");
-  const unsent = !isSelected && unread === 0 && work.segment && draft[draft.kind ?? "reply"].trim();
+  const written =
+    (work.segment && draft[draft.kind ?? "reply"].trim()) || draft.reply.trim() || unsavedNotes(work, draft);
+  const unsent = !isSelected && unread === 0 && written;
   const time = last?.time ?? work.segment?.connectedAt;
   return (
     <li>

@@ -30,8 +30,15 @@ function checksum(draft: ReplyDraft): number {
   return sum;
 }
 
-const emptySum = checksum({ reply: "", attachments: [] });
+const empty: ReplyDraft = { reply: "", attachments: [] };
+const emptySum = checksum(empty);
 const isChanged = (draft: ReplyDraft) => checksum(draft) !== (draft.savedAs ?? emptySum);
+
+/** Clears the server's draft. After a failure, the composer shows it again if the conversation returns. */
+export function clearServerDraft(id: string): void {
+  const clear = () => api.put("/conversations/{id}/mail-draft", { path: { id }, body: contentOf(empty) });
+  lastRequest = lastRequest.then(clear).catch(() => undefined);
+}
 
 /** Saves the draft on the server, and takes the server's draft unless this browser has unsaved changes. */
 export function useServerDraft({ conversation: id, draft, onChange }: ChannelComposerProps) {

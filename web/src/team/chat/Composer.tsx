@@ -3,20 +3,15 @@ import attachIcon from "icons/paperclip.svg";
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { isImage, useImageSource } from "../../conversation";
 import { useStore } from "../../state";
-import { askForAttention, Banner, Button, Checkbox, Icon, IconButton, Spinner } from "../../ui";
+import { askForAttention, Banner, Button, Checkbox, Icon, IconButton, mayTakeFocus, Spinner } from "../../ui";
 import { Chip } from "../Chip";
 import { useTeam } from "../state/context";
-import { emptyDraft } from "../state/Drafts";
+import { draftKey, emptyDraft } from "../state/Drafts";
 import { t } from "../texts";
 import { fileAddress } from "./Message";
 
 const maxLength = 10_000;
 const isTouchScreen = () => matchMedia("(pointer: coarse)").matches;
-
-/** A question about one customer has its own draft, so that it is never sent with the link to another. */
-export function draftKey(chat: string, conversation = ""): string {
-  return `${chat}/${conversation}`;
-}
 
 export function Composer({ chat, title, conversation }: { chat: string; title: string; conversation?: string }) {
   const { drafts, outbox } = useTeam();
@@ -26,7 +21,7 @@ export function Composer({ chat, title, conversation }: { chat: string; title: s
   const field = useRef<HTMLTextAreaElement>(null);
   const chooser = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (!isTouchScreen()) field.current?.focus();
+    if (mayTakeFocus()) field.current?.focus();
   }, []);
   useLayoutEffect(() => {
     if (!field.current) return;

@@ -18,6 +18,11 @@ export interface Draft extends SavedDraft {
 
 export const emptyDraft: Draft = { text: "", files: [], uploads: [] };
 
+/** A question about one customer has its own draft, so that it is never sent with the link to another. */
+export function draftKey(chat: string, conversation = ""): string {
+  return `${chat}/${conversation}`;
+}
+
 /** The unsent text and files of each composer. They survive a reload. */
 export class Drafts {
   readonly all: Store<ReadonlyMap<string, Draft>>;

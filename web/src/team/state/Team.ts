@@ -3,7 +3,7 @@ import type { TeamChat } from "../../api/generated";
 import { reloader, Store } from "../../state";
 import { toastError } from "../../ui";
 import type { Meeting } from "../meeting/Meeting";
-import { Drafts } from "./Drafts";
+import { Drafts, draftKey } from "./Drafts";
 import { Outbox } from "./Outbox";
 
 export const ringMs = 45_000;
@@ -62,6 +62,16 @@ export class Team {
 
   ask(conversation: string, chat: string | undefined): void {
     this.asking.set({ ...this.asking.get(), [conversation]: chat });
+  }
+
+  /** Returns the chats with a draft, also beside a conversation, or with a message that the server does not have. */
+  chatsWithUnsent(): TeamChat[] {
+    const conversations = [undefined, ...Object.keys(this.asking.get())];
+    return (this.chats.get().items ?? []).filter(({ id }) => {
+      const drafts = conversations.map((conversation) => this.drafts.get(draftKey(id, conversation)));
+      const hasDraft = drafts.some(({ text, files, uploads }) => text.trim() || files.length + uploads.length > 0);
+      return hasDraft || this.outbox.entries.get().some(({ chat }) => chat === id);
+    });
   }
 
   /** Starts or joins a chat's video call, and leaves any other. */

@@ -38,7 +38,7 @@ export class EndDialog {
       selfService: texts.endInSelfService,
     };
     setText(this.consequence, consequences[this.chat.status.state] ?? texts.endWhileConnected);
-    setText(this.error, "");
+    setText(this.error, this.chat.hasUnsent ? texts.endWithUnsent : "");
     this.element.hidden = false;
     this.background.toggleAttribute("inert", true);
     this.cancelButton.focus();
