@@ -887,6 +887,7 @@ export type CallbackConversionInput = { number?: string | null; scheduledAt?: st
 export type CallbackInput = {
   attributes?: Record<string, string> | null;
   customer?: Contact | null;
+  customerUnverified?: boolean | null;
   excludedAgents?: string[] | null;
   externalId?: string | null;
   label?: string | null;
@@ -1675,6 +1676,7 @@ export type Conversation = {
   createdAt: string;
   customer: unknown;
   customerId?: string | null;
+  customerUnverified?: boolean | null;
   customerWarnings?: CustomerWarning[] | null;
   degraded?: boolean | null;
   direction: string;
@@ -1742,6 +1744,7 @@ export type ConversationInput = {
   attributes?: Record<string, string> | null;
   automated?: boolean | null;
   customer?: Contact | null;
+  customerUnverified?: boolean | null;
   direction?: "inbound" | "outbound" | null;
   excludedAgents?: string[] | null;
   externalId?: string | null;
@@ -1876,7 +1879,7 @@ export type CustomerInput = {
   segment?: string | null;
 };
 
-export type CustomerLinkInput = { customer: string };
+export type CustomerLinkInput = { customer: string; unverified?: boolean | null };
 
 export type CustomerMatch = {
   emails?: string[] | null;
@@ -1909,6 +1912,7 @@ export type CustomerReport = {
   eventTypes: EventType[];
   isWhole: boolean;
   journey: JourneyEvent[];
+  omitsUnverified?: boolean | null;
   reasons: InterventionReason[];
   transcripts: Transcript[];
   workItems: WorkItem[];
@@ -2241,6 +2245,10 @@ export type Emergency = { action: ServiceLineAction; active: boolean };
 export type EmergencyStateInput = { active: boolean };
 
 export type EmptyInput = Record<string, never>;
+
+export type ErasedCustomer = { id: string; identifiers: string[] };
+
+export type ErasedCustomerPage = { asOf: string; items: ErasedCustomer[]; nextCursor?: string | null };
 
 export type ErasedSocialPosts = { posts: number };
 
@@ -2602,6 +2610,7 @@ export type FlowSimulationInput = {
       name?: string | null;
       phone?: string | null;
       segment?: string | null;
+      verified?: string | null;
     } | null;
     event?: {
       by?: unknown;
@@ -2959,6 +2968,8 @@ export type IdentityProviderInput = {
 };
 
 export type IdentityProviderList = { items: IdentityProvider[]; nextCursor?: string | null };
+
+export type IgnoredColumn = { heading?: string | null; position: number; possibleNumbers: number };
 
 export type ImportedVisit = {
   events: VisitEvent[];
@@ -3487,7 +3498,13 @@ export type ListContact = {
 
 export type ListContactList = { items: ListContact[]; nextCursor?: string | null };
 
-export type ListImport = { added: number; problems: RefusedRow[]; refused: number; updated: number };
+export type ListImport = {
+  added: number;
+  ignoredColumns?: IgnoredColumn[] | null;
+  problems: RefusedRow[];
+  refused: number;
+  updated: number;
+};
 
 export type ListenedPost = {
   account: string;
@@ -3991,6 +4008,7 @@ export type NewEvaluation = { agent?: string | null; evaluator?: string | null; 
 export type NewFlowRun = {
   attributes?: Record<string, string> | null;
   customer?: FlowRunContact | null;
+  customerUnverified?: boolean | null;
   externalId?: string | null;
   inputs?: Record<string, string> | null;
   mediaType: "voice" | "chat" | "message" | "email" | "social";
@@ -8259,7 +8277,10 @@ export type Routes = {
       request: { path: { id: string }; query?: { merged?: "true" | "false" } };
       response: Customer;
     };
-    "/customers/{id}/export": { request: { path: { id: string } }; response: CustomerExport };
+    "/customers/{id}/export": {
+      request: { path: { id: string }; query?: { unverified?: "true" | "false" } };
+      response: CustomerExport;
+    };
     "/customers/{id}/journey": {
       request: {
         path: { id: string };
@@ -8276,7 +8297,10 @@ export type Routes = {
       response: JourneyEventPage;
     };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: LegalHold };
-    "/customers/{id}/report": { request: { path: { id: string } }; response: CustomerReport };
+    "/customers/{id}/report": {
+      request: { path: { id: string }; query?: { unverified?: "true" | "false" } };
+      response: CustomerReport;
+    };
     "/dashboards": { request: { query?: { cursor?: string; limit?: number } }; response: DashboardEntryList };
     "/dashboards/{id}": { request: { path: { id: string } }; response: DashboardEntry };
     "/data-action-statistics": {
@@ -8341,6 +8365,10 @@ export type Routes = {
     };
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: EmbeddedDesktop };
     "/erasure-participants": { request: unknown; response: ErasureParticipantList };
+    "/erasure-participants/{id}/customers": {
+      request: { path: { id: string }; query?: { cursor?: string; ids?: string } };
+      response: ErasedCustomerPage;
+    };
     "/erasure-participants/{id}/erasures/{erasureId}": { request: { path: { erasureId: string; id: string } }; response: Erasure };
     "/evaluation-forms": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -9848,6 +9876,7 @@ export type Routes = {
     "/contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
     "/contact-lists/{id}/contacts": { request: { path: { id: string } }; response: ContactCount };
     "/contact-lists/{id}/contacts/{contact}": { request: { path: { contact: string; id: string } }; response: undefined };
+    "/conversations/{id}/customer": { request: { path: { id: string } }; response: Conversation };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}": {

@@ -54,5 +54,9 @@ function describe(step: Contact | Activity, nameOf: NameOf): { icon: string; tit
   const agents = step.agents.map((agent) => nameOf("agents", agent));
   const code = step.wrapUpCode && nameOf("wrapUpCodes", step.wrapUpCode);
   const outcome = code || (step.endReason ? labelOf(step.endReason) : t("stillOpen"));
-  return { icon, title: label, lines: [outcome, [...queues, ...agents].join(" · ")] };
+  return {
+    icon,
+    title: label,
+    lines: [outcome, [...queues, ...agents].join(" · "), step.isUnverified ? t("unverifiedContact") : ""],
+  };
 }

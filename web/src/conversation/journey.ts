@@ -11,6 +11,8 @@ export interface Contact {
   queues: string[];
   agents: string[];
   wrapUpCode?: string;
+  /** The person only claimed to be this customer. */
+  isUnverified?: boolean;
   /** Absent while the conversation is open. */
   endReason?: string;
 }
@@ -24,7 +26,7 @@ export interface Activity {
   attributes: Map<string, string>;
 }
 
-const routingEvent = /^((customer|acd|flow|user)(Start|End)|wrapUp|afterCallWork|outboundInit)Event$/;
+const routingEvent = /^((customer|acd|flow|user)(Start|End)|wrapUp|afterCallWork|outboundInit|customerConfirmed)Event$/;
 
 /** Folds each conversation's routing events into one step. Events and steps come with the newest first. */
 export function summariseJourney(events: readonly JourneyEvent[]): (Contact | Activity)[] {
@@ -53,5 +55,7 @@ function record(contact: Contact, type: string, fields: ReadonlyMap<string, stri
   add(contact.agents, fields.get("agent"));
   contact.mediaType = fields.get("mediaType") ?? contact.mediaType;
   contact.wrapUpCode = fields.get("code") ?? contact.wrapUpCode;
+  if (fields.has("unverified")) contact.isUnverified = true;
+  if (type === "customerConfirmedEvent") contact.isUnverified = false;
   if (type === "customerStartEvent" || type === "customerEndEvent") contact.endReason = fields.get("endReason");
 }

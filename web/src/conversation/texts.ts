@@ -8,6 +8,7 @@ export const t = defineTexts({
   download: "Download",
   unsafeLink: "This address is not safe to open",
   journey: "Journey",
+  unverifiedContact: "Identity not verified",
   stillOpen: "Still open",
   attribute: "{name}: {text}",
   searchLabel: "Name, email, phone or customer ID",

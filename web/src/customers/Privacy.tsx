@@ -24,8 +24,11 @@ import {
 import { useRights } from "./rights";
 import { t } from "./texts";
 
-async function download(id: string): Promise<void> {
-  const data = await api.get("/customers/{id}/export", { path: { id } });
+async function download(id: string, withUnverified: boolean): Promise<void> {
+  const data = await api.get("/customers/{id}/export", {
+    path: { id },
+    query: { unverified: withUnverified ? "true" : undefined },
+  });
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([JSON.stringify(data, null, 2)], { type: "application/json" }));
   link.download = `customer-${id}.json`;
@@ -41,7 +44,8 @@ export function Privacy({ customer }: { customer: Customer }) {
   const close = () => setDialog(undefined);
   const path = { id: customer.id };
   const hold = useLoad((signal) => api.get("/customers/{id}/legal-hold", { path, signal }), [path, customer.merged]);
-  const exporting = useAction(() => download(customer.id).catch(toastError));
+  const [withUnverified, setWithUnverified] = useState(false);
+  const exporting = useAction(() => download(customer.id, withUnverified).catch(toastError));
   const release = () => api.delete("/customers/{id}/legal-hold", { path }).then(hold.reload);
   const place = (reason: string) =>
     api.put("/customers/{id}/legal-hold", { path, body: { reason } }).finally(hold.reload);
@@ -78,6 +82,9 @@ export function Privacy({ customer }: { customer: Customer }) {
                 {t("erase")}
               </Button>
             </div>
+            {canExport && (
+              <Checkbox label={t("withUnverified")} checked={withUnverified} onChange={setWithUnverified} />
+            )}
           </>
         )}
       </WhenLoaded>

@@ -78,6 +78,7 @@ export const t = defineTexts({
   privacy: "Privacy",
   privacyHint: "These cover all merged records, and are audited.",
   export: "Export",
+  withUnverified: "Also export unverified conversations and site visits, which may be another person's",
   exportPartial: "The export is incomplete: it reached a limit, or other divisions have more data.",
   hold: "Legal hold",
   holdHint: "The customer cannot be erased until the hold is released. Retention periods still apply.",

@@ -8,12 +8,13 @@ import type { ConversationData } from "../model/conversationData";
 import { personName, titleOf, unverifiedEmail } from "../model/identity";
 import { useAgent, useDesktop } from "../state/context";
 import { t } from "../texts";
+import { UnverifiedLink } from "./UnverifiedLink";
 
 export function CustomerCard({ data, onLink }: { data: ConversationData; onLink: (() => void) | undefined }) {
   const { conversation, customer, customerError } = data;
   const live = useDesktop().conversation(data.id);
   const typedEmail = unverifiedEmail(data);
-  const isMatchedByTypedEmail = customer?.emails?.some((email) => isSameAddress(email, typedEmail));
+  const claimed = conversation?.customerUnverified ? conversation.customerId : undefined;
   const { repeatContacts = 0, abandonedContacts = 0 } = customer?.facts ?? {};
   return (
     <section className="details-section">
@@ -25,16 +26,17 @@ export function CustomerCard({ data, onLink }: { data: ConversationData; onLink:
         </div>
       </div>
       <div className="details-badges">
+        {claimed && !typedEmail && <Badge tone="warning">{t("unverified")}</Badge>}
         {customer?.segment && <Badge tone="accent">{labelOf(customer.segment)}</Badge>}
         {repeatContacts > 0 && <Badge>{t("recentContacts", { count: repeatContacts })}</Badge>}
         {abandonedContacts > 0 && <Badge tone="warning">{t("abandonedContacts", { count: abandonedContacts })}</Badge>}
       </div>
       <Facts facts={contactFacts(data, typedEmail)} />
-      {isMatchedByTypedEmail && customer?.name && <p className="details-warning">{t("unverifiedHint")}</p>}
+      {claimed && <UnverifiedLink data={data} customer={claimed} onLink={onLink} />}
       {conversation?.degraded && <p className="muted">{t("degraded")}</p>}
       {customerError !== undefined && <ErrorState error={customerError} onRetry={() => live?.reloadCustomer()} />}
       {customer && <NewMessageButton customer={customer} />}
-      {onLink && (
+      {onLink && !claimed && (
         <Button icon={linkIcon} onClick={onLink}>
           {t("linkCustomer")}
         </Button>
@@ -58,8 +60,9 @@ function Phones({ numbers, queue }: { numbers: string; queue: string | undefined
   );
 }
 
-function standing({ conversation, customer }: ConversationData): string {
+function standing({ conversation, customer, isCustomerHidden }: ConversationData): string {
   if (customer) return t("customerSince", { date: formatDate(customer.createdAt) });
+  if (isCustomerHidden) return t("hiddenCustomer");
   if (conversation?.customerId) return "…";
   if (conversation?.identification === "forgotten") return t("erased");
   return t(conversation?.identification === "ambiguous" ? "ambiguous" : "notLinked");

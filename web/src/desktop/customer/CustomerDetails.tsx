@@ -60,7 +60,7 @@ export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain 
           </Button>
         )}
       </DetailSection>
-      {data.conversation?.customerId && (
+      {data.conversation?.customerId && !data.isCustomerHidden && (
         <DetailSection title={t("journey")}>
           <Journey data={data} />
         </DetailSection>

@@ -7,7 +7,7 @@ import { unverifiedEmail } from "../model/identity";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 
-/** Finds a customer, and links an anonymous conversation to that customer. */
+/** Finds a customer, and links an anonymous or unverified conversation to that customer. */
 export function LinkCustomerDialog({ data, onClose }: { data: ConversationData; onClose: () => void }) {
   const desktop = useDesktop();
   const path = { id: data.id };

@@ -28,6 +28,8 @@ export interface ConversationData {
   item?: WorkItem;
   worktype?: Worktype;
   customer?: Customer;
+  /** The link is unverified, and the customer belongs to other divisions. */
+  isCustomerHidden?: boolean;
   customerError?: unknown;
   transcript?: Transcript;
   transcriptError?: unknown;

@@ -55,7 +55,7 @@ export function queueNameOf({ conversation, names }: ConversationData): string |
 
 /** Returns the address that a visitor typed into the widget. Nothing has checked that it is theirs. */
 export function unverifiedEmail(data: ConversationData): string | undefined {
-  return isFromWeb(data) ? textFields(data.conversation?.customer).get("email") : undefined;
+  return data.conversation?.customerUnverified ? textFields(data.conversation.customer).get("email") : undefined;
 }
 
 /** Whether the conversation is a callback for which the customer has left a message. */

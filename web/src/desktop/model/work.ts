@@ -100,7 +100,8 @@ export function writableKinds({ state, segment, data }: Work): TextKind[] {
 }
 
 export function canLinkCustomer(work: Work): boolean {
-  return servesCustomer(work) && !work.data.conversation?.customerId;
+  const { conversation } = work.data;
+  return servesCustomer(work) && (!conversation?.customerId || conversation.customerUnverified === true);
 }
 
 /** Whether the agent may still act for the customer: until the wrap-up ends. */

@@ -17,7 +17,7 @@ import { appearanceOf } from "../channel/appearance";
 import { t as channelText } from "../channel/texts";
 import { WhyMe } from "../customer/WhyMe";
 import { type ConversationData, nameOf } from "../model/conversationData";
-import { addressBesideName, personName, skillNamesOf, titleOf, topicOf, unverifiedEmail } from "../model/identity";
+import { addressBesideName, personName, skillNamesOf, titleOf, topicOf } from "../model/identity";
 import { noteSummary, offerPreview } from "../model/preview";
 import { openRequested } from "../navigation";
 import { shortcuts } from "../shortcuts";
@@ -82,7 +82,7 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
           <span className="muted">{context?.join(" · ") ?? "…"}</span>
         </div>
       </div>
-      <CustomerBadges offer={offer} isUnverified={!!unverifiedEmail(data)} />
+      <CustomerBadges offer={offer} isUnverified={!!data.conversation?.customerUnverified} />
       <div className="offer-badges">
         {data.item && <RiskBadge item={data.item} />}
         <AuthenticationBadge data={data} />

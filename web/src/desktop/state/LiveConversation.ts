@@ -71,7 +71,9 @@ export class LiveConversation {
     async () => {
       const conversation = await api.get("/conversations/{id}", { path: this.path });
       const [names, task] = await Promise.all([this.loadNames(conversation), this.loadItem(conversation)]);
-      const hasNewCustomer = conversation.customerId !== this.data.conversation?.customerId;
+      const hasNewCustomer =
+        conversation.customerId !== this.data.conversation?.customerId ||
+        conversation.customerUnverified !== this.data.conversation?.customerUnverified;
       this.update({ conversation, names, ...task, conversationError: undefined });
       if (!this.data.channel) this.reloadChannel();
       if (!this.data.spoken) this.reloadSpoken();
@@ -133,9 +135,14 @@ export class LiveConversation {
     async () => {
       const isKnown = this.data.conversation?.customerId;
       const customer = isKnown ? await api.get("/conversations/{id}/customer", { path: this.path }) : undefined;
-      this.update({ customer, customerError: undefined });
+      this.update({ customer, isCustomerHidden: false, customerError: undefined });
     },
-    (customerError) => this.update({ customerError }),
+    (customerError) =>
+      this.update(
+        hasStatus(customerError, 404) && this.data.conversation?.customerUnverified
+          ? { customer: undefined, isCustomerHidden: true, customerError: undefined }
+          : { customerError },
+      ),
   );
 
   readonly reloadMessages = reloader(
