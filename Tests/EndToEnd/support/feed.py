@@ -1,7 +1,9 @@
 """The state of the applications' feed consumers and of their database."""
 
+import contextlib
 import re
 import subprocess
+from collections.abc import Iterator
 
 from support.api import Api
 from support.stack import Stack
@@ -25,3 +27,29 @@ def postgres_client(stack: Stack, program: str, *arguments: str) -> str:
     """Runs `psql` or `pg_dump` on the stack's database and returns the output."""
     command = [program, "-d", database_url(stack), *arguments]
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def sql(stack: Stack, statement: str) -> list[str]:
+    """Returns one line for each row."""
+    return postgres_client(stack, "psql", "-Atc", statement).splitlines()
+
+
+@contextlib.contextmanager
+def refusing(stack: Stack, operation: str, condition: str, code: str = "22000") -> Iterator[None]:
+    """Makes PostgreSQL fail an operation such as `INSERT ON notes` with this SQLSTATE, for some rows."""
+    sql(
+        stack,
+        f"""CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE SQLSTATE '{code}'; END $$;
+        CREATE TRIGGER refuse BEFORE {operation} FOR EACH ROW WHEN ({condition}) EXECUTE FUNCTION refuse()""",
+    )
+    try:
+        yield
+    finally:
+        sql(stack, "DROP FUNCTION refuse CASCADE")
+
+
+@contextlib.contextmanager
+def stalled(stack: Stack, consumer: str) -> Iterator[None]:
+    """Keeps a consumer at its position in the feed, as a full disk would."""
+    with refusing(stack, "UPDATE ON feed_positions", f"NEW.consumer = '{consumer}'", "53100"):
+        yield
