@@ -31,8 +31,9 @@ class Provider(contextlib.ExitStack):
     has_webhook = False
     receives_files = True
 
-    def __init__(self, centre, name="Account"):
+    def __init__(self, centre, name="Account", fixed_port=None):
         super().__init__()
+        self.fixed_port = fixed_port
         self.centre = centre
         self.name = name
         self.id = centre.id(name)
@@ -91,7 +92,7 @@ class StandIn(Provider):
         super().__enter__()
         self.outbox = []
         self.fault = None
-        self.server = JsonServer()
+        self.server = JsonServer(self.fixed_port)
         self.server.respond = self.respond
         self.url = self.enter_context(self.server).url
         return self

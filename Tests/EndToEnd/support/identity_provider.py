@@ -28,8 +28,8 @@ def base64url(content: bytes) -> str:
 class IdentityProvider:
     """Signs in the person of `claims` without a login form. Checks the client's secret, the redirect URI and PKCE."""
 
-    def __init__(self) -> None:
-        port = reserve_port()
+    def __init__(self, port: int | None = None) -> None:
+        port = port or reserve_port()
         self.issuer = f"http://127.0.0.1:{port}"
         # These also replace the standard claims of the ID token.
         self.claims: Json = {}

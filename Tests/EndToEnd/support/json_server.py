@@ -59,8 +59,8 @@ class Reply:
 class JsonServer:
     """Listens on a loopback port of its own, records requests, and replies with what `respond` returns."""
 
-    def __init__(self) -> None:
-        self.port = reserve_port()
+    def __init__(self, port: int | None = None) -> None:
+        self.port = port or reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.requests: list[Request] = []
         server = self

@@ -16,17 +16,20 @@ from support.waiting import until
 # Each size has its own pool, because scattered single ports would soon leave no gap for a wide block.
 _SINGLE_PORTS, _SMALL_GROUPS, _WIDE_BLOCKS = range(20000, 24500), range(24500, 27500), range(27500, 30000)
 _LARGEST_SMALL_GROUP = 20
+# The stored installation in Tests/Released/5f47f1c names these.
+_FIXED_PORTS = {28021, *range(29000, 29027)}
 
 _LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
 _addresses = itertools.count()
 
 
-def _reserve(port: int) -> int | None:
+def _reserve(port: int, reuse: bool = False) -> int | None:
     """Returns the descriptor of the port's lock, or None if the port is reserved or in use."""
     lock = os.open(_LOCKS / str(port), os.O_CREAT | os.O_RDWR, 0o600)
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         with socket.socket() as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, reuse)
             probe.bind(("127.0.0.1", port))
     except OSError:
         os.close(lock)
@@ -42,6 +45,8 @@ def reserve_port(offsets: Sequence[int] = (0,)) -> int:
     )
     for _ in range(200):
         port = random.SystemRandom().randrange(pool.start - min(offsets), pool.stop - max(offsets))
+        if any(port + offset in _FIXED_PORTS for offset in offsets):
+            continue
         locks = [_reserve(port + offset) for offset in offsets]
         if None not in locks:
             return port
@@ -55,7 +60,8 @@ def reserve_port(offsets: Sequence[int] = (0,)) -> int:
 def reserve_fixed_port(port: int) -> int:
     """Waits until no other test run has this port, and reserves it until this process ends."""
     _LOCKS.mkdir(exist_ok=True)
-    until(lambda: _reserve(port), f"port {port} to be free", 300)
+    # The closed connections of the previous run would otherwise block the port for a minute.
+    until(lambda: _reserve(port, reuse=True), f"port {port} to be free", 300)
     return port
 
 

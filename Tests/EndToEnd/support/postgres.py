@@ -80,6 +80,18 @@ class Postgres:
         self.execute(f"ALTER SYSTEM SET default_transaction_read_only = {value}", "SELECT pg_reload_conf()")
         until(lambda: self.execute("SHOW transaction_read_only") == value, "the setting to apply")
 
+    def convert_dump(self, dump: Path, data: Path) -> None:
+        """Loads a dump, stops for good, and leaves a data folder for the PostgreSQL that tandem-apps runs."""
+        command = ["psql", "-qX1", "-v", "ON_ERROR_STOP=1", "-d", self.url, "-f", dump]
+        subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        self._server.stop(signal.SIGINT)
+        (self._directory / "data/pg_hba.conf").write_text("local all all trust\n")
+        data.parent.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["mv", self._directory / "data", data], check=True)
+
+    def logged(self) -> str:
+        return (self._directory / "postgres.log").read_text()
+
     def frozen(self) -> contextlib.AbstractContextManager[None]:
         return frozen(psutil.Process(self._server.pid))
 

@@ -1,4 +1,4 @@
-"""Every route, parameter, field and flag of release d226b56 is still offered."""
+"""Every route, parameter, field, flag and SDK declaration of each release is still offered."""
 
 import json
 import lzma
@@ -9,9 +9,10 @@ import pytest
 
 from support.api import Api
 from support.processes import program
-from support.released import RELEASE
+from support.released import RELEASES
+from support.sdk_surface import broken_declarations, declarations, sdk_surface
 
-FLAGS = json.loads((RELEASE / "flags.json").read_text())
+FLAGS = [json.loads(file.read_text()) for file in RELEASES.glob("*/flags.json")]
 UNTYPED = " has any type"
 
 
@@ -46,6 +47,8 @@ def interface(document):
 
     requests, responses = set(), set()
     for path, operations in document["paths"].items():
+        if path.startswith("/api/v1/demo/"):
+            continue
         for method, operation in operations.items():
             route = f"{method.upper()} {path}"
             requests.add(route)
@@ -63,9 +66,11 @@ def interface(document):
     return requests, responses
 
 
-def test_the_api_has_only_grown(stack):
-    old_requests, old_responses = interface(json.loads(lzma.decompress((RELEASE / "openapi.json.xz").read_bytes())))
-    requests, responses = interface(Api(stack.node_urls["n1"]).get("/openapi.json"))
+@pytest.mark.parametrize(("release", "has_applications"), [("d226b56", False), ("5f47f1c", True)])
+def test_the_api_has_only_grown(stack, release, has_applications):
+    document = json.loads(lzma.decompress((RELEASES / release / "openapi.json.xz").read_bytes()))
+    old_requests, old_responses = interface(document)
+    requests, responses = interface(Api(stack.url if has_applications else stack.node_urls["n1"]).get("/openapi.json"))
     assert "POST /api/v1/cluster/version-floor application/json .floor is integer" in old_requests
     assert sorted(fact for fact in old_responses - responses if not fact.endswith(UNTYPED)) == []
     # A request field that now takes any type still takes its old one.
@@ -75,9 +80,38 @@ def test_the_api_has_only_grown(stack):
     assert newly_required == []
 
 
-@pytest.mark.parametrize("name", FLAGS)
+@pytest.mark.parametrize("name", sorted(set().union(*FLAGS)))
 def test_every_subcommand_keeps_its_flags(name):
-    for subcommand, flags in FLAGS[name].items():
+    releases = [release[name] for release in FLAGS if name in release]
+    for subcommand in sorted(set().union(*releases)):
+        flags = [flag for release in releases for flag in release.get(subcommand, [])]
         text = subprocess.check_output([program(name), *subcommand.split(), "--help"], text=True)
         assert f"USAGE: {name} {subcommand}" in text
         assert set(flags) <= set(re.findall(r"--[a-z][a-z0-9-]*", text)), subcommand
+
+
+def test_the_sdk_keeps_its_public_declarations():
+    released = [line for file in RELEASES.glob("*/sdk.txt") for line in file.read_text().splitlines()]
+    assert "TandemError | case refused(APIProblem)" in released
+    assert broken_declarations(released, sdk_surface()) == []
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "breaks"),
+    [
+        ("id: String", "id: String, tags: [(String, Int)] = []", False),
+        ("id: String", "id: String, tags: [String]", True),
+        ("id: String", "key: String", True),
+        (" = 5", "", True),
+        ("public func", "func", True),
+        ("-> Bool", "-> Bool?", True),
+        (": Sendable", "", True),
+        ("open, closed", "open", True),
+    ],
+)
+def test_the_sdk_check_allows_only_compatible_changes(old, new, breaks):
+    members = (
+        "    case open, closed\n    public func has(\n        id: String, limit: Int = 5\n    ) -> Bool { true }\n"
+    )
+    source = f"public enum Line: Sendable {{\n{members}}}\n"
+    assert bool(broken_declarations(declarations(source), declarations(source.replace(old, new)))) == breaks

@@ -31,6 +31,7 @@ class Mail(Provider):
     kind = "mailboxes"
     channel = "email"
     credential = "smtpPassword"
+    password = PASSWORD
     requires_login = True
     loses_next_reply = False
 
@@ -44,10 +45,10 @@ class Mail(Provider):
         self._server = Controller(
             self,
             "127.0.0.1",
-            reserve_port(),
+            self.fixed_port or reserve_port(),
             server_hostname="submission.test",
             ready_timeout=TIMEOUT_SECONDS,
-            authenticator=lambda *call: AuthResult(success=call[-1].password == PASSWORD.encode(), handled=False),
+            authenticator=lambda *call: AuthResult(success=call[-1].password == self.password.encode(), handled=False),
             auth_require_tls=False,
         )
         self._server.start()

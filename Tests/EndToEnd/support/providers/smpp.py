@@ -28,7 +28,7 @@ class Smsc(Provider):
 
     def __enter__(self):
         super().__enter__()
-        self.port = reserve_port()
+        self.port = self.fixed_port or reserve_port()
         self.number = new_mobile()
         self._references = itertools.count()
         self._lock = threading.RLock()

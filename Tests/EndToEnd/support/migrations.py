@@ -1,0 +1,28 @@
+"""The migrations of tandem-apps, as PostgreSQL receives them."""
+
+import hashlib
+import re
+
+from support.instance import Instance
+from support.postgres import Postgres
+from support.stack import Stack
+
+VERSION = re.compile(r"parameters: \$1 = '(\w+)', \$2 = '(\d+)'", re.IGNORECASE)
+
+
+def applied_migrations(stack: Stack) -> list[str]:
+    """Migrates an empty database. Returns the feature, number and SHA-256 of each script, in the order of execution."""
+    with Postgres() as postgres:
+        postgres.execute("ALTER ROLE tandem SET log_statement = 'all'")
+        with Instance(stack, database={"url": postgres.url}):
+            entries = re.findall(r"^\S.*? (?:LOG|DETAIL):  (.*(?:\n\t.*)*)", postgres.logged(), re.MULTILINE)
+    scripts, applied = [], []
+    for entry, following in zip(entries, entries[1:], strict=False):
+        if entry.startswith("statement: "):
+            scripts.append(entry.removeprefix("statement: ").replace("\n\t", "\n"))
+        elif "INSERT INTO migrations" in entry:
+            # A feature's version is stored right after its scripts.
+            feature, count = VERSION.match(following).groups()
+            for number, script in enumerate(scripts[-int(count) :], 1):
+                applied.append(f"{feature} {number} {hashlib.sha256(script.encode()).hexdigest()}")
+    return applied

@@ -1,0 +1,99 @@
+"""The installation and the backup of release 5f47f1c in today's programs. Its README describes the stored work."""
+
+import contextlib
+import json
+import uuid
+
+import pytest
+
+from support.api import Api, refused
+from support.centre import Centre
+from support.json_server import JsonServer, Reply
+from support.ports import reserve_fixed_port
+from support.providers.mail import Mail
+from support.released import RELEASES, ReleaseStack
+from support.users import User
+from support.visitor import message
+from support.waiting import until, until_equal
+
+RELEASE = RELEASES / "5f47f1c"
+STATE = json.loads((RELEASE / "state.json").read_text())
+
+
+class AbsentProvider(JsonServer):
+    def respond(self, request):
+        return Reply({}, 501)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def providers():
+    """Occupies the ports that the stored accounts call."""
+    with contextlib.ExitStack() as servers:
+        reserve_fixed_port(STATE["smtpPort"])
+        for port in STATE["httpPorts"]:
+            servers.enter_context(AbsentProvider(reserve_fixed_port(port)))
+        yield
+
+
+def on_queue(centre, name):
+    agent = User(centre.url, name, name, password=STATE["password"])
+    centre.connect(agent)
+    agent.go_on_queue()
+    return agent
+
+
+def assert_the_flow_continues(centre):
+    flow = STATE["flow"]
+    if centre.stack.is_restored:
+        centre.wait_for_state(flow["conversation"], "waiting")
+        runs = f"/flow-runs?conversation={flow['conversation']}"
+        until(lambda: centre.admin.get(runs)["items"][0]["state"] != "running", "the run to end")
+    else:
+        visitor = Api(centre.url, flow["visitor"], flow["origin"])
+        visitor.post("/widget/messages", message(flow["answer"]))
+        until(lambda: flow["says"] in [each["text"] for each in visitor.get("/widget/messages")["items"]], flow["says"])
+
+
+def assert_the_mail_is_answered(centre):
+    stored = STATE["mail"]
+    path = f"/conversations/{stored['conversation']}"
+    with Mail(centre, fixed_port=STATE["smtpPort"]) as mail:
+        mail.address = stored["mailbox"]
+        mail.password = stored["smtpPassword"]
+        agent = on_queue(centre, stored["agent"])
+        assert centre.accept(agent) == stored["conversation"]
+        agent.api.post(f"{path}/replies", {"clientId": uuid.uuid4().hex, "text": "It ships today."})
+        [reply] = mail.expect(1)
+        assert (reply.sent.to, reply["In-Reply-To"]) == (stored["customer"], stored["messageId"])
+        assert reply.sent.text.startswith("It ships today.")
+
+        mail.send(stored["customer"], "Thank you", answering=reply)
+        until_equal(lambda: centre.transcript(stored["conversation"])[-1], ("customer", "Thank you"))
+        until_equal(lambda: agent.api.get(f"{path}/messages")["items"][1]["delivery"]["state"], "sent")
+        assert len(mail.outbox) == 1
+
+
+def assert_the_work_item_and_team_chat_reach_their_agent(centre):
+    agent = on_queue(centre, STATE["workItem"]["agent"])
+    assert centre.accept(agent) == STATE["workItem"]["id"]
+    assert STATE["teamChat"]["text"] in [each["text"] for each in agent.api.get(STATE["teamChat"]["path"])["items"]]
+
+
+@pytest.mark.parametrize("restored", [False, True], ids=["upgraded", "restored"])
+def test_the_installation_gives_its_answers_and_its_waiting_work_continues(restored):
+    skipped = STATE["changedByRestore"] if restored else []
+    with ReleaseStack(RELEASE, restored) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
+        until_equal(lambda: stack.changed_answers("answers-at-clock.json", skipped), [])
+        until_equal(lambda: stack.changed_answers(skipped=skipped), [])
+        assert [path for path in skipped if not stack.admin.request("GET", path).is_success] == []
+
+        assert_the_flow_continues(centre)
+        assert_the_mail_is_answered(centre)
+        assert_the_work_item_and_team_chat_reach_their_agent(centre)
+        refused(stack.admin.request("GET", STATE["erased"]), 404)
+
+
+def test_the_installation_gives_its_answers_three_years_later():
+    with ReleaseStack(RELEASE, days_later=3 * 365) as stack:
+        until_equal(stack.changed_answers, [])
+        refused(stack.admin.request("GET", STATE["erased"]), 404)
