@@ -257,12 +257,7 @@ let package = Package(
         feature("AgentScripts", ["DataActions", "Desktop", "Expressions"]),
         feature("Assist", ["AgentScripts", "Bots"]),
         feature("ExternalRouting", ["Alerts", "Webhooks"]),
-        feature(
-            "WorkCapture",
-            [
-                "Alerts", "Cryptography", "DataActions", "Expressions", "PhoneNumbers", "TextFiles",
-                hummingbird,
-            ]),
+        feature("WorkCapture", ["Alerts", "DataActions", "Expressions", "PhoneNumbers", "TextFiles", hummingbird]),
         feature("Supervision", ["Alerts"]),
         feature("Webhooks", ["Alerts", "Cryptography"]),
         feature("WhatIf", ["Reporting", "Primitives", nioPosix]),
