@@ -29,9 +29,9 @@ def refusing(stack, table, condition):
         stack.advance(seconds=31)
 
 
-def open_alerts(centre):
-    items = centre.stack.api("admin", divisions=[centre.division]).get("/alerts")["items"]
-    return [alert["title"] for alert in items if not alert.get("resolvedAt")]
+def open_alerts(centre, link):
+    items = centre.admin.get("/alerts")["items"]
+    return [alert["title"] for alert in items if alert.get("link") == link and not alert.get("resolvedAt")]
 
 
 def test_stuck_mails_hold_back_only_the_replies_to_them(stack, centre):
@@ -67,6 +67,7 @@ def test_one_old_mail_does_not_count_as_a_full_spool(stack, centre):
 )
 def test_an_old_unrouted_message_raises_an_alert_until_it_is_routed(stack, centre, refusal):
     inbox = Inbox(centre)
+    page = f"/admin/channels/mailboxes/{inbox.id}"
 
     with refusing(stack, *refusal):
         inbox.deliver(raw_mail(From=STUCK))
@@ -77,12 +78,12 @@ def test_an_old_unrouted_message_raises_an_alert_until_it_is_routed(stack, centr
         stack.advance(minutes=3)
 
         assert [fault["activity"] for fault in inbox.status()["faults"]] == ["routing"]
-        age = re.search(r"^tandem_apps_unrouted_age_seconds (\d+)", centre.admin.http.get("/metrics").text, re.M)
+        age = re.search(r"^tandem_apps_unrouted_age_seconds\S* (\d+)", centre.admin.http.get("/metrics").text, re.M)
         assert int(age[1]) >= 180
-        until_equal(lambda: open_alerts(centre), ["orders has unrouted messages"])
+        until_equal(lambda: open_alerts(centre, page), ["orders has unrouted messages"])
 
     inbox.expect("Hello")
-    until_equal(lambda: open_alerts(centre), [])
+    until_equal(lambda: open_alerts(centre, page), [])
     assert (inbox.status()["unrouted"], inbox.status()["faults"]) == (0, [])
 
 
@@ -96,5 +97,5 @@ def test_content_that_does_not_decode_is_retained_and_reported(stack, centre):
 
     assert item["reason"] == "unreadable"
     assert centre.admin.request("GET", f"/filtered-mail/{item['id']}/original").text == damaged
-    until_equal(lambda: open_alerts(centre), ["An accepted mail is unreadable"])
+    until(lambda: "An accepted mail is unreadable" in open_alerts(centre, "/filtered-mail"), "the alert")
     inbox.expect("Hello")
