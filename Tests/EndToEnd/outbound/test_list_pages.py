@@ -189,9 +189,11 @@ def test_a_compliance_officer_keeps_a_do_not_contact_list(centre, outbound, open
     expect(pages.rows("Entries").filter(has_text="+49301234567")).to_contain_text("1 Jun 2090, 00:00")
 
     pages.button("Upload a file").click()
-    pages.choose_file("register.csv", b"Number\n0170 1234567\n4.91E+11\n")
+    pages.choose_file("register.csv", b"Number,Name,Account\n0170 1234567,Ann,30231259\n4.91E+11\n")
     pages.button("Import").click()
     pages.expect_report(added=1, refused=1)
+    expect(pages.dialog).to_contain_text("The column “Account” was left out because of its heading, but 1 value could")
+    expect(pages.dialog).to_contain_text("Columns left out, with no phone number or email address: “Name”.")
     pages.submit("Done")
     pages.field("Search entries").fill("0170 1234567")
     expect(pages.cells("Entries")).to_contain_text(["+491701234567", "Never", f"A file from {centre.id('Ada')}"])

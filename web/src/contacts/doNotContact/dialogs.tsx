@@ -5,6 +5,7 @@ import { FileChoice } from "../files/FileChoice";
 import { ImportReport } from "../files/ImportReport";
 import { ImportStatus, useImport } from "../files/useImport";
 import { t as shared } from "../texts";
+import { IgnoredColumns } from "./IgnoredColumns";
 import { t } from "./texts";
 
 interface Props {
@@ -63,6 +64,7 @@ export function UploadDialog({ id, onClose }: Props) {
         {!run.isRunning && !run.result && <FileChoice file={file} hint={t("fileHint")} onChoose={setFile} />}
         {file && <ImportStatus file={file} of={run} />}
         {!!run.result?.refused && <Banner tone="warning">{t("checkRefused")}</Banner>}
+        <IgnoredColumns columns={run.result?.ignoredColumns ?? []} />
         {file && run.result && <ImportReport file={file} result={run.result} countsUpdates={false} />}
       </div>
     </Dialog>

@@ -34,7 +34,15 @@ export const t = defineTexts({
   lastDayHint: "Without one, the entries never expire. An existing entry is never shortened.",
   added: { one: "Added 1 entry.", other: "Added {count} entries." },
   fileHint:
-    "Every phone number and email address in the file is added. A column “Expires” can hold dates such as 2027-12-31.",
+    "Phone numbers and email addresses are added from all columns, except those such as “Postcode” or “Account”. A column “Expires” can hold dates such as 2027-12-31.",
+  namedColumn: "“{heading}”",
+  unnamedColumn: "no. {position}",
+  ignoredColumns: "Columns left out, with no phone number or email address: {columns}.",
+  ignoredNumbers: {
+    one: "The column {column} was left out because of its heading, but 1 value could be a phone number. To block it, rename the column to “Phone” and upload again.",
+    other:
+      "The column {column} was left out because of its heading, but {count} values could be phone numbers. To block them, rename the column to “Phone” and upload again.",
+  },
   checkRefused:
     "People in refused rows may still be contacted. Correct the rows, or the country in the settings, and upload again.",
   import: "Import",
