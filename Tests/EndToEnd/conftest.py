@@ -26,6 +26,7 @@ from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
 from support.quality import Quality
 from support.receiver import Receiver
+from support.shared_stacks import SharedStacks
 from support.site import Site
 from support.speech_stand_in import SpeechStandIn
 from support.stack import Stack
@@ -38,33 +39,32 @@ FAILURES = ROOT / ".build/end-to-end"
 # Each reserved port holds a descriptor, and a long run needs more than the usual 1,024.
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
-
-@pytest.fixture(scope="session")
-def shared_stack():
-    with Stack() as stack:
-        yield stack
+Stack.shards_per_node = 4
 
 
 @pytest.fixture(scope="session")
-def shared_clock_stack():
-    with Stack(test_clock=True) as stack:
-        yield stack
+def shared_stacks():
+    with SharedStacks() as stacks:
+        yield stacks
 
 
-@pytest.fixture(scope="session")
-def shared_voice_stack():
-    require_asterisk()
-    with Stack(voice=True) as stack:
-        yield stack
+@pytest.fixture(scope="module", autouse=True)
+def retire_old_stacks(shared_stacks):
+    shared_stacks.retire()
 
 
 @pytest.fixture(scope="module")
-def stack(request):
+def shared_stack(shared_stacks):
+    return shared_stacks.get()
+
+
+@pytest.fixture(scope="module")
+def stack(request, shared_stacks):
     """The stack of the test. A module with special needs replaces it: `stack = own_stack(...)`."""
     if request.node.get_closest_marker("voice"):
-        return request.getfixturevalue("shared_voice_stack")
-    moves_clock = request.node.get_closest_marker("moves_clock")
-    return request.getfixturevalue("shared_clock_stack" if moves_clock else "shared_stack")
+        require_asterisk()
+        return shared_stacks.get(voice=True)
+    return shared_stacks.get(test_clock=bool(request.node.get_closest_marker("moves_clock")))
 
 
 @pytest.fixture(scope="session")

@@ -27,6 +27,15 @@ from support.waiting import TIMEOUT_SECONDS
 DESKTOP = {"width": 1440, "height": 900}
 PHONE = {"width": 390, "height": 844}
 WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
+ARGUMENTS = [
+    "--disable-background-networking",
+    "--no-proxy-server",
+    "--font-render-hinting=none",
+    # An emulated GPU and an optimizing compiler cost a short-lived page more than they save.
+    "--disable-gpu",
+    "--disable-software-rasterizer",
+    "--js-flags=--no-maglev",
+]
 
 
 def launch(browser_type: BrowserType, *arguments: str) -> Browser:
@@ -39,7 +48,7 @@ def launch(browser_type: BrowserType, *arguments: str) -> Browser:
     return browser_type.launch(
         executable_path=path,
         headless=not is_headed,
-        args=["--disable-background-networking", "--no-proxy-server", "--font-render-hinting=none", *arguments],
+        args=[*ARGUMENTS, *arguments],
     )
 
 

@@ -9,7 +9,7 @@ from support.stack import Stack
 from support.tandemctl import Tandemctl
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def configuration_stack():
     with Stack() as stack:
         yield stack
@@ -20,7 +20,7 @@ def stack(configuration_stack):
     return configuration_stack
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def empty_export(configuration_stack):
     ctl = Tandemctl(configuration_stack.directory, configuration_stack.url, configuration_stack.token("admin"))
     return json.loads(ctl("export", "-o", "json"))
