@@ -13,6 +13,7 @@ help:
 	@echo 'Run'
 	@echo '  make run               start the sample centre on three nodes, at http://127.0.0.1:8080'
 	@echo '  make run VOICE=1       the same with phone calls, through Asterisk and rtpengine'
+	@echo '  make run OPTIMIZE=1    the same on the optimized build, which takes longer to compile; also for the tests'
 	@echo '  make stop              stop it and keep its data'
 	@echo '  make reset             stop it and delete its data'
 	@echo '  make run-case-system   connect the sample case system to it, at http://127.0.0.1:8090'
@@ -21,8 +22,8 @@ help:
 	@echo '  make package           a Debian package and a tarball, in dist'
 	@echo '  make install           install into /usr/local (PREFIX=DIR: elsewhere; DESTDIR=DIR: below a staging folder)'
 	@echo 'Test'
-	@echo '  make test              what CI runs: lint, unit and acceptance tests, simulation, a short chaos run'
-	@echo '  make test-full         the same, plus the long suites and the debug build (PARTS=chaos: one part; root)'
+	@echo '  make test              lint, unit tests, released data, the main path of each use case, seeds, a short chaos run'
+	@echo '  make test-full         all tests, optimized; resumes if interrupted (PARTS=chaos: one part; RESTART=1; root)'
 	@echo '  make test-unit         Swift unit tests (FILTER=RoutingTests: those that match)'
 	@echo '  make acceptance        acceptance checks (CASES="CE18 CE34": of these use cases; CHECK=3: one check)'
 	@echo '  make lint              style and types of Swift, TypeScript and Python'
@@ -56,9 +57,8 @@ build: setup
 programs: setup
 	@Scripts/build programs
 
-run: programs
+run: setup
 	@$(if $(filter-out 0,$(VOICE)),Scripts/setup voice)
-	@Scripts/build web
 	@Scripts/run
 
 run-case-system:
@@ -100,7 +100,7 @@ test:
 
 test-full:
 	@Scripts/setup test oracles matrix chaos package installation scikit-learn
-	@$(PYTHON) Scripts/test --full $${PARTS:-}
+	@OPTIMIZE=1 $(PYTHON) Scripts/test $(if $(filter-out 0,$(RESTART)),--restart) --full $${PARTS:-}
 
 test-unit: setup
 	@$(PYTHON) Scripts/test --unit="$${FILTER:-}"
@@ -111,14 +111,14 @@ acceptance:
 
 screenshots:
 	@Scripts/setup test
-	@Scripts/build programs web
+	@Scripts/build --quick programs web
 	@.build/venv/bin/python Tests/EndToEnd/screenshots.py
 
 test-planted: programs
 	@echo '== Planting each bug in whole nodes: each must be caught within 300 seeds'
 	@.build/release/tandem-lab planted
 	@echo '== The same for faults of Raft alone, within 400 seeds, and of the log on disk'
-	@$(PYTHON) Scripts/test --unit='(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
+	@OPTIMIZE=1 $(PYTHON) Scripts/test --unit='(ConsensusTests.ChaosTests|NodeLogTests.*)/.*planted'
 
 test-theory: setup
 	@Scripts/build tandem-lab

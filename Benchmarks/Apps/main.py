@@ -35,7 +35,10 @@ def main() -> int:
     if unknown := [name for name in names if name not in PARTS]:
         progress(f"Unknown part {', '.join(unknown)}. The parts are: {', '.join(PARTS)}")
         return 2
-    sys.path.append(str(Path(__file__).resolve().parents[2] / "Tests/EndToEnd"))
+    root = Path(__file__).resolve().parents[2]
+    sys.path.append(str(root / "Tests/EndToEnd"))
+    # The tests' set-up would choose the quick build.
+    os.environ.setdefault("TANDEM_PROGRAMS", str(root / ".build/release"))
     figures: list[Figure] = [figure for name in names for figure in importlib.import_module(name).run()]
     for figure in figures:
         print(figure.as_json() if os.environ.get("JSON") == "1" else figure.as_text())

@@ -4,9 +4,10 @@ import json
 import os
 import subprocess
 import tempfile
-from pathlib import Path
 
-BUNDLE = Path(__file__).resolve().parents[3] / ".build/release/tandemPackageTests.xctest"
+from support.processes import PROGRAMS
+
+BUNDLE = PROGRAMS / "tandemPackageTests.xctest"
 
 Case = dict[str, object]
 

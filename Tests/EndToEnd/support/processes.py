@@ -14,7 +14,7 @@ import psutil
 from support.waiting import TIMEOUT_SECONDS, until
 
 ROOT = Path(__file__).resolve().parents[3]
-PROGRAMS = Path(os.environ.get("TANDEM_PROGRAMS", ROOT / ".build/release")).absolute()
+PROGRAMS = Path(os.environ.get("TANDEM_PROGRAMS", ROOT / ".build-quick/release")).absolute()
 WEB = Path(os.environ.get("TANDEM_WEB", ROOT / "web/dist")).absolute()
 MEMORY = Path("/dev/shm")
 
@@ -23,7 +23,7 @@ def program(name: str) -> Path:
     """Returns the path of one of Tandem's programs."""
     path = PROGRAMS / name
     if not path.exists():
-        raise FileNotFoundError(f"{path} does not exist; run `make build`")
+        raise FileNotFoundError(f"{path} does not exist; run `Scripts/build --quick programs tests`")
     return path
 
 
