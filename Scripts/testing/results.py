@@ -4,6 +4,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
+# The reasons with which `testing.partial_runs` skips a test.
+LEFT_OUT = "left out for lack of time"
+PASSED_EARLIER = "passed before the interruption"
+
 
 @dataclass(frozen=True)
 class Result:
@@ -11,9 +15,16 @@ class Result:
     # The reason of each skipped test.
     skipped: tuple[str, ...] = ()
     failures: tuple[str, ...] = ()
+    # The module of each test that the time limit left out.
+    left_out: tuple[str, ...] = ()
 
     def __add__(self, other: "Result") -> "Result":
-        return Result(self.passed + other.passed, self.skipped + other.skipped, self.failures + other.failures)
+        return Result(
+            self.passed + other.passed,
+            self.skipped + other.skipped,
+            self.failures + other.failures,
+            self.left_out + other.left_out,
+        )
 
     def __str__(self) -> str:
         return f"{self.passed} passed, {len(self.failures)} failed, {len(self.skipped)} skipped"
@@ -37,5 +48,9 @@ def read_case(case: ElementTree.Element) -> Result:
     if case.find("failure") is not None or case.find("error") is not None:
         return Result(failures=(f"{case.get('classname', '')} {case.get('name', '')}".strip(),))
     if (skip := case.find("skipped")) is not None:
-        return Result(skipped=(skip.get("message") or (skip.text or "").strip() or "no reason given",))
+        reason = skip.get("message") or (skip.text or "").strip() or "no reason given"
+        if reason == LEFT_OUT:
+            return Result(left_out=(case.get("classname", ""),))
+        if reason != PASSED_EARLIER:
+            return Result(skipped=(reason,))
     return Result(passed=1)

@@ -8,12 +8,14 @@ import shutil
 import signal
 import subprocess
 import sys
+import textwrap
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from testing.progress import Progress
 from testing.results import Result, read_report
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -33,18 +35,24 @@ class Step:
     # Ends a step that hangs. Several times what the slowest step needs.
     limit_seconds: float = 30 * 60
 
+    def log(self, folder: Path) -> Path:
+        return folder / f"{re.sub(r'[^a-z0-9]+', '-', self.name.lower()).strip('-')}.log"
+
 
 class RunningStep:
     """A step's process. It leads a process group, so that stopping it also stops its children."""
 
     def __init__(self, step: Step, logs: Path, is_idle: bool) -> None:
         self.step = step
-        self.log = logs / f"{re.sub(r'[^a-z0-9]+', '-', step.name.lower()).strip('-')}.log"
+        self.log = step.log(logs)
         self.report = self.log.with_suffix(".xml")
         self.began = time.monotonic()
         self.seconds = 0.0
         command = step.command + ([step.report_option, str(self.report)] if step.report_option else [])
-        with self.log.open("wb") as log:
+        self.report.unlink(missing_ok=True)
+        # A step that is resumed keeps its earlier output.
+        with self.log.open("ab") as log:
+            self.output_start = log.tell()
             self.process = subprocess.Popen(
                 [IDLE, *command] if is_idle else command,
                 cwd=ROOT,
@@ -74,6 +82,7 @@ class RunningStep:
         """Copies the log to standard output until the process has ended."""
         print(f"== {self.step.name}", flush=True)
         with self.log.open("rb") as log:
+            log.seek(self.output_start)
             while True:
                 has_ended = self.process.returncode is not None
                 shutil.copyfileobj(log, sys.stdout.buffer)
@@ -95,14 +104,18 @@ class RunningStep:
 
 
 class Runner:
-    """One run of tests. A failed step does not prevent later steps."""
+    """One run of tests. A failed step does not prevent later steps.
 
-    def __init__(self, logs: Path) -> None:
+    With the `key` of an interrupted run, its finished steps keep their results. Only builds run again.
+    """
+
+    def __init__(self, logs: Path, key: str | None = None) -> None:
         self.logs = logs
         self.began = time.monotonic()
-        self.finished: list[tuple[RunningStep, Result]] = []
-        shutil.rmtree(logs, ignore_errors=True)
-        logs.mkdir(parents=True)
+        self.finished: list[tuple[Step, Result, float]] = []
+        self.progress = Progress(logs, key)
+        if self.progress.is_resumed:
+            print("== Resuming an interrupted run of the same files. RESTART=1 starts from the beginning.")
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, lambda received, _frame: sys.exit(128 + received))
 
@@ -117,36 +130,47 @@ class Runner:
         return self._started(steps, is_idle=True)
 
     def has_passed(self, step: Step) -> bool:
-        return any(running.step is step and not result.failures for running, result in self.finished)
+        return any(finished is step and not result.failures for finished, result, _ in self.finished)
 
     @contextlib.contextmanager
     def _started(self, steps: Sequence[Step], is_idle: bool) -> Iterator[None]:
         running: list[RunningStep] = []
         with ThreadPoolExecutor(len(steps)) as pool:
             try:
-                running.extend(RunningStep(step, self.logs, is_idle) for step in steps)
-                pending = [pool.submit(step.wait) for step in running]
+                for step in steps:
+                    if earlier := self.progress.earlier(step.name):
+                        self.finished.append((step, *earlier))
+                    else:
+                        running.append(RunningStep(step, self.logs, is_idle))
+                pending = [pool.submit(process.wait) for process in running]
                 yield
-                for step in running:
-                    step.show_output()
+                for process, future in zip(running, pending, strict=True):
+                    process.show_output()
+                    result = future.result()
+                    self.finished.append((process.step, result, process.seconds))
+                    if not process.step.is_build:
+                        self.progress.record(process.step.name, result, process.seconds)
             finally:
-                for step in running:
-                    step.stop()
-        self.finished.extend(zip(running, (future.result() for future in pending), strict=True))
+                for process in running:
+                    process.stop()
 
     def summarize(self) -> int:
         """Prints a line for each step and then the totals. Returns the exit status of the run."""
+        self.progress.finish()
+        total = sum((result for _, result, _ in self.finished), Result())
+        if total.left_out:
+            print(f"== Left out for lack of time: {len(total.left_out)} tests, which make acceptance runs")
+            counts = sorted(collections.Counter(total.left_out).items())
+            print(textwrap.fill(" ".join(f"{module}({count})" for module, count in counts), width=120))
         print(f"== Summary after {time.monotonic() - self.began:.0f} s")
-        for running, result in self.finished:
+        for step, result, seconds in self.finished:
             verdict = "FAILED" if result.failures else "ok"
-            counts = result if running.step.report_option else ""
-            print(f"{running.step.name:<44} {verdict:<6} {running.seconds:5.0f} s  {counts}".rstrip())
+            print(f"{step.name:<44} {verdict:<6} {seconds:5.0f} s  {result if step.report_option else ''}".rstrip())
             for reason, count in collections.Counter(result.skipped).items():
                 print(f"    {count} skipped: {reason}")
             for failure in result.failures:
                 print(f"    {failure}")
             if result.failures:
-                print(f"    output: {os.path.relpath(running.log, ROOT)}")
-        total = sum((result for _, result in self.finished), Result())
+                print(f"    output: {os.path.relpath(step.log(self.logs), ROOT)}")
         print(total)
         return 1 if total.failures else 0

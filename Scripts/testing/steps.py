@@ -1,9 +1,15 @@
 """Steps that Scripts/test and Scripts/acceptance share."""
 
 import dataclasses
+import os
 from collections.abc import Sequence
 
-from testing.runner import Step
+from testing.runner import ROOT, Step
+from testing.share import END_TO_END
+
+IS_OPTIMIZED = os.environ.get("OPTIMIZE", "") not in ("", "0")
+PROGRAMS = ".build/release" if IS_OPTIMIZED else ".build-quick/release"
+DEBUG_PROGRAMS = ".build/debug"
 
 ACCEPTANCE = r"^AcceptanceTests\."
 # These suites start several nodes each, and run apart from those that start one.
@@ -14,20 +20,21 @@ SLOW_ACCEPTANCE = (
     r"|CE05ClusterTests/.*(whose archive is damaged|one of two nodes is emptied|though a node was away))"
 )
 BUILD_LIMIT_SECONDS = 90 * 60
-ALL_END_TO_END_LIMIT_SECONDS = 180 * 60
+END_TO_END_LIMIT_SECONDS = 180 * 60
+# One more than the cores, because tests often wait for audio or a timer. Each needs about 2 GB of memory.
+WORKERS = min(len(os.sched_getaffinity(0)) + 1, 6)
 
 
 def build(*parts: str) -> Step:
-    return Step(
-        f"Build {', '.join(parts)}", ["Scripts/build", *parts], is_build=True, limit_seconds=BUILD_LIMIT_SECONDS
-    )
+    command = ["Scripts/build", *([] if IS_OPTIMIZED else ["--quick"]), *parts]
+    return Step(f"Build {', '.join(parts)}", command, is_build=True, limit_seconds=BUILD_LIMIT_SECONDS)
 
 
 def swift_tests(
     name: str,
     only: str = ".",
     skip: Sequence[str] = (),
-    configuration: str = "release",
+    folder: str = PROGRAMS,
     width: int = 8,
     environment: dict[str, str] | None = None,
 ) -> Step:
@@ -35,22 +42,22 @@ def swift_tests(
 
     The bundle is started directly because `swift test` uses other compiler flags and would rebuild everything.
     """
-    command = [f".build/{configuration}/tandemPackageTests.xctest", "--testing-library", "swift-testing"]
+    command = [f"{folder}/tandemPackageTests.xctest", "--testing-library", "swift-testing"]
     command += ["--filter", only, *(argument for pattern in skip for argument in ("--skip", pattern))]
     variables = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": str(width), **(environment or {})}
     return Step(name, command, variables, report_option="--xunit-output")
 
 
 def pytest(name: str, *arguments: str) -> Step:
-    return Step(name, [".build/venv/bin/pytest", "--verbose", *arguments], report_option="--junitxml")
+    command = [".build/venv/bin/pytest", "-p", "testing.partial_runs", *arguments]
+    variables = {"PYTHONPATH": str(ROOT / "Scripts"), "TANDEM_PROGRAMS": str(ROOT / PROGRAMS)}
+    return Step(name, command, variables, report_option="--junitxml")
 
 
-def end_to_end(name: str, markers: str) -> Step:
-    """Runs the tests that match a marker expression, or all if it is empty, in two workers with stacks of their own.
-
-    A module stays in one worker. Modules keep their order, which starts the long acceptance checks first.
-    """
-    return pytest(name, "Tests/EndToEnd", "-m", markers, "-n", "2", "--dist", "loadfile", "--no-loadscope-reorder")
+def end_to_end(name: str, *arguments: str) -> Step:
+    """Runs end-to-end tests in workers with stacks of their own. Modules keep their order, each in one worker."""
+    step = pytest(name, *arguments, "-n", str(WORKERS), "--dist", "loadfile", "--no-loadscope-reorder")
+    return dataclasses.replace(step, limit_seconds=END_TO_END_LIMIT_SECONDS)
 
 
 def swift_acceptance(skip: Sequence[str] = ()) -> list[Step]:
@@ -60,6 +67,5 @@ def swift_acceptance(skip: Sequence[str] = ()) -> list[Step]:
     ]
 
 
-def all_acceptance() -> list[Step]:
-    whole = dataclasses.replace(end_to_end("End-to-end tests", ""), limit_seconds=ALL_END_TO_END_LIMIT_SECONDS)
-    return [*swift_acceptance(), whole]
+def all_acceptance(*pytest_options: str) -> list[Step]:
+    return [*swift_acceptance(), end_to_end("End-to-end tests", END_TO_END, *pytest_options)]

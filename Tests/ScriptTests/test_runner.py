@@ -1,7 +1,6 @@
 """The test runner must never report a failed or empty run as passed."""
 
 import os
-import signal
 
 import pytest
 
@@ -15,10 +14,7 @@ SKIPPED = '<testcase classname="A" name="absent"><skipped/></testcase>'
 
 @pytest.fixture
 def runner(tmp_path):
-    handlers = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
-    yield Runner(tmp_path / "logs")
-    for number, handler in handlers.items():
-        signal.signal(number, handler)
+    return Runner(tmp_path / "logs")
 
 
 def reporting(xml, status):
