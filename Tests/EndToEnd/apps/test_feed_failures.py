@@ -14,7 +14,7 @@ from support.outbound import Outbound
 from support.stack import Stack
 from support.waiting import until, until_equal
 
-stack = own_stack()
+stack = own_stack(test_clock=True)
 
 
 def is_index_complete(api):
@@ -244,3 +244,20 @@ def test_only_a_participants_owner_reads_the_retained_identifiers(stack, centre)
         assert crm.get(f"{path}/customers")["items"] == []
     finally:
         centre.admin.delete(path)
+
+
+def test_a_record_that_always_times_out_is_set_aside_after_a_minute(stack, centre):
+    word = new_marker()
+    until(lambda: is_index_complete(centre.admin), "the index to be built")
+    until_equal(lambda: consumer_states(centre.admin)["customerSearch"], "consuming")
+    with refusing(stack, "INSERT ON customer_index", f"NEW.text LIKE '% bad {word} %'", "57014"):
+        bad = centre.customer(f"bad {word}")
+        good = centre.customer(f"good {word}")
+        until_equal(lambda: consumer_states(centre.admin)["customerSearch"], "failing")
+
+        stack.advance(minutes=1)
+
+        wait_for_search(centre.admin, word, [good])
+        until_equal(lambda: alerts_about(stack, bad), ["An event cannot be processed: customerSearch"])
+    retry_now(stack)
+    wait_for_search(centre.admin, word, [bad, good])

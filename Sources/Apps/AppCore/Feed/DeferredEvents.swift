@@ -32,6 +32,8 @@ package struct DeferredEvents: Sendable {
 
     private let consumer: any FeedConsumer
     private let services: Services
+    /// Whether to defer an event even if its error looks like an outage.
+    var defersAnyFailure = false
 
     package init(_ consumer: any FeedConsumer, _ services: Services) {
         self.consumer = consumer
@@ -46,6 +48,10 @@ package struct DeferredEvents: Sendable {
     /// Returns a query for the number of deferred events whose record has this prefix.
     func count(under prefix: String = "") -> SQL {
         "SELECT count(*) FROM feed_deferred WHERE \(sql: isOwn) AND starts_with(record, \(prefix))"
+    }
+
+    func defers(_ error: any Error) -> Bool {
+        !Task.isCancelled && (defersAnyFailure || !FeedRetryPolicy.isOutage(error))
     }
 
     /// Applies what it can and defers the rest, halving a batch that fails. Throws in an outage and at the limit.
@@ -65,7 +71,7 @@ package struct DeferredEvents: Sendable {
         guard !ready.isEmpty else { return }
         do {
             try await transaction.savepoint { try await consumer.apply(ready, in: $0) }
-        } catch  where !FeedRetryPolicy.isOutage(error) {
+        } catch  where defers(error) {
             guard ready.count > 1 else {
                 return log("set an event aside", try await add(ready[0], attempts: 1, in: transaction), error)
             }
@@ -108,11 +114,12 @@ package struct DeferredEvents: Sendable {
                     try await consumer.apply([event], in: transaction)
                     try await erasure.eraseAgainIfErased(record, in: transaction)
                 }
-            } catch  where !FeedRetryPolicy.isOutage(error) {
+            } catch  where !Task.isCancelled {
                 let failure = try FeedFailure(row)
                 let attempts = try row.get("attempts", as: Int.self) + 1
                 let age = services.now.timeIntervalSince(try row.get("deferred_at"))
-                guard !consumer.needsEveryEvent, FeedRetryPolicy.isExhausted(attempts: attempts, age: age) else {
+                let mayDrop = !consumer.needsEveryEvent && !FeedRetryPolicy.isOutage(error)
+                guard mayDrop, FeedRetryPolicy.isExhausted(attempts: attempts, age: age) else {
                     try await transaction.query(
                         """
                         UPDATE feed_deferred SET attempts = CASE WHEN id = \(id) THEN \(attempts) ELSE attempts END,

@@ -6,6 +6,9 @@ import TandemSDK
 package enum FeedRetryPolicy {
     /// Failed attempts after which administrators are alerted.
     static let alertAttempts = 3
+    /// An error that looks like an outage, such as a timeout, can be due to one event. That event is deferred once it has
+    /// stalled its consumer for this long, while all shards are readable and the database accepts writes.
+    static let stallLimit: TimeInterval = 60
     private static let longestPause: TimeInterval = 300
     /// An event is dropped only when it has reached both limits, so downtime alone never drops one.
     private static let periodLimit: TimeInterval = 86_400
@@ -15,7 +18,7 @@ package enum FeedRetryPolicy {
     private static let outageStates = ["25006", "28", "3D", "3F", "42501", "42P01", "40", "55", "58", "XX"]
     private static let outageStatuses = [401, 403, 408, 429, 503, 504]
 
-    /// Whether the cause lies with the database, the cluster or the file store. No event is deferred for such an error.
+    /// Whether the cause seems to lie with the database, the cluster or the file store. Such an error drops no event.
     package static func isOutage(_ error: any Error) -> Bool {
         if case DatabaseError.refused(let code, _) = error { return outageStates.contains { code.hasPrefix($0) } }
         return outageStatuses.contains(Problem(error).status)

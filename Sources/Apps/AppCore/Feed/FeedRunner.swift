@@ -20,8 +20,6 @@ final class FeedRunner: Sendable {
     static let schema = "CREATE TABLE feed_positions (consumer text PRIMARY KEY, position text NOT NULL)"
     static let batchLimit = 500
     private static let retryInterval = Duration.seconds(1)
-    /// PostgreSQL ends the session of an instance that hangs or is cut off for this long, which frees the lock.
-    private static let silenceLimit = "60s"
 
     private let consumer: any FeedConsumer
     private let deferred: DeferredEvents
@@ -31,6 +29,8 @@ final class FeedRunner: Sendable {
     /// One connection outside the pool: it holds the lock, and requests never wait for it.
     private let database: Database
     private let isPrepared = Atomic(false)
+    /// When the batch after this position first failed.
+    private let firstFailure = Mutex<(position: String, time: Date)?>(nil)
     private let statistics = Mutex(Statistics())
 
     init(_ consumer: any FeedConsumer, _ erasure: ErasureConsumer, _ services: Services) {
@@ -73,7 +73,7 @@ final class FeedRunner: Sendable {
                 continue
             }
             if hasDeferred { try await deferred.retry(erasure: erasure, in: database) }
-            if page.next != stored { try await commit(page.items, from: stored, to: page.next) }
+            if page.next != stored { try await commit(page, from: stored) }
             let lag = page.items.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
             statistics.withLock { ($0.state, $0.lagSeconds) = (.consuming, lag ?? 0) }
             try await Task.sleep(for: page.items.count < Self.batchLimit ? consumer.batchInterval : .zero)
@@ -85,9 +85,7 @@ final class FeedRunner: Sendable {
         let row = try await database.query(
             """
             SELECT pg_try_advisory_lock(hashtextextended(\("feed " + consumer.name), 0)) AS held,
-                (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)), (\(sql: deferred.count())),
-                set_config('idle_session_timeout', \(Self.silenceLimit), false),
-                set_config('idle_in_transaction_session_timeout', \(Self.silenceLimit), false)
+                (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)), (\(sql: deferred.count()))
             """)[0]
         try statistics.withLock { $0.deferred = try row.get("count") }
         return (try row.get("held"), try row.optional("position"))
@@ -117,16 +115,27 @@ final class FeedRunner: Sendable {
     }
 
     /// The first attempt saves the queries that deferring needs, unless events are deferred already.
-    private func commit(_ events: [TandemEvent], from old: String?, to new: String) async throws {
+    private func commit(_ page: FeedPage, from old: String) async throws {
+        if page.hasUnavailableShards { firstFailure.withLock { $0 = nil } }
+        let failingSince = firstFailure.withLock { $0?.position == old ? $0?.time : nil } ?? services.now
+        var deferred = deferred
+        deferred.defersAnyFailure = services.now.timeIntervalSince(failingSince) >= FeedRetryPolicy.stallLimit
         do {
-            try await commit(events, from: old, to: new, deferring: hasDeferred)
-        } catch  where !hasDeferred && !FeedRetryPolicy.isOutage(error) {
-            try await commit(events, from: old, to: new, deferring: true)
+            do {
+                try await commit(page.items, from: old, to: page.next, deferring: hasDeferred ? deferred : nil)
+            } catch  where !hasDeferred && deferred.defers(error) {
+                try await commit(page.items, from: old, to: page.next, deferring: deferred)
+            }
+        } catch {
+            firstFailure.withLock { $0 = (old, failingSince) }
+            throw error
         }
     }
 
     /// Does nothing unless the position is still `old`: the lock may have passed to another instance during the read.
-    private func commit(_ events: [TandemEvent], from old: String?, to new: String, deferring: Bool) async throws {
+    private func commit(
+        _ events: [TandemEvent], from old: String?, to new: String, deferring deferred: DeferredEvents? = nil
+    ) async throws {
         let count = try await database.transaction { transaction in
             let moved = try await transaction.query(
                 """
@@ -134,7 +143,7 @@ final class FeedRunner: Sendable {
                 DO UPDATE SET position = excluded.position WHERE feed_positions.position = \(old) RETURNING consumer
                 """)
             guard !moved.isEmpty, !events.isEmpty else { return 0 }
-            if deferring {
+            if let deferred {
                 try await deferred.applyOrDefer(events, in: transaction)
             } else {
                 try await consumer.apply(events, in: transaction)

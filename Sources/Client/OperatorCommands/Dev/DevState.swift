@@ -25,7 +25,9 @@ package struct DevState: Codable, Sendable, Equatable {
     package static func resolve(
         stored: DevState?, nodes: Int?, shards: Int? = nil, sample: Bool, folder: String
     ) throws(CommandFailure) -> DevState {
-        guard let stored else { return DevState(nodes: nodes ?? 1, shards: shards, sample: sample ? .pending : .absent) }
+        guard let stored else {
+            return DevState(nodes: nodes ?? 1, shards: shards, sample: sample ? .pending : .absent)
+        }
         func conflict(_ fact: String, _ remedy: String) -> CommandFailure {
             CommandFailure(
                 .failed, "\(folder) \(fact). \(remedy), use another --dir, or delete the folder. Nothing was started.")
