@@ -83,15 +83,20 @@ def test_a_consult_is_cancelled_then_talked_swapped_and_completed(desk, centre):
     until_equal(visitor.texts, ["Hello", "Bob will help you.", "Bob here."])
 
 
-def test_a_consulted_agent_can_leave(desk):
+def test_a_consulted_agent_can_leave_and_the_next_sentence_stays_internal(desk):
     bob = desk.colleague()
-    desk.chat()
+    visitor, _ = desk.chat()
     desk.ui.hand_over("Consult", "Billing")
     bob.accept_offer()
     expect(desk.ui.conversation).to_contain_text("Consulting Bob Stone")
     bob.act("Leave")
     expect(bob.work).to_have_count(0)
     expect(desk.ui.state).to_have_text("Active")
+
+    desk.page.keyboard.type("She is upset\n")
+
+    desk.ui.expect_messages(["She is upset"], "note")
+    assert visitor.texts() == ["Hello"]
 
 
 def test_a_typed_email_is_unverified_and_an_anonymous_chat_can_be_linked(desk, centre):

@@ -28,12 +28,13 @@ export interface Refusal {
 
 /**
  * Returns the composer's tabs and the selected one. When a colleague ends a consult, its tab stays while it holds
- * text: otherwise the rest of a sentence that was meant for the colleague would go to the customer.
+ * text, and then gives way to the note: otherwise a sentence that was meant for the colleague would go to the customer.
  */
 export function composerKinds(work: Work, draft: Draft): { kinds: TextKind[]; kind: TextKind } {
   const kinds = writableKinds(work);
   if (draft.kind === "consult" && draft.consult && !kinds.includes("consult")) kinds.push("consult");
-  return { kinds, kind: kinds.find((kind) => kind === draft.kind) ?? kinds[0] ?? "note" };
+  const wanted = draft.kind === "consult" && !kinds.includes("consult") ? "note" : draft.kind;
+  return { kinds, kind: kinds.find((kind) => kind === wanted) ?? kinds[0] ?? "note" };
 }
 
 /** Returns why the draft cannot be sent as it is. `queued` counts the entries in the outbox. */
