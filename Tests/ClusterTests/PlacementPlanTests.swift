@@ -99,9 +99,10 @@ import Testing
         let after = bytes(plan, 4)
         func spread(_ bytes: [UInt64]) -> UInt64 { (bytes.max() ?? 0) - (bytes.min() ?? 0) }
         #expect(spread(before) == 112 << 30)
-        let mean = after.reduce(0, +) / 4
+        let total: UInt64 = after.reduce(0, +)
+        let mean = total / 4
         #expect(spread(after) <= mean / 5, "\(after)")
-        #expect(after.reduce(0, +) == before.reduce(0, +))
+        #expect(total == before.reduce(0, +))
         let counts = replicas(plan, 64).values
         #expect((counts.max() ?? 0) - (counts.min() ?? 0) <= 1, "replicas stay balanced: \(counts)")
         // 112 GiB too many on three nodes, 7 by each exchange: no more moves than that takes.
@@ -112,7 +113,7 @@ import Testing
         let map = map(64, [String](repeating: "", count: 4))
         let small = (0..<64).map { UInt64($0 % 4 == 0 ? 4 << 20 : 1 << 20) }
         #expect(PlacementPlan(map, sizes: small, balances: true).changes.isEmpty)
-        let alike = (0..<64).map { UInt64(100 << 30) + UInt64($0 % 4) << 30 }
+        let alike = (0..<64).map { (shard: UInt64) -> UInt64 in (100 + shard % 4) << 30 }
         #expect(PlacementPlan(map, sizes: alike, balances: true).changes.isEmpty)
         // Sizes of another number of shards are no sizes.
         #expect(PlacementPlan(map, sizes: [1 << 40], balances: true).changes.isEmpty)

@@ -81,7 +81,8 @@ import Testing
         cluster.settle()
         cluster.log(n1).commitAll()
         cluster.settle()
-        #expect(others.map(\.reply) == (1...50).map { .total(20 * $0) })
+        let replies = others.map(\.reply)
+        #expect(replies == stride(from: 20, through: 1_000, by: 20).map { .total($0) })
     }
 
     @Test func `messages to others leave only when their cause is durable`() {

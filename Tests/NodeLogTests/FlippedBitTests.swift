@@ -191,8 +191,8 @@ import Testing
                 for place in start..<start + length { content.bytes[place] ^= pattern }
                 let group = try #require(try Sample.read(disk).groups.first)
                 let committed = group.entries.filter { $0.index <= group.hardState.commit }
-                #expect(
-                    committed.map(\.term) == [1, 1, 2, 2].prefix(committed.count).map { UInt64($0) }, "\(length) bytes")
+                let terms: [UInt64] = [1, 1, 2, 2]
+                #expect(terms.starts(with: committed.map(\.term)), "\(length) bytes")
             }
         }
         content.bytes = whole
