@@ -39,7 +39,7 @@ FAILURES = ROOT / ".build/end-to-end"
 # Each reserved port holds a descriptor, and a long run needs more than the usual 1,024.
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
-Stack.shards_per_node = 4
+Stack.shards = 4
 
 
 @pytest.fixture(scope="session")

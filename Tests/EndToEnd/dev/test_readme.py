@@ -27,6 +27,7 @@ def test_a_chat_a_call_and_a_mail_reach_the_samples_agent(stack, people):
     widget.send("Where is my tent?")
     alex.accept_offer()
     alex.expect_messages(["Where is my tent?"], "customer")
+    expect(alex.details.get_by_role("heading", level=2)).to_have_text("Maya Lindqvist")
     alex.send("It arrives tomorrow.")
     expect(widget.texts("agent").last).to_have_text("It arrives tomorrow.")
     alex.end()

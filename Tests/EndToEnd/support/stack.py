@@ -26,7 +26,7 @@ class Stack:
     """Runs while it is entered as a context manager, in a temporary folder and on ports of its own."""
 
     # The tests set this, because fewer shards are cheaper. Benchmarks keep the product's default.
-    shards_per_node: int | None = None
+    shards: int | None = None
 
     def __init__(
         self, nodes: int = 1, test_clock: bool = False, sample: bool = False, on_disk: bool = False, voice: bool = False
@@ -72,8 +72,8 @@ class Stack:
         log = self.directory / "dev.log"
         log.unlink(missing_ok=True)
         location = ["--dir", str(self.directory), "--port", str(self.port), "--web", str(WEB)]
-        if self.shards_per_node and not (self.directory / "data").exists():
-            location += ["--shards", str(self.shards_per_node * len(self.node_urls))]
+        if self.shards and not (self.directory / "data").exists():
+            location += ["--shards", str(self.shards)]
         self._dev = Child([program("tandemctl"), "dev", *location, *self._options], log)
 
         def has_started() -> bool:

@@ -68,8 +68,8 @@ struct Dev: AsyncParsableCommand {
         if let nodes, !DevLayout.nodeCounts.contains(nodes) {
             throw ValidationError("--nodes is a number from 1 to \(DevLayout.nodeCounts.upperBound)")
         }
-        if let shards, !DevLayout.shardCounts.contains(shards) {
-            throw ValidationError("--shards is a number from 1 to \(DevLayout.shardCounts.upperBound)")
+        if let shards, !DevLayout.shardCounts.contains(shards) || shards.nonzeroBitCount != 1 {
+            throw ValidationError("--shards is a power of two from 1 to \(DevLayout.shardCounts.upperBound)")
         }
     }
 
