@@ -116,6 +116,11 @@ struct DoNotContactFile {
 
     private static func isTextOrDate(_ cell: String) -> Bool {
         if CSVUpload.isHeading(cell) { return true }
+        // The expression is slow, and most phone numbers differ from a date in their first five characters.
+        let start = Array(cell.utf8.prefix(5))
+        guard start.last == UInt8(ascii: "-") || start.prefix(3).contains(where: "./".utf8.contains) else {
+            return false
+        }
         let date =
             #/(?:19|20)[0-9]{2}-[0-9]{2}-[0-9]{2}(?:[T ][0-9]{2}:.*)?|[0-9]{1,2}[./][0-9]{1,2}[./](?:19|20)[0-9]{2}/#
         return cell.wholeMatch(of: date) != nil
