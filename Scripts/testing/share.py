@@ -11,6 +11,8 @@ from pathlib import Path
 END_TO_END = "Tests/EndToEnd"
 # Without a base, the commits within this time before the newest count as recent.
 RECENT_SECONDS = 4 * 3600
+# More files than fit in the time. The others rotate, even after a change to every area.
+CHANGED_LIMIT = 60
 
 
 @dataclass(frozen=True)
@@ -65,7 +67,5 @@ def choose(files: Sequence[str], areas: Sequence[Area], changes: Counter[str], c
         if any(path.startswith(area.sources) for path in changes):
             waiting = [file for file in shuffled if file.startswith(area.tests) and file not in turns]
             turns |= {file: turn for turn, file in enumerate(waiting, start=1)}
-    return Share(
-        changed=sorted(turns, key=lambda file: (turns[file], -changes[file])),
-        rotating=[file for file in shuffled if file not in turns],
-    )
+    changed = sorted(turns, key=lambda file: (turns[file], -changes[file]))[:CHANGED_LIMIT]
+    return Share(changed, rotating=[file for file in shuffled if file not in changed])

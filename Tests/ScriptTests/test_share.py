@@ -32,6 +32,13 @@ def test_the_rest_is_fixed_for_a_commit_and_rotates_through_all_files():
     assert {file for commit in range(30) for file in first_fifth(str(commit))} == set(FILES)
 
 
+def test_a_change_to_everything_still_leaves_a_rotating_share():
+    files = [f"mail/test_{number}.py" for number in range(100)]
+    chosen = choose(files, AREAS, Counter(files), "abc")
+    assert (len(chosen.changed), len(chosen.rotating)) == (60, 40)
+    assert sorted(chosen.changed + chosen.rotating) == sorted(files)
+
+
 def test_changes_are_those_of_the_last_hours_or_after_the_base(tmp_path):
     share.git(tmp_path, "init", "--quiet")
     for hour, name, content in [(1, "old", b"1\n"), (9, "a text", b"1\n2\n"), (10, "picture", b"\0")]:
