@@ -106,7 +106,7 @@ test-unit: setup
 	@$(PYTHON) Scripts/test --unit="$${FILTER:-}"
 
 acceptance:
-	@Scripts/setup test $(if $(CASES),$(if $(findstring 34,$(CASES)),matrix),matrix oracles scikit-learn)
+	@Scripts/setup test $(if $(CASES),,oracles)
 	@$(PYTHON) Scripts/acceptance --cases="$${CASES:-}" --checks="$${CHECK:-}"
 
 screenshots:

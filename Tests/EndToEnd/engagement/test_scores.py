@@ -89,8 +89,8 @@ def test_the_reasons_point_the_way_of_the_rule(learned):
     assert odds["Viewed /returns"] < 0.5
 
 
-@pytest.mark.skipif(not PEER[0].exists(), reason="Run Scripts/setup scikit-learn")
 def test_the_score_is_as_good_as_that_of_scikit_learn(learned):
+    subprocess.run([ROOT / "Scripts/setup", "scikit-learn"], check=True)
     _, moments = learned
     signs, reached = zip(*((each.signs, buys) for each in moments_of(TRAINING) for buys in each.buys), strict=True)
     given = {"signs": signs, "reached": reached, "queries": [moment.signs for moment in moments]}

@@ -7,6 +7,7 @@ import functools
 import json
 import os
 import shutil
+import subprocess
 import uuid
 
 import httpx
@@ -22,7 +23,7 @@ UNLIMITED = {"per_second": 1000, "burst_count": 1000}
 @functools.cache
 def homeserver():
     """Starts the server that this process's tests share, and returns a client of it."""
-    assert PYTHON.exists(), "Synapse is not installed; run `Scripts/setup matrix`"
+    subprocess.run([ROOT / "Scripts/setup", "matrix"], check=True)
     folder, port = temporary_folder(), reserve_port()
     atexit.register(shutil.rmtree, folder)
     listener = {"port": port, "bind_addresses": ["127.0.0.1"], "type": "http", "resources": [{"names": ["client"]}]}
