@@ -147,6 +147,7 @@ def test_a_killed_supervisor_leaves_no_process_and_changes_survive(stack):
     until(lambda: not any(map(is_running, descendants)), "the children to stop")
     assert "was created with --nodes 1, not 3" in refusal(stack.directory, stack.port, "--nodes", "3")
     assert "was created with --shards 4, not 8" in refusal(stack.directory, stack.port, "--shards", "8")
+    assert "a power of two" in refusal(stack.directory, stack.port, "--shards", "12", status=2)
     stack.start()
 
     assert (stack.directory / "logins.json").read_text() == logins

@@ -3,7 +3,7 @@ import suggestionsIcon from "icons/lightbulb.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
 import type { ReactNode } from "react";
 import { navigate } from "../../router";
-import { Avatar, Icon, IconButton, mediumOf } from "../../ui";
+import { Avatar, Badge, Icon, IconButton, mediumOf } from "../../ui";
 import { t as assistText } from "../assist/texts";
 import { Stopwatch } from "../Countdown";
 import { appearanceOf } from "../channel/appearance";
@@ -45,6 +45,11 @@ export function ConversationHeader({ work, isPreview, onShowDetails, onShowSugge
           <StateBadge state={state} />
         </div>
         <p className="truncate" title={facts.join(" · ")}>
+          {data.conversation?.customerUnverified && (
+            <>
+              <Badge tone="warning">{t("unverified")}</Badge>{" "}
+            </>
+          )}
           {segment?.connectedAt && (
             <>
               <Stopwatch since={segment.connectedAt} />
