@@ -64,7 +64,8 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   const send = ({ allowPlaceholders = false } = {}) => {
     const reason = unsent.send(work, kind, allowPlaceholders);
     field.focus(reason?.placeholder);
-    setRefusal(reason);
+    // Enter in the empty field after a refused paste keeps the explanation.
+    if (reason || text || draft.attachments.length > 0) setRefusal(reason);
   };
   /** Puts text at the cursor, and selects the first placeholder so that typing replaces it. */
   const insert = (added: string) => {
