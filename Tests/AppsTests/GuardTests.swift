@@ -1,7 +1,7 @@
 import AppCore
 import Foundation
 import HTTPServing
-import Messaging
+import MessageStore
 import Primitives
 import Testing
 import WebChat

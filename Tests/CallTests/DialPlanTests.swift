@@ -2,7 +2,7 @@ import Accounts
 import AppCore
 import JSONDocuments
 import Primitives
-import Telephony
+import PhoneSetup
 import Testing
 
 func document<Kind: ConfigurationKind>(_ fields: String) throws -> Kind {

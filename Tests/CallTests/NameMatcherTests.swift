@@ -1,5 +1,5 @@
 import Primitives
-import Telephony
+import PhoneSetup
 import Testing
 
 struct NameMatcherTests {

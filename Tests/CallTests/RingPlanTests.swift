@@ -3,7 +3,7 @@ import AppCore
 import CallControl
 import JSONDocuments
 import Primitives
-import Telephony
+import PhoneSetup
 import Testing
 
 /// Each user's id is also the user's extension. The groups have the numbers from 21.

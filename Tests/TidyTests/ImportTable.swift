@@ -16,7 +16,7 @@ enum ImportTable {
     }
 
     private static let feature = "AppCore Database JSONDocuments TandemSDK Foundation Synchronization"
-    private static let adapter = feature + " Channels Cryptography Hummingbird Messaging"
+    private static let adapter = feature + " Channels Cryptography Hummingbird MessageStore"
 
     static let rows: [String: Row] = [
         "Primitives": Row(0, ""),
@@ -106,12 +106,12 @@ enum ImportTable {
         "LanguageModels": Row(8, feature + " PhoneAudio TextAnalysis"),
         "Knowledge": Row(9, feature + " LanguageModels MailFormat Primitives TextAnalysis TextFiles"),
         "Bots": Row(10, feature + " Dispatch Expressions FlowEngine Hummingbird Knowledge LanguageModels TextAnalysis"),
-        "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels Messaging TextAnalysis"),
+        "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
         "Accounts": Row(9, feature + " CArgon2 ConfigurationBatches Cryptography Hummingbird NIOPosix Primitives SCIM"),
         "CustomerSearch": Row(8, feature),
         "Alerts": Row(8, feature),
-        "Messaging": Row(8, feature + " Hummingbird"),
+        "MessageStore": Row(8, feature + " Hummingbird"),
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts"),
@@ -120,7 +120,7 @@ enum ImportTable {
             feature + " Bots ConfigurationBatches DataActions FlowEngine Hummingbird Knowledge TextFiles YAMLDocuments"),
         "WorkTriggers": Row(
             12, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
-        "Desktop": Row(9, feature + " Messaging"),
+        "Desktop": Row(9, feature + " MessageStore"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
             10,
@@ -131,7 +131,7 @@ enum ImportTable {
         "ReportExports": Row(
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
         "FlowRuns": Row(12, feature + " Alerts Bots FlowEngine Flows TextAnalysis"),
-        "WebChat": Row(13, feature + " FlowEngine FlowRuns Messaging"),
+        "WebChat": Row(13, feature + " FlowEngine FlowRuns MessageStore"),
         "CoBrowse": Row(14, feature + " Hummingbird Reporting WebChat"),
         "Engagement": Row(
             14, feature + " Alerts Cryptography DataActions Desktop FlowRuns NIOPosix Reporting TextAnalysis WebChat"),
@@ -142,7 +142,7 @@ enum ImportTable {
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
         "MailFormat": Row(4, "CGMime CGumbo COpenSSL MailAddresses Foundation"),
-        "Channels": Row(13, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird Messaging"),
+        "Channels": Row(13, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore"),
         "Mail": Row(
             14,
             adapter + " Alerts CCurl Desktop FlowRuns Logging MailAddresses MailFormat NIOCore NIOPosix ServerRuntime"),
@@ -155,18 +155,18 @@ enum ImportTable {
         "CallControl": Row(4, "Foundation"),
         "Asterisk": Row(
             8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio TandemSDK"),
-        "Telephony": Row(
+        "PhoneSetup": Row(
             12,
             feature
                 + " Accounts CallControl ConfigurationBatches Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
                 + "PhoneNumbers TextAnalysis"),
         "Payments": Row(9, feature + " Alerts FlowEngine"),
-        "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird Messaging PhoneAudio"),
-        "Voice": Row(
+        "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird MessageStore PhoneAudio"),
+        "Calls": Row(
             13,
             feature
-                + " Accounts NIOPosix PhoneSystems Reporting Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels Messaging Payments "
-                + "PhoneAudio Recordings Telephony TextAnalysis"),
+                + " Accounts NIOPosix PhoneSystems Reporting Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels MessageStore Payments "
+                + "PhoneAudio Recordings PhoneSetup TextAnalysis"),
         "Pacing": Row(0, "Foundation"),
         "Campaigns": Row(
             14,
@@ -177,26 +177,26 @@ enum ImportTable {
         "Colleagues": Row(
             15,
             feature
-                + " Accounts Alerts FileStorage Hummingbird LanguageModels Mail Messaging PhoneAudio PhoneSystems Recordings Telephony TextAnalysis Voice"
+                + " Accounts Alerts FileStorage Hummingbird LanguageModels Mail MessageStore PhoneAudio PhoneSystems Recordings PhoneSetup TextAnalysis Calls"
         ),
-        "TeamChat": Row(13, feature + " Accounts Cryptography FileStorage Hummingbird Messaging Telephony"),
-        "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing Telephony Voice"),
-        "Notifications": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
+        "TeamChat": Row(13, feature + " Accounts Cryptography FileStorage Hummingbird MessageStore PhoneSetup"),
+        "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing PhoneSetup Calls"),
+        "MessageCampaigns": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
         "Quality": Row(
             17,
             feature
-                + " Alerts Campaigns Channels Desktop FileStorage FlowRuns Hummingbird LanguageModels Messaging NIOCore Notifications "
-                + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Voice"),
+                + " Alerts Campaigns Channels Desktop FileStorage FlowRuns Hummingbird LanguageModels MessageStore NIOCore MessageCampaigns "
+                + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Calls"),
         "Planning": Row(2, "Foundation Primitives TextFiles"),
         "Workforce": Row(
             10, feature + " Alerts Cryptography Hummingbird NIOPosix Planning Primitives Reporting TextFiles WhatIf"),
-        "Performance": Row(11, feature + " Alerts Hummingbird Messaging Planning Reporting Workforce"),
+        "Coaching": Row(11, feature + " Alerts Hummingbird MessageStore Planning Reporting Workforce"),
         "tandem-apps": Row(
             18,
-            "CoBrowse Colleagues Engagement PhoneSystems TeamChat Performance Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
+            "CoBrowse Colleagues Engagement PhoneSystems TeamChat Coaching Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
                 + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
-                + "Asterisk Payments Recordings Telephony Voice Campaigns Dialer Notifications Pacing Primitives Quality "
-                + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis Messaging Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
+                + "Asterisk Payments Recordings PhoneSetup Calls Campaigns Dialer MessageCampaigns Pacing Primitives Quality "
+                + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis MessageStore Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
         ),
         "tandem-lab": Row(
             6,

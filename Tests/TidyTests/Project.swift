@@ -55,17 +55,13 @@ struct Project: Sendable, CustomTestStringConvertible {
     var sources: [ProjectFile] { swift.filter { $0.path.hasPrefix("Sources/") } }
     var markdown: [ProjectFile] { files.filter { $0.path.hasSuffix(".md") } }
 
-    /// The folders of the targets: `Sources/<group>/<target>`.
-    var targetFolders: [String] {
-        paths.filter { $0.hasPrefix("Sources/") && $0.split(separator: "/").count == 3 }.sorted()
-    }
+    var targetFolders: [String] { Set(paths.compactMap { ProjectFile($0, "").targetFolder }).sorted() }
 
     var targets: [String] { targetFolders.compactMap { $0.split(separator: "/").last.map(String.init) }.sorted() }
 
     /// Returns the targets in `Sources/<group>`.
     func targets(inGroup group: String) -> [String] {
-        let prefix = "Sources/\(group)/"
-        return targetFolders.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+        targetFolders.filter { $0.hasPrefix("Sources/\(group)/") }.compactMap { ProjectFile($0 + "/_", "").target }
     }
 
     func file(_ path: String) -> ProjectFile? { files.first { $0.path == path } }

@@ -33,9 +33,13 @@ struct ProjectFile: Sendable, CustomTestStringConvertible {
     var isPython: Bool { path.hasSuffix(".py") || text.hasPrefix("#!/usr/bin/env python") }
 
     /// `Cluster` for `Sources/Platform/Cluster/Actors/Shard.swift`; nil outside Sources.
-    var target: String? {
+    var target: String? { targetFolder?.split(separator: "/").last.map(String.init) }
+
+    /// `Sources/<group>/<target>` or `Sources/Apps/<area>/<target>`; nil outside Sources.
+    var targetFolder: String? {
         let parts = path.split(separator: "/")
-        return parts.count > 3 && parts[0] == "Sources" ? String(parts[2]) : nil
+        let depth = path.hasPrefix("Sources/Apps/") && !path.hasPrefix("Sources/Apps/tandem-apps/") ? 4 : 3
+        return parts.count > depth && parts[0] == "Sources" ? parts.prefix(depth).joined(separator: "/") : nil
     }
 
     /// The folder that holds this file; empty for the root.

@@ -11,7 +11,7 @@ import Channels
 import CoBrowse
 import Colleagues
 import Dialer
-import Notifications
+import MessageCampaigns
 import CustomerSearch
 import Mail
 import SMS
@@ -31,9 +31,9 @@ import JourneyAnalysis
 import Knowledge
 import LanguageModels
 import Logging
-import Messaging
+import MessageStore
 import Payments
-import Performance
+import Coaching
 import PhoneSystems
 import Quality
 import Recordings
@@ -42,8 +42,8 @@ import Reporting
 import ServiceLifecycle
 import Supervision
 import TeamChat
-import Telephony
-import Voice
+import PhoneSetup
+import Calls
 import WebChat
 import Webhooks
 import WhatIf
@@ -65,14 +65,14 @@ struct TandemApps: AsyncParsableCommand {
     private static let features: [any Feature.Type] = [
         Accounts.self, Alerts.self, DataActions.self, LanguageModels.self, Knowledge.self, Bots.self, Payments.self,
         Flows.self, FlowRuns.self, WorkTriggers.self,
-        Messaging.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
+        MessageStore.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
         CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
         // Mail, Social and ContactLists erase by the addresses that Channels stores, and Dialer by those of Voice.
         Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
         MailReplies.self, SocialNetworks.self,
-        MetaChannels.self, Telephony.self, Recordings.self, Voice.self, Notifications.self, Campaigns.self,
-        Quality.self, Workforce.self, Performance.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
+        MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
+        Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
         Colleagues.self, TeamChat.self,
     ]
     /// Requests in progress get this long to finish after a signal.

@@ -1,0 +1,109 @@
+import AppCore
+import Foundation
+import MessageStore
+import TandemSDK
+
+package enum Visibility: String, Choice {
+    case `private`, `public`
+}
+
+/// The content that an account can send. The composer offers only this.
+package struct ChannelCapabilities: APIModel {
+    package enum Initiation: String, Choice {
+        case never, withOptIn, always
+    }
+
+    package static let rules = [
+        "messages": FieldRule(note: "Private messages, if it has any."),
+        "posts": FieldRule(note: "Public replies, if it has any."),
+        "windowHours": FieldRule(note: "Private messages are allowed for this long after the customer's last one."),
+        "templates": FieldRule(note: "Whether it has templates, which are also allowed outside the window."),
+        "initiation": FieldRule(note: "Whether an agent can write first."),
+    ]
+
+    package let messages: ContentLimits?
+    package let posts: ContentLimits?
+    package let windowHours: Int?
+    package let templates: Bool
+    package let initiation: Initiation
+
+    package init(
+        messages: ContentLimits?, posts: ContentLimits? = nil, windowHours: Int? = nil, templates: Bool = false,
+        initiation: Initiation = .withOptIn
+    ) {
+        (self.messages, self.posts, self.windowHours) = (messages, posts, windowHours)
+        (self.templates, self.initiation) = (templates, initiation)
+    }
+
+    func limits(for visibility: Visibility) -> ContentLimits? { visibility == .public ? posts : messages }
+
+    /// Returns when the reply window closes, or nil if the channel has none.
+    func windowEnd(after lastMessage: Date?) -> Date? {
+        windowHours.map { hours in lastMessage.map { $0 + Double(hours) * 3_600 } ?? Date(timeIntervalSince1970: 0) }
+    }
+}
+
+package struct ContentLimits: APIModel {
+    package static let rules = [
+        "textLength": FieldRule(note: "In Unicode code points."),
+        "fileTypes": FieldRule(note: "Content types, or patterns such as image/* and */*."),
+        "quickReplies": FieldRule(note: "More or longer ones are sent as a numbered list."),
+    ]
+
+    package let textLength: Int
+    package let fileTypes: [String]
+    package let fileBytes: Int
+    package let fileCount: Int
+    package let quickReplies: Int
+    package let labelLength: Int
+    package let cards: Bool
+
+    package init(
+        textLength: Int, fileTypes: [String] = [], fileBytes: Int = Attachments.sizeLimit, fileCount: Int = 10,
+        quickReplies: Int = 0, labelLength: Int = 80, cards: Bool = false
+    ) {
+        (self.textLength, self.fileTypes, self.fileBytes) = (textLength, fileTypes, fileBytes)
+        (self.quickReplies, self.labelLength, self.cards) = (quickReplies, labelLength, cards)
+        self.fileCount = fileTypes.isEmpty ? 0 : fileCount
+    }
+
+    /// Returns why this content cannot be sent.
+    func refusal(text: String, files: [StoredFile]) -> String? {
+        let length = text.unicodeScalars.count
+        guard length <= textLength else {
+            return "The text has \(length) characters, and this channel allows \(textLength)."
+        }
+        guard files.count <= fileCount else {
+            return fileCount == 0
+                ? "This channel cannot send files." : "This channel allows \(fileCount) files at most."
+        }
+        for file in files {
+            let patterns = [file.contentType, "\(file.contentType.prefix { $0 != "/" })/*", "*/*"]
+            guard patterns.contains(where: fileTypes.contains) else {
+                return "This channel cannot send files of the type \(file.contentType)."
+            }
+            guard file.size <= fileBytes else { return "This channel allows files of up to \(fileBytes / 1_000) kB." }
+        }
+        return nil
+    }
+
+    func shows(_ replies: [QuickReply], _ offered: [Card]) -> Bool {
+        let labels = replies.map(\.label) + offered.flatMap(\.buttons).map(\.label)
+        return replies.count <= quickReplies && (offered.isEmpty || cards)
+            && labels.allSatisfy { $0.utf16.count <= labelLength }
+    }
+}
+
+/// A message that the provider has approved for use outside the reply window.
+package struct MessageTemplate: APIModel {
+    package static let rules = ["text": FieldRule(note: "With {{name}} for each of the parameters.")]
+
+    package let name: String
+    package let language: String
+    package let text: String
+    package let parameters: [String]
+
+    package init(name: String, language: String, text: String, parameters: [String]) {
+        (self.name, self.language, self.text, self.parameters) = (name, language, text, parameters)
+    }
+}

@@ -1,0 +1,109 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import MessageStore
+
+/// The body of a request to a provider.
+package struct ProviderBody: Sendable {
+    package let type: String
+    package let bytes: [UInt8]
+
+    package init(_ bytes: [UInt8], type: String) { (self.bytes, self.type) = (bytes, type) }
+
+    package static func json(_ value: JSONValue) -> ProviderBody { .init(value.encoded, type: "application/json") }
+
+    package static func form(_ fields: [String: String]) -> ProviderBody {
+        .init(Array(FormEncoding.encode(fields).utf8), type: FormEncoding.mediaType)
+    }
+
+    /// `multipart/form-data` with text fields and one file.
+    package static func multipart(
+        _ fields: [String: String], file: StoredFile, as field: String, content: [UInt8]
+    ) -> ProviderBody {
+        let boundary = Signer.randomID()
+        let start = "--\(boundary)\r\nContent-Disposition: form-data; name="
+        let texts = fields.sorted { $0.key < $1.key }.map { "\(start)\"\($0.key)\"\r\n\r\n\($0.value)\r\n" }.joined()
+        let name = file.name.unicodeScalars.map { $0 == "\"" ? "%22" : String($0) }.joined()
+        let head = "\(texts)\(start)\"\(field)\"; filename=\"\(name)\"\r\nContent-Type: \(file.contentType)\r\n\r\n"
+        return .init(
+            Array(head.utf8) + content + Array("\r\n--\(boundary)--\r\n".utf8),
+            type: "multipart/form-data; boundary=\(boundary)")
+    }
+}
+
+extension ChannelContext {
+    package static let downloadLimit = 25 << 20
+    private static let redirectLimit = 3
+
+    /// Returns the response, whatever its status.
+    package func request(
+        _ method: String, _ url: String, headers: [String: String] = [:], body: ProviderBody? = nil,
+        timeoutSeconds: Int = 20, responseLimit: Int = 4 << 20
+    ) async throws -> OutboundClient.Response {
+        guard headers.values.allSatisfy({ $0.utf8.allSatisfy { $0 >= 0x20 } }) else {
+            throw ChannelFailure.unauthorized("A credential contains a line break or another control character.")
+        }
+        var request = OutboundClient.Request(method, url, headers: headers, body: body?.bytes)
+        request.headers["Content-Type"] = body?.type
+        (request.responseLimit, request.isSafeToRepeat) = (responseLimit, method != "POST")
+        do {
+            let response = try await services.outbound.send(request, within: .seconds(timeoutSeconds))
+            guard !response.isTruncated else {
+                throw ChannelFailure.rejected("The provider's response is larger than \(responseLimit >> 20) MB.")
+            }
+            return response
+        } catch let failure as OutboundClient.Failure {
+            throw failure.wasSent ? ChannelFailure.interrupted("\(failure).") : .unavailable("\(failure).")
+        }
+    }
+
+    /// Fetches a file. Providers redirect to their storage, which does not get `headers` if it is another origin.
+    package func download(_ url: String, headers: [String: String] = [:]) async throws -> [UInt8] {
+        var location = url
+        for _ in 0...Self.redirectLimit {
+            if let problem = services.outbound.policy.problem(ofURL: location) {
+                throw ChannelFailure.rejected("Its address \(problem).")
+            }
+            let isSameOrigin = OutboundClient.origin(of: location) == OutboundClient.origin(of: url)
+            let response = try await request(
+                "GET", location, headers: isSameOrigin ? headers : [:], responseLimit: Self.downloadLimit)
+            if response.isSuccess { return response.body }
+            guard response.status < 400, let next = response.headers["location"],
+                let resolved = URL(string: next, relativeTo: URL(string: location))
+            else { throw ChannelFailure(response) }
+            location = resolved.absoluteString
+        }
+        throw ChannelFailure.rejected("Its address redirects more than \(Self.redirectLimit) times.")
+    }
+
+    /// Returns an OAuth 2.0 access token for a grant, such as a refresh token with the client's credentials.
+    /// Tokens are stored until they expire, and a rotated refresh token replaces the grant's.
+    /// - Parameter renew: ignores the stored access token, which the provider has refused.
+    package func accessToken(from url: String, grant: [String: String], renew: Bool = false) async throws -> String {
+        let (fingerprint, now) = (FormEncoding.encode(grant).digest, services.now.timeIntervalSince1970)
+        let last = try await state("oauth").map { try JSONParser.parse(Array($0.utf8)) }
+        let stored = last?["grant"]?.text == fingerprint ? last : nil
+        if !renew, let token = stored?["token"]?.text, now < stored?["until"]?.number ?? 0 { return token }
+        var form = grant
+        if let rotated = stored?["refresh"]?.text { form["refresh_token"] = rotated }
+        let response = try await request("POST", url, body: .form(form))
+        let body = response.json
+        guard response.isSuccess, let token = body["access_token"]?.text else {
+            let failure = ChannelFailure(response, reason: (body["error_description"] ?? body["error"])?.text)
+            if case .unavailable = failure { throw failure }
+            throw ChannelFailure.unauthorized("No access token was granted: \(failure)")
+        }
+        let next = JSONValue.fields([
+            "grant": .text(fingerprint), "token": .text(token), "refresh": body["refresh_token"] ?? stored?["refresh"],
+            "until": .number(now + (body["expires_in"]?.number ?? 3_600) - 60),
+        ])
+        try await setState("oauth", to: next.encodedText)
+        return token
+    }
+}
+
+extension OutboundClient.Response {
+    package var isSuccess: Bool { (200..<300).contains(status) }
+    /// The parsed body, or null if it is not JSON.
+    package var json: JSONValue { .salvaged(from: body) }
+}

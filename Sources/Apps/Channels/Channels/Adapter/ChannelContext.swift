@@ -1,0 +1,136 @@
+import AppCore
+import Database
+import Foundation
+import MessageStore
+import TandemSDK
+
+/// One account, with everything that its adapter may do. Each call returns after its commit and is safe to repeat.
+package struct ChannelContext: Sendable {
+    /// A received file that reaches no conversation is deleted after this long.
+    package static let fileLifetime: TimeInterval = 35 * 86_400
+    /// Keeps outside ids and addresses within the size of an index entry.
+    static let idLimit = 600
+    /// The name of the one value in `channel_state` that is not an adapter's, and is not encrypted.
+    static let connectionTime = "account.connectedAt"
+
+    package let id: String
+    package let account: any ChannelAccount
+    package let services: Services
+
+    package init(_ account: any ChannelAccount, id: String, _ services: Services) {
+        (self.account, self.id, self.services) = (account, id, services)
+    }
+
+    package var kind: String { type(of: account).info.path }
+    package var channel: String { type(of: account).channel }
+    /// Names the account among those of all kinds.
+    package var key: String { "\(kind)/\(id)" }
+    package var health: ChannelHealth { ChannelHealth(context: self) }
+    package var webhookURL: String { "\(services.settings.baseURL)\(TandemClient.basePath)/channels/\(key)/webhook" }
+    var cluster: TandemClient { services.cluster.client(forChannel: channel) }
+
+    /// Stores a customer's message for routing. Returns false for a duplicate, whose stored files are deleted.
+    @discardableResult
+    package func receive(_ message: IncomingMessage) async throws -> Bool {
+        // A notification within the transaction would make PostgreSQL commit one message at a time.
+        defer { services.hub.publish(JobKind.dueSignal(ReceiveJob.name)) }
+        return try await services.database.transaction { try await Inbox(context: self).add(message, in: $0) }
+    }
+
+    @discardableResult
+    package func receive(_ message: IncomingMessage, in transaction: Transaction) async throws -> Bool {
+        try await services.hub.publish(JobKind.dueSignal(ReceiveJob.name), onCommitOf: transaction)
+        return try await Inbox(context: self).add(message, in: transaction)
+    }
+
+    /// Stores a receipt for the part with this id. It may arrive before the part's request has returned.
+    package func report(_ state: ReceiptState, of externalId: String) async throws {
+        try await ReceiptJob.add(state, of: externalId.storable(Self.idLimit), self)
+    }
+
+    /// Puts the recipient of a notice on the suppression list. Does nothing for the id of another message.
+    package func suppressRecipient(ofNotice externalId: String) async throws {
+        let rows = try await services.database.query(
+            """
+            SELECT address FROM channel_parts JOIN channel_outgoing ON channel_outgoing.id = outgoing
+            JOIN channel_threads ON channel_threads.id = thread
+            WHERE external_id = \(externalId.storable(Self.idLimit)) AND channel_parts.account = \(key) AND is_notice
+            """)
+        for row in rows {
+            try await Consents(services).set(.optedOut, for: row.get("address"), on: channel, source: "bounce")
+        }
+    }
+
+    /// Reports that the customer has read everything that was sent to the thread until this time.
+    package func reportRead(threadKey: String, until time: Date) async throws {
+        let rows = try await services.database.query(
+            """
+            SELECT external_id FROM channel_parts JOIN channel_outgoing ON id = outgoing
+            WHERE thread = \(threadID(threadKey)) AND time <= \(time) AND external_id IS NOT NULL
+            ORDER BY id DESC, part DESC LIMIT 1
+            """)
+        if let row = rows.first { try await report(.read, of: row.get("external_id")) }
+    }
+
+    /// Returns the thread of the first of these ids that the account has received or sent.
+    package func threadKey(referredToBy references: [String]) async throws -> String? {
+        let ids = references.prefix(200).map { $0.storable(Self.idLimit) }
+        guard !ids.isEmpty else { return nil }
+        return try await services.database.query(
+            """
+            SELECT key FROM channel_threads JOIN (
+                SELECT thread, reference FROM channel_incoming WHERE account = \(key) AND reference = ANY(\(ids))
+                UNION ALL SELECT thread, external_id FROM channel_parts JOIN channel_outgoing ON id = outgoing
+                WHERE account = \(key) AND external_id = ANY(\(ids))) known ON thread = id
+            ORDER BY array_position(\(ids)::text[], reference) LIMIT 1
+            """
+        ).first?.get("key")
+    }
+
+    /// Returns the thread's newest conversation, which may have ended.
+    package func conversation(ofThread threadKey: String) async throws -> String? {
+        try await ChannelThread.read(threadID(threadKey), in: services.database)?.conversation
+    }
+
+    package func store(_ content: [UInt8], name: String, contentType: String) async throws -> StoredFile {
+        let name = FileType.safeName(name).nonBlank.map { String($0.unicodeScalars.suffix(200)) } ?? "file"
+        return try await Attachments(services).store(
+            content, name: name, type: FileType.contentType(ofReceived: content, name: name, declared: contentType),
+            owner: "channel:\(key)", lifetime: Self.fileLifetime)
+    }
+
+    package func content(of file: StoredFile) async throws -> [UInt8] {
+        guard let content = try await services.files.get(file.id) else {
+            throw ChannelFailure.rejected("An attached file no longer exists.")
+        }
+        return content
+    }
+
+    /// Returns a value of the adapter, such as a cursor or a token. A change of the account's address deletes all values.
+    package func state(_ name: String) async throws -> String? {
+        try await services.database.query("SELECT value FROM channel_state WHERE account = \(key) AND name = \(name)")
+            .first.flatMap { services.openOrReport(try $0.get("value"), for: "\(key)/state") }
+    }
+
+    /// Returns when the account was created or its address changed. A poller imports nothing older.
+    package func connectedAt() async throws -> Date {
+        try await services.database.query(
+            "SELECT value::timestamptz FROM channel_state WHERE account = \(key) AND name = \(Self.connectionTime)"
+        ).first?.get("value") ?? services.now
+    }
+
+    package func setState(_ name: String, to value: String) async throws {
+        try await services.database.query(
+            """
+            INSERT INTO channel_state VALUES (\(key), \(name), \(services.secrets.seal(value, for: "\(key)/state")))
+            ON CONFLICT (account, name) DO UPDATE SET value = excluded.value
+            """)
+    }
+
+    /// Retries the account's waiting messages now, for example after a reconnection.
+    package func retrySending() async throws { try await SendJob.retry(account: key, services, in: services.database) }
+
+    func threadID(_ threadKey: String) -> String {
+        String("\(key) \(threadKey.storable(Self.idLimit))".digest.prefix(40))
+    }
+}

@@ -1,0 +1,84 @@
+import AppCore
+import Foundation
+import Hummingbird
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// A customer's message or post, as an adapter has read it.
+package struct IncomingMessage: Codable, Sendable {
+    /// Unique within the account. A second message with this id is ignored.
+    package var externalId: String
+    /// The customer's normalized address, to which replies go.
+    package var from: String
+    package var text: String
+    package var senderName: String?
+    /// Selects the conversation; by default `from`.
+    package var threadKey: String?
+    /// The id by which replies refer to this message; by default `externalId`.
+    package var reference: String?
+    package var subject: String?
+    /// The provider's time, from which the reply window counts; by default the time of receipt.
+    package var sentAt: Date?
+    package var visibility = Visibility.private
+    package var files: [IncomingFile] = []
+    /// Stored files that belong to the conversation without being listed, such as a mail's original.
+    package var unlistedFiles: [String] = []
+    /// The payload of the button that the customer selected. The button's label then replaces `text`.
+    package var choice: String?
+    /// False if a machine wrote it, so that no flow or automatic response answers.
+    package var allowsAutomaticResponse = true
+    /// Takes precedence over the account's routing if the message opens a conversation.
+    package var route: RouteChoice?
+    /// Facts for the desktop and for replies, such as `url`. They are erased with the conversation.
+    package var details: [String: String] = [:]
+
+    var storedFiles: [StoredFile] { files.compactMap { if case .stored(let file) = $0 { file } else { nil } } }
+
+    package init(externalId: String, from: String, text: String) {
+        (self.externalId, self.from, self.text) = (externalId, from, text)
+    }
+}
+
+package enum IncomingFile: Codable, Sendable {
+    /// A result of ``ChannelContext/store(_:name:contentType:)``.
+    case stored(StoredFile)
+    /// Fetched by ``ChannelAccount/download(_:_:)`` after the message is acknowledged.
+    case remote(reference: String, name: String, contentType: String)
+    /// Fetched without credentials.
+    case url(String, name: String, contentType: String)
+}
+
+/// The provider's report on a message that the centre sent.
+package enum ReceiptState: Sendable {
+    case delivered, read
+    case failed(String)
+}
+
+/// A provider's call of an account's webhook, by GET or POST.
+package struct WebhookRequest: Sendable {
+    package static let sizeLimit = 3 << 20
+
+    package let request: Request
+    package let body: [UInt8]
+
+    package var isPost: Bool { request.method == .post }
+    package var query: [String: String] { get throws { try FormEncoding.parse(request.uri.query) } }
+
+    package func header(_ name: StaticString) -> String? { request.headers[.named(name)] }
+
+    package func json() throws -> JSONValue {
+        do {
+            return try JSONParser.parse(body, valueLimit: JSONParser.valueLimit(forBytes: Self.sizeLimit))
+        } catch {
+            throw Problem.malformed("The body is not valid JSON: \(error).")
+        }
+    }
+
+    /// Refuses with 401 unless the signature or token is the expected one.
+    package func require(_ presented: String?, equals expected: String?) throws {
+        guard let presented, let expected, presented.equalsInConstantTime(expected) else { throw Self.badSignature }
+    }
+
+    package static let badSignature = Problem.unauthorized("The signature is missing or wrong.")
+}

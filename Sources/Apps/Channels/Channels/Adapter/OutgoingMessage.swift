@@ -1,0 +1,93 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// A message that may leave: its content fits the account's capabilities.
+package struct OutgoingMessage: Sendable {
+    /// A UUID that is the same in every attempt.
+    package let id: String
+    package let to: String
+    package let threadKey: String
+    package internal(set) var text: String
+    package let time: Date
+    /// Nil for a response to a keyword.
+    package internal(set) var conversation: String?
+    /// Nil for a response to a keyword, and while a draft is checked before it is posted.
+    package internal(set) var number: Int?
+    /// Nil for an automatic message.
+    package internal(set) var agent: String?
+    package internal(set) var files: [StoredFile] = []
+    /// The payloads here and in `cards` have at most 24 ASCII characters. Return one as ``IncomingMessage/choice``.
+    package internal(set) var quickReplies: [QuickReply] = []
+    package internal(set) var cards: [Card] = []
+    package internal(set) var options = ReplyOptions()
+    package internal(set) var visibility = Visibility.private
+    /// Always a public post if `visibility` is public.
+    package internal(set) var inReplyTo: ReceivedMessage?
+    /// Whether the customer has written privately within the channel's window, or the channel has no window.
+    package internal(set) var isInWindow = true
+    /// Set if the message answers nothing, and was written by a campaign or a program.
+    package internal(set) var notice: NoticeContent?
+}
+
+/// One request to the provider. A part that has succeeded is not sent again.
+package struct OutgoingPart: Sendable {
+    /// Gets an idempotency key, and returns the provider's id, by which receipts and replies refer to the part.
+    let send: @Sendable (_ key: String) async throws -> String?
+
+    package init(_ send: @escaping @Sendable (_ key: String) async throws -> String?) { self.send = send }
+}
+
+/// The channel's facts about a customer's message in a transcript.
+package struct ReceivedMessage: APIModel {
+    package static let rules = ["reference": FieldRule(note: "The provider's id.")]
+
+    package let conversation: String
+    package let number: Int
+    package let reference: String
+    package let visibility: Visibility
+    package let details: [String: String]
+}
+
+/// An agent's choices about how a reply is sent.
+package struct ReplyOptions: APIModel {
+    package struct TemplateChoice: APIModel {
+        package static let rules = [
+            "name": FieldRule(.text(1...512)), "language": FieldRule(.text(1...20)),
+            "parameters": FieldRule(.text(1...1_000), standard: [:], count: 0...50),
+        ]
+        package let name: String
+        package let language: String
+        package let parameters: [String: String]
+    }
+
+    package struct MailOptions: APIModel {
+        package enum Action: String, Choice {
+            case reply, replyAll, forward
+        }
+
+        private static let addresses = FieldRule(.text(3...320), note: "By default the action decides.", count: 0...50)
+        package static let rules = [
+            "action": FieldRule(standard: "reply"), "to": addresses, "cc": addresses, "bcc": addresses,
+            "subject": FieldRule(.text(0...500)),
+        ]
+        package let action: Action
+        package let to: [String]?
+        package let cc: [String]?
+        package let bcc: [String]?
+        package let subject: String?
+    }
+
+    package static let rules = [
+        "visibility": FieldRule(note: "By default public only if all of the conversation has been public."),
+        "inReplyTo": FieldRule(note: "The number of a customer's message; by default the newest."),
+        "template": FieldRule(note: "Replaces the text."),
+    ]
+
+    package var visibility: Visibility?
+    package var inReplyTo: Int?
+    package var template: TemplateChoice?
+    package var mail: MailOptions?
+}

@@ -1,0 +1,66 @@
+import AppCore
+import Database
+import MessageStore
+
+/// The opt-ins and opt-outs of the whole product. The opt-outs are the suppression list.
+///
+/// A row is keyed by a hash of channel and address, so an opt-out still applies after an erasure has removed the address.
+package struct Consents: Sendable {
+    package enum State: String, Choice {
+        case optedIn, optedOut
+    }
+
+    private let services: Services
+    private let database: any SQLExecutor
+
+    package init(_ services: Services, in transaction: Transaction? = nil) {
+        (self.services, database) = (services, transaction ?? services.database)
+    }
+
+    static func id(of address: String, on channel: String) -> String { "\(channel) \(address)".digest }
+
+    /// - Parameter address: normalized by ``ChannelAccount/normalized(_:)``.
+    package func state(of address: String, on channel: String) async throws -> State? {
+        try await database.query("SELECT state FROM consents WHERE id = \(Self.id(of: address, on: channel))")
+            .first.flatMap { State(rawValue: try $0.get("state")) }
+    }
+
+    /// Returns those of the addresses that have opted out.
+    package func optedOut(among addresses: [String], on channel: String) async throws -> Set<String> {
+        let known = Dictionary(addresses.map { (Self.id(of: $0, on: channel), $0) }) { first, _ in first }
+        let rows = try await database.query(
+            "SELECT id FROM consents WHERE id = ANY(\(Array(known.keys))) AND state = 'optedOut'")
+        return Set(try rows.compactMap { known[try $0.get("id")] })
+    }
+
+    /// Records a change. If the state is the same, the earlier source and time stay.
+    package func set(_ state: State, for address: String, on channel: String, source: String) async throws {
+        try await database.query(
+            """
+            INSERT INTO consents
+            VALUES (\(Self.id(of: address, on: channel)), \(channel), \(address), \(state.rawValue), \(source), \(services.now))
+            ON CONFLICT (id) DO UPDATE SET address = excluded.address, state = excluded.state, source = excluded.source,
+                time = excluded.time
+            WHERE consents.state <> excluded.state
+            """)
+        try await announceChange(for: address, on: channel)
+    }
+
+    /// Removes addresses from the list. Their opt-outs go on applying.
+    package func erase(_ addresses: [String]) async throws {
+        try await database.query("DELETE FROM consents WHERE state = 'optedIn' AND address = ANY(\(addresses))")
+        try await database.query("UPDATE consents SET address = NULL WHERE address = ANY(\(addresses))")
+    }
+
+    /// Makes the desktops that show one of the address's newest conversations read its consent again.
+    func announceChange(for address: String?, on channel: String) async throws {
+        let rows = try await database.query(
+            """
+            SELECT conversation FROM channel_threads
+            WHERE address = \(address) AND channel = \(channel) AND conversation IS NOT NULL ORDER BY used_at DESC LIMIT 20
+            """)
+        for row in rows {
+            try await services.hub.publish(ConversationSignal.channel.on(row.get("conversation")), onCommitOf: database)
+        }
+    }
+}

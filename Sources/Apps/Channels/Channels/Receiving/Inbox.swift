@@ -1,0 +1,107 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// Stores received messages, encrypted, until they are in the cluster. The rest of a row stays to recognize duplicates.
+struct Inbox {
+    /// A message that waits for routing.
+    struct Entry {
+        let id: Int
+        let time: Date
+        var message: IncomingMessage
+        /// The automatic response, once the message has opened a conversation.
+        var response: String?
+    }
+
+    /// Ten messages of the cluster's size.
+    private static let textLimit = 327_680
+    private static let fileLimit = 100
+    private static let owner = "channel-inbox"
+
+    let context: ChannelContext
+    private var services: Services { context.services }
+
+    func add(_ received: IncomingMessage, in transaction: Transaction) async throws -> Bool {
+        var message = received
+        (message.text, message.subject) = (received.text.storable(Self.textLimit), received.subject?.storable(500))
+        (message.files, message.details) = (Array(received.files.prefix(Self.fileLimit)), [:])
+        let details = JSONValue.object(received.details.map { .init($0, .text($1.storable(65_536))) })
+        let thread = try await ChannelThread.ensure(
+            key: message.threadKey ?? message.from, address: message.from, name: message.senderName, context,
+            in: transaction)
+        let keyword = try await KeywordResponder(context: context, thread: thread, transaction: transaction, message)
+        let hasContent = message.text.nonBlank != nil || !message.files.isEmpty || message.choice != nil
+        let content = keyword == nil && hasContent ? try sealed(message) : nil
+        let reference = (message.reference ?? message.externalId).storable(ChannelContext.idLimit)
+        let externalId = message.externalId.digest
+        // A provider's time does not follow the test clock, so only the delay is taken from it.
+        let sentAt = services.now + min(0, message.sentAt?.timeIntervalSinceNow ?? 0)
+        let added = try await transaction.query(
+            """
+            WITH added AS (
+                INSERT INTO channel_incoming (account, external_id, thread, reference, is_public, details, content, time)
+                SELECT \(context.key), \(externalId), \(thread.id), \(reference),
+                    \(message.visibility == .public), \(details.encodedText), \(content), \(services.now)
+                WHERE NOT EXISTS (SELECT FROM channel_erased WHERE account = \(context.key) AND external_id = \(externalId))
+                ON CONFLICT DO NOTHING RETURNING is_public)
+            UPDATE channel_threads SET received_at = CASE WHEN is_public THEN received_at ELSE greatest(received_at, \(sentAt)) END
+            FROM added WHERE id = \(thread.id) RETURNING id
+            """)
+        guard !added.isEmpty else {
+            try await thread.deleteIfEmpty(in: transaction)
+            let copies = received.unlistedFiles + received.storedFiles.map(\.id)
+            if !copies.isEmpty { try await Attachments(services).deleteUnused(ids: copies, in: transaction) }
+            return false
+        }
+        try await keyword?.respond()
+        if content != nil {
+            try await services.jobs.schedule(ReceiveJob.name, key: thread.id, at: services.now, in: transaction)
+        }
+        if !hasContent {
+            services.failures.report(
+                "a message was ignored", ChannelFailure.rejected("It is empty."), ["account": "\(context.key)"])
+        }
+        return true
+    }
+
+    /// Returns the thread's oldest waiting messages.
+    func entries(of thread: ChannelThread, limit: Int) async throws -> [Entry] {
+        try await services.database.query(
+            "SELECT * FROM channel_incoming WHERE thread = \(thread.id) AND content IS NOT NULL ORDER BY id LIMIT \(limit)"
+        ).map { row in
+            let unreadable = IncomingMessage(
+                externalId: try row.get("external_id"), from: thread.address,
+                text: "[This message cannot be decrypted, because keys.secret changed while it waited.]")
+            let message: IncomingMessage? = try services.secrets.open(row.get("content"), for: Self.owner)
+                .map { try TandemJSON.decode(from: Array($0.utf8)) }
+            return try Entry(
+                id: row.get("id"), time: row.get("time"), message: message ?? unreadable,
+                response: row.optional("response"))
+        }
+    }
+
+    func save(_ entry: Entry) async throws {
+        try await services.database.query(
+            """
+            UPDATE channel_incoming SET content = \(sealed(entry.message)), response = \(entry.response)
+            WHERE id = \(entry.id) AND content IS NOT NULL
+            """)
+    }
+
+    func locate(_ entry: Entry, at number: Int, in conversation: String) async throws {
+        try await services.database.query(
+            "UPDATE channel_incoming SET conversation = \(conversation), number = \(number) WHERE id = \(entry.id)")
+    }
+
+    func finish(_ entry: Entry) async throws {
+        try await services.database.query(
+            "UPDATE channel_incoming SET content = NULL, response = NULL WHERE id = \(entry.id)")
+    }
+
+    private func sealed(_ message: IncomingMessage) throws -> String {
+        services.secrets.seal(String(decoding: try TandemJSON.encode(message), as: UTF8.self), for: Self.owner)
+    }
+}

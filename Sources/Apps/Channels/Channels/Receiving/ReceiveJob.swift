@@ -1,0 +1,130 @@
+import AppCore
+import Database
+import FlowRuns
+import Foundation
+import MessageStore
+import TandemSDK
+
+/// Moves a thread's received messages into its conversation, in order.
+struct ReceiveJob: ChannelJob {
+    static let name = "channels.receive"
+    static let slots = 8
+    private static let batchSize = 10
+    /// A message goes on without a file that cannot be fetched for this long.
+    private static let downloadPeriod: TimeInterval = 120
+    /// The cluster's limits on one message.
+    private static let (textLimit, attachmentLimit) = (32_768, 10)
+
+    let directory: ChannelDirectory
+    let flows: FlowChannel
+
+    func run(_ key: String) async throws -> JobKind.Outcome {
+        guard let thread = try await ChannelThread.read(key, in: services.database),
+            let context = try await directory.account(thread.account)
+        else { return .done }
+        let entries = try await Inbox(context: context).entries(of: thread, limit: Self.batchSize)
+        var current = thread.conversation
+        do {
+            for entry in entries {
+                current = try await route(withFiles(entry, context), in: thread, after: current, context)
+            }
+        } catch is ChannelFailure {
+            return .again(at: services.now + 5)
+        } catch let error as TandemError where error.status != nil {
+            let pause = try await context.health.didFail(.routing, .rejected("\(error)"), hiding: thread.address)
+            return .again(at: services.now + pause)
+        }
+        if !entries.isEmpty { try await context.health.didSucceed(.routing) }
+        return entries.count == Self.batchSize ? .again(at: services.now) : .done
+    }
+
+    /// Fetches remote files. Each result is stored, so that a repetition posts the same message.
+    private func withFiles(_ received: Inbox.Entry, _ context: ChannelContext) async throws -> Inbox.Entry {
+        var entry = received
+        for (index, file) in received.message.files.enumerated().reversed() {
+            let (name, type, fetch): (String, String, () async throws -> [UInt8])
+            switch file {
+            case .stored: continue
+            case .url(let url, let named, let typed):
+                (name, type, fetch) = (named, typed, { try await context.download(url) })
+            case .remote(let reference, let named, let typed):
+                (name, type, fetch) = (named, typed, { try await context.account.download(reference, context) })
+            }
+            do {
+                let content = try await fetch()
+                entry.message.files[index] = .stored(try await context.store(content, name: name, contentType: type))
+            } catch let failure as ChannelFailure {
+                if case .unavailable = failure, services.now < entry.time + Self.downloadPeriod { throw failure }
+                entry.message.files.remove(at: index)
+                let note = "[The file \(name.storable(200)) could not be fetched. \("\(failure)".storable(200))]"
+                entry.message.text += entry.message.text.isEmpty ? note : "\n\(note)"
+            }
+            try await Inbox(context: context).save(entry)
+        }
+        return entry
+    }
+
+    /// Returns the conversation that took the message.
+    private func route(
+        _ received: Inbox.Entry, in thread: ChannelThread, after previous: String?, _ context: ChannelContext
+    ) async throws -> String? {
+        var (entry, current) = (received, previous)
+        let (inbox, message) = (Inbox(context: context), received.message)
+        let button = try await SelectedButton(message.choice, in: thread, context)
+        let posts = Self.posts(for: message, text: button?.label ?? message.text)
+        let files = message.unlistedFiles + posts.flatMap(\.attachments).compactMap(Attachments.fileID)
+        for (index, post) in posts.enumerated() {
+            let key = "\(message.externalId.digest.prefix(40))-\(index)"
+            let delivery = InboundMessages.Delivery(
+                current: current, refusalAfterEnd: nil,
+                open: {
+                    let opened = try await ConversationOpener(thread: thread, context: context)
+                        .open(for: message, after: current, flows)
+                    entry.response = opened.response
+                    if opened.response != nil { try await inbox.save(entry) }
+                    return opened.conversation
+                },
+                message: { conversation in
+                    var post = post
+                    if button?.conversation == conversation, index == 0 { post.choice = button?.choice }
+                    do {
+                        try await Attachments(services).link(files, to: conversation)
+                    } catch let problem as Problem where problem.status == 409 {
+                        // It was erased. The cluster refuses the post too, which opens a new conversation.
+                    }
+                    return try await flows.screen(post, in: conversation, key: key, isSensitive: false)
+                })
+            let receipt = try await InboundMessages(channel: context.channel, services).deliver(
+                key, in: thread.id, delivery)
+            current = receipt.conversation
+            if index == 0 { try await inbox.locate(entry, at: receipt.number, in: receipt.conversation) }
+            try await flows.didPost(receipt.number, in: receipt.conversation, key: key)
+        }
+        if let current {
+            if let text = entry.response {
+                try await context.cluster.postOnce(text, in: current, key: "response-\(entry.id)")
+            }
+            services.hub.publish(ConversationSignal.channel.on(current))
+        }
+        try await inbox.finish(entry)
+        return current
+    }
+
+    /// Splits content that is too much for one message of the cluster.
+    private static func posts(for message: IncomingMessage, text: String) -> [NewMessage] {
+        var texts = text.pieces(ofAtMost: textLimit).filter { $0.nonBlank != nil }[...]
+        var attachments = message.storedFiles.map(Attachment.init)[...]
+        var posts: [NewMessage] = []
+        while !texts.isEmpty || !attachments.isEmpty {
+            posts.append(
+                NewMessage(
+                    texts.popFirst() ?? "", from: "customer", attachments: Array(attachments.prefix(attachmentLimit))))
+            attachments = attachments.dropFirst(attachmentLimit)
+        }
+        return posts
+    }
+}
+
+extension Attachment {
+    init(_ file: StoredFile) { self.init(name: file.name, contentType: file.contentType, url: file.url) }
+}

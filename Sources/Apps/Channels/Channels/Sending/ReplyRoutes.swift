@@ -1,0 +1,132 @@
+import AppCore
+import Database
+import Desktop
+import Foundation
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// The desktop's routes for a conversation on a channel account.
+struct ReplyRoutes: Sendable {
+    private struct SentReply: APIModel {
+        let number: Int
+        let options: ReplyOptions
+    }
+
+    private struct ConversationChannel: APIModel {
+        static let rules = [
+            "address": FieldRule(note: "The customer's."),
+            "visibility": FieldRule(note: "The default of the next reply."),
+            "windowEndsAt": FieldRule(note: "When the channel stops allowing private messages other than templates."),
+        ]
+        let account: ChannelSummary
+        let address: String
+        let optedOut: Bool
+        let windowEndsAt: Date?
+        let visibility: Visibility
+        let received: [ReceivedMessage]
+        let sent: [SentReply]
+    }
+
+    private struct NewReply: APIModel {
+        static let rules = [
+            "clientId": FieldRule(.identifier, note: "A repetition with it has no further effect."),
+            "text": FieldRule(.text(0...32_768), standard: ""), "options": FieldRule(standard: [:]),
+            "files": FieldRule(
+                .identifier, note: "Ids of the conversation's files.", standard: [], count: 0...10, unique: ""),
+        ]
+        let clientId: String
+        let text: String
+        let files: [String]
+        let options: ReplyOptions
+    }
+
+    private struct PostedReply: APIModel {
+        let number: Int
+    }
+
+    let directory: ChannelDirectory
+
+    var routes: [Route] {
+        [
+            Route(
+                .get, "/conversations/{id}/channel", "Read what a conversation's channel can send",
+                access: .conversation(nil), handler: read),
+            Route(
+                .post, "/conversations/{id}/replies", "Reply on a conversation's channel",
+                access: .conversation(.useDesktop),
+                statuses: [201], handler: reply),
+        ]
+    }
+
+    private func gate(of id: String) async throws -> SendGate {
+        guard let conversation = try await ChannelConversation.among([id], in: directory.services.database).first,
+            let context = try await directory.account(conversation.thread.account)
+        else { throw Problem.notFound("channel account for this conversation") }
+        return SendGate(conversation: conversation, context: context)
+    }
+
+    @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> ConversationChannel {
+        let (gate, database) = (try await gate(of: reader.conversation), call.services.database)
+        let rows = try await database.query(
+            """
+            SELECT number, coalesce(options, jsonb_build_object(
+                'visibility', CASE WHEN is_public THEN 'public' WHEN NOT is_public THEN 'private' END)) AS options
+            FROM (SELECT * FROM channel_replies WHERE conversation = \(reader.conversation) AND number IS NOT NULL) replies
+            FULL JOIN (SELECT * FROM channel_outgoing WHERE conversation = \(reader.conversation)) outgoing USING (number)
+            ORDER BY number DESC LIMIT \(ChannelConversation.messageLimit)
+            """)
+        let thread = gate.conversation.thread
+        return try await ConversationChannel(
+            account: ChannelSummary(gate.context), address: thread.address, optedOut: gate.isOptedOut,
+            windowEndsAt: gate.context.account.capabilities.windowEnd(after: thread.receivedAt),
+            visibility: gate.usualVisibility(), received: gate.conversation.received(in: database),
+            sent: rows.reversed().map { try SentReply(number: $0.get("number"), options: $0.json("options")) })
+    }
+
+    @Sendable private func reply(
+        _ call: Call, _ reader: ConversationReader, _ reply: NewReply
+    ) async throws -> PostedReply {
+        let log = ReplyLog(conversation: reader.conversation, services: call.services)
+        if let number = try await log.number(of: reply.clientId, by: reader.user.id) {
+            return PostedReply(number: number)
+        }
+        let gate = try await gate(of: reader.conversation)
+        let (thread, context) = (gate.conversation.thread, gate.context)
+        guard reply.options.mail == nil || context.account.mediaType == "email" else {
+            throw Problem.invalid("/options/mail", "is only for email")
+        }
+        var message = OutgoingMessage(
+            id: UUID().uuidString, to: thread.address, threadKey: thread.key, text: try await text(of: reply, context),
+            time: call.services.now, agent: reader.user.id, options: reply.options)
+        do {
+            message = try await gate.admit(message, files: reply.files)
+            _ = try await context.account.parts(of: message, context)
+        } catch let failure as ChannelFailure {
+            switch failure {
+            case .rejected, .optedOut: throw Problem(422, "not-sendable", "The reply cannot be sent", "\(failure)")
+            case .uncertain, .unavailable, .deferred, .unauthorized, .held: break
+            }
+        }
+        var options = reply.options
+        options.visibility = message.visibility
+        let posted = NewMessage(message.text, from: "agent", attachments: message.files.map(Attachment.init))
+        let number = try await log.post(posted, options, clientId: reply.clientId, by: reader.user)
+        call.services.hub.publish(ConversationSignal.channel.on(reader.conversation))
+        return PostedReply(number: number)
+    }
+
+    /// Returns the text for the transcript, which for a template is what the customer will read.
+    private func text(of reply: NewReply, _ context: ChannelContext) async throws -> String {
+        guard let choice = reply.options.template else { return reply.text }
+        guard reply.files.isEmpty else { throw Problem.invalid("/files", "cannot be sent with a template") }
+        let templates = try await Problem.forProvider { try await context.account.templates(context) }
+        guard let template = templates.first(where: { $0.name == choice.name && $0.language == choice.language }) else {
+            throw Problem.invalid("/options/template/name", "is not an approved template in this language")
+        }
+        guard Set(template.parameters) == Set(choice.parameters.keys) else {
+            throw Problem.invalid("/options/template/parameters", "must have exactly the names \(template.parameters)")
+        }
+        return template.text.filling(choice.parameters)
+    }
+}

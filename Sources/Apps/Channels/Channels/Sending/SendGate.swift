@@ -1,0 +1,94 @@
+import AppCore
+import Database
+import Foundation
+import MessageStore
+import TandemSDK
+
+/// The one place that decides whether a conversation's message may leave, and whether it is public.
+struct SendGate {
+    let conversation: ChannelConversation
+    let context: ChannelContext
+
+    private var database: Database { context.services.database }
+    private var capabilities: ChannelCapabilities { context.account.capabilities }
+
+    var isOptedOut: Bool {
+        get async throws {
+            try await Consents(context.services).state(of: conversation.thread.address, on: context.channel)
+                == .optedOut
+        }
+    }
+
+    /// Completes a message with its files, its visibility and the message that it answers.
+    /// - Parameter fallbackText: replaces text and buttons if the channel cannot show the buttons.
+    func admit(_ draft: OutgoingMessage, files: [String], fallbackText: String? = nil) async throws -> OutgoingMessage {
+        guard try await !isOptedOut else { throw ChannelFailure.optedOut }
+        var message = draft
+        message.conversation = conversation.id
+        message.files = try await Attachments(context.services).files(files, in: conversation.id)
+        guard message.files.count == Set(files).count else {
+            throw ChannelFailure.rejected("An attached file does not belong to this conversation.")
+        }
+        if let chosen = draft.options.visibility {
+            message.visibility = chosen
+        } else {
+            message.visibility = try await usualVisibility()
+        }
+        guard let limits = capabilities.limits(for: message.visibility) else {
+            throw ChannelFailure.rejected("This channel has no \(message.visibility) replies.")
+        }
+        if !limits.shows(message.quickReplies, message.cards) {
+            (message.text, message.quickReplies, message.cards) = (fallbackText ?? message.text, [], [])
+        }
+        if let reason = limits.refusal(text: message.text, files: message.files) {
+            throw ChannelFailure.rejected(reason)
+        }
+        message.inReplyTo = try await target(of: message)
+        let windowEnd = capabilities.windowEnd(after: conversation.thread.receivedAt)
+        message.isInWindow = context.services.now < windowEnd ?? .distantFuture
+        // Providers have their own rules for replies to a post.
+        guard message.isInWindow || message.options.template != nil || message.inReplyTo?.visibility == .public else {
+            throw ChannelFailure.rejected(
+                "The customer has not written in the last \(capabilities.windowHours ?? 0) hours, so this channel allows "
+                    + (capabilities.templates ? "only a template." : "no message."))
+        }
+        return message
+    }
+
+    /// Once anything in a conversation is private, only an agent's explicit choice makes a reply public.
+    /// A message that is being routed counts, because a flow can answer it before its conversation is recorded.
+    func usualVisibility() async throws -> Visibility {
+        guard capabilities.posts != nil else { return .private }
+        guard capabilities.messages != nil else { return .public }
+        let rows = try await database.query(
+            """
+            SELECT coalesce(bool_and(is_public), false) AS is_public FROM (
+                SELECT is_public FROM channel_incoming WHERE conversation = \(conversation.id)
+                UNION ALL SELECT false FROM channel_incoming
+                    WHERE thread = \(conversation.thread.id) AND content IS NOT NULL AND NOT is_public
+                UNION ALL SELECT is_public FROM channel_outgoing WHERE conversation = \(conversation.id)
+                UNION ALL SELECT options->>'visibility' = 'public' FROM channel_replies WHERE conversation = \(conversation.id)
+            ) messages
+            """)
+        return try rows[0].get("is_public") ? .public : .private
+    }
+
+    private func target(of message: OutgoingMessage) async throws -> ReceivedMessage? {
+        let (chosen, isPublic) = (message.options.inReplyTo, message.visibility == .public)
+        let condition: SQL =
+            chosen == nil
+            ? "(conversation <> \(conversation.id) OR number < \(message.number ?? Int.max))"
+            : "conversation = \(conversation.id) AND number = \(chosen)"
+        let row = try await database.query(
+            """
+            SELECT * FROM channel_incoming
+            WHERE thread = \(conversation.thread.id) AND \(sql: condition) AND (is_public OR NOT \(isPublic))
+            ORDER BY conversation = \(conversation.id) DESC, id DESC LIMIT 1
+            """
+        ).first
+        guard row != nil || (chosen == nil && !isPublic) else {
+            throw ChannelFailure.rejected("There is no such \(isPublic ? "public post" : "message") to reply to.")
+        }
+        return try row.map(ReceivedMessage.init)
+    }
+}

@@ -1,0 +1,74 @@
+import AppCore
+import Channels
+import Database
+import MailFormat
+import MessageStore
+
+/// Passes a mail to the channel, or to the folder of filtered mail. Each call is safe to repeat.
+struct MailIntake: Sendable {
+    /// Ends an exchange with a responder that neither marks its mail nor keeps the thread.
+    private static let responses = RateLimiter(10, per: 3_600, of: "automatic responses")
+
+    let services: Services
+
+    init(_ services: Services) { self.services = services }
+
+    /// - Parameter mailbox: nil if it was deleted after the mail was accepted.
+    func take(_ mail: ArrivedMail, for mailbox: Mailbox?, id: String) async throws {
+        let folder = FilteredFolder(services: services)
+        guard let mailbox else { return try await folder.add(mail, .noMailbox, mailbox: id, division: nil) }
+        guard let reason = FilterReason(mail.parsed, mailbox) else { return try await route(mail, to: mailbox, id: id) }
+        let bounce = Bounce(mail.parsed)
+        if let bounce, bounce.isFailure, let cause = bounce.messageId {
+            let text = "Not delivered to \(bounce.recipient ?? "the recipient"): \(bounce.reason)"
+            let context = ChannelContext(mailbox, id: id, services)
+            if bounce.isForBadAddress { try await context.suppressRecipient(ofNotice: cause) }
+            try await context.report(.failed(text), of: cause)
+        }
+        try await folder.add(mail, reason, mailbox: id, division: mailbox.division, about: bounce?.recipient)
+    }
+
+    func route(_ mail: ArrivedMail, to mailbox: Mailbox, id: String, isReleased: Bool = false) async throws {
+        let context = ChannelContext(mailbox, id: id, services)
+        var message = mail.message(to: mailbox)
+        let thread = try await context.threadKey(referredToBy: mail.parsed.references.reversed())
+        message.threadKey = thread ?? mail.key
+        // An automatic response goes to the thread's customer, and can repeat the subject and text of this mail.
+        if let thread, let customer = try await customer(ofThread: thread, context), customer != message.from {
+            message.allowsAutomaticResponse = false
+        }
+        // An id stays with its first thread. Otherwise anyone who knows it could draw the answers into their own.
+        if let own = message.reference, try await context.threadKey(referredToBy: [own]) != nil {
+            message.reference = nil
+        }
+        if isReleased || (try? Self.responses.take("\(id) \(message.from)", now: services.now)) == nil {
+            message.allowsAutomaticResponse = false
+        }
+        let original = try await context.store(
+            mail.original, name: ArrivedMail.fileName, contentType: ArrivedMail.fileType)
+        (message.unlistedFiles, message.details["original"]) = ([original.id], original.id)
+        var files: [StoredFile] = []
+        do {
+            for part in mail.files {
+                files.append(try await context.store(part.content(), name: part.name, contentType: part.contentType))
+            }
+        } catch {
+            try? await discard(files + [original])
+            throw error
+        }
+        message.files = (mail.isAbridged ? files + [original] : files).map(IncomingFile.stored)
+        // After an error here the commit may have happened, so the files stay until they expire.
+        try await context.receive(message)
+    }
+
+    private func customer(ofThread key: String, _ context: ChannelContext) async throws -> String? {
+        guard let conversation = try await context.conversation(ofThread: key) else { return nil }
+        return try await ChannelConversation.among([conversation], in: services.database).first?.thread.address
+    }
+
+    private func discard(_ files: [StoredFile]) async throws {
+        try await services.database.transaction {
+            try await Attachments(services).deleteUnused(ids: files.map(\.id), in: $0)
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import AppCore
+import Channels
+import Database
+import Desktop
+import JSONDocuments
+import MessageStore
+
+/// The defaults of the mail composer, and each agent's draft in a conversation.
+struct ComposerRoutes: Sendable {
+    private struct NewMailDraft: APIModel {
+        static let rules = [
+            "text": FieldRule(.text(0...100_000), standard: ""), "options": FieldRule(standard: [:]),
+            "files": FieldRule(.identifier, note: "Ids of the conversation's files.", standard: [], count: 0...10),
+        ]
+        let text: String
+        let options: ReplyOptions
+        let files: [String]
+    }
+
+    private struct MailDraft: APIModel {
+        let text: String
+        let options: ReplyOptions
+        let files: [StoredFile]
+    }
+
+    private struct MailDefaults: APIModel {
+        static let rules = ["headings": FieldRule(note: "One for each possible action.")]
+        let inReplyTo: Int?
+        let headings: [MailHeading]
+        let signature: String?
+    }
+
+    let directory: ChannelDirectory
+
+    var routes: [Route] {
+        let (path, access) = ("/conversations/{id}/mail-draft", Access.conversation(.useDesktop))
+        let target = Schema.Field.optional(
+            "inReplyTo", .integer(1...1_000_000_000), "By default the customer's newest mail.")
+        return [
+            Route(
+                .get, "/conversations/{id}/mail-defaults", "Read the default recipients, subject and signature",
+                access: access, query: [target], handler: defaults),
+            Route(.get, path, "Read your mail draft, which may be empty", access: access, handler: read),
+            Route(.put, path, "Save your mail draft, or clear it with an empty one", access: access, handler: save),
+        ]
+    }
+
+    @Sendable private func defaults(_ call: Call, _ reader: ConversationReader) async throws -> MailDefaults {
+        let (services, user) = (call.services, reader.user)
+        guard
+            let conversation = try await ChannelConversation.among([reader.conversation], in: services.database).first,
+            let context = try await directory.account(conversation.thread.account),
+            let mailbox = context.account as? Mailbox
+        else { throw Problem.notFound("mailbox for this conversation") }
+        let chosen = call.query["inReplyTo"].flatMap { Int($0) }
+        let target = try await conversation.received(in: services.database).last {
+            chosen == nil ? $0.isFrom(conversation.thread.address) : $0.number == chosen
+        }
+        guard target != nil || chosen == nil else { throw Problem.notFound("received mail with this number") }
+        var headings: [MailHeading] = []
+        for action in MailHeading.Action.allCases where target != nil || action == .reply {
+            headings.append(
+                try await MailSender(mailbox, context).defaults(
+                    of: action, answering: target, customer: conversation.thread.address, in: conversation.id))
+        }
+        let signature = try await MailSignature.filled(for: user.id, named: user.name, mailbox, services)
+        return MailDefaults(inReplyTo: target?.number, headings: headings, signature: signature)
+    }
+
+    @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> MailDraft {
+        let rows = try await call.services.database.query(
+            "SELECT draft FROM mail_drafts WHERE conversation = \(reader.conversation) AND agent = \(reader.user.id)")
+        let draft: NewMailDraft = try rows.first?.json("draft") ?? NewMailDraft(json: [:])
+        let files = try await Attachments(call.services).files(draft.files, in: reader.conversation)
+        return MailDraft(text: draft.text, options: draft.options, files: files)
+    }
+
+    @Sendable private func save(
+        _ call: Call, _ reader: ConversationReader, _ draft: NewMailDraft
+    ) async throws -> NoContent {
+        let (conversation, agent) = (reader.conversation, reader.user.id)
+        try await call.services.database.transaction { transaction in
+            try await ErasedConversations.refuse(conversation, in: transaction)
+            try await transaction.query(
+                """
+                INSERT INTO mail_drafts VALUES (\(conversation), \(agent), \(draft.json().encodedText))
+                ON CONFLICT (conversation, agent) DO UPDATE SET draft = excluded.draft
+                """)
+        }
+        return NoContent()
+    }
+}

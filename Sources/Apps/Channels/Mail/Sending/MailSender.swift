@@ -1,0 +1,205 @@
+import AppCore
+import Channels
+import Database
+import Foundation
+import MailFormat
+import MessageStore
+import TandemSDK
+
+/// Turns a conversation's message into a mail, holds it for review if a rule selects it, and submits it.
+struct MailSender: Sendable {
+    /// For all files that an agent attaches to one mail.
+    private static let attachmentLimit = 25_000_000
+    /// Bounds the files and originals of the mails that are being sent. Encoding them takes about five times as much.
+    private static let transfers = TransferBudget(total: 128 << 20, perClient: 128 << 20)
+    /// The sent mails from which one that answers nothing takes its subject and references.
+    private static let historyLimit = 20
+    static let noServer = ChannelFailure.rejected("This mailbox cannot send, because it has no SMTP server.")
+
+    let mailbox: Mailbox
+    let context: ChannelContext
+
+    init(_ mailbox: Mailbox, _ context: ChannelContext) { (self.mailbox, self.context) = (mailbox, context) }
+
+    private var services: Services { context.services }
+    var sender: String { HeaderText.address(mailbox.sending.fromAddress ?? mailbox.address) ?? mailbox.address }
+
+    func test() async throws -> String {
+        try await MailConnection.using(.smtp, of: mailbox, context) { try await Submission($0, from: sender).test() }
+        return "The SMTP server accepts mail from \(sender)."
+    }
+
+    func parts(of message: OutgoingMessage) async throws -> [OutgoingPart] {
+        if let notice = message.notice { return [try await part(of: notice, message)] }
+        guard mailbox.smtp != nil, let conversation = message.conversation else { throw Self.noServer }
+        let target = try await target(of: message, in: conversation)
+        guard let number = message.number else {
+            try await requireConsent(of: heading(of: message, answering: target, in: conversation))
+            return []
+        }
+        let mail = try await record(message, answering: target, as: number, in: conversation)
+        try await ReviewQueue(services: services).requireRelease(of: message.id)
+        try await requireConsent(of: mail.heading)
+        return [OutgoingPart { _ in try await send(message, mail, answering: target, in: conversation) }]
+    }
+
+    /// Returns the recipients and subject that an action has unless the agent changes them.
+    func defaults(
+        of action: MailHeading.Action, answering received: ReceivedMessage?, customer: String, in conversation: String
+    ) async throws -> MailHeading {
+        var heading = MailHeading(action, answering: received?.details, customer: customer, isOwn: isOwn)
+        if received == nil {
+            let sent = try await OutgoingMail.list(in: conversation, limit: Self.historyLimit, services.database)
+            heading.subject = sent.last { $0.heading.recipients.contains(customer) }?.heading.subject ?? ""
+        }
+        // A copy to another of the centre's mailboxes would reach an agent as a customer's mail.
+        let mailboxes = MailboxDirectory(services)
+        for address in heading.cc where try await mailboxes.owner(of: address) != nil {
+            heading.cc.removeAll { $0 == address }
+        }
+        for address in heading.cc where try await isOptedOut(address) { heading.cc.removeAll { $0 == address } }
+        return heading
+    }
+
+    private func isOwn(_ address: String) -> Bool { address == sender || mailbox.owns(address) }
+
+    private func isOptedOut(_ address: String) async throws -> Bool {
+        try await Consents(services).state(of: address, on: context.channel) == .optedOut
+    }
+
+    /// Returns the mail to answer or forward. It is a third party's only if the agent has chosen it.
+    private func target(of message: OutgoingMessage, in conversation: String) async throws -> ReceivedMessage? {
+        guard message.options.inReplyTo == nil, message.inReplyTo?.isFrom(message.to) == false else {
+            return message.inReplyTo
+        }
+        return try await ChannelConversation.among([conversation], in: services.database).first?
+            .received(in: services.database).last { $0.isFrom(message.to) && $0.number < message.number ?? .max }
+    }
+
+    private func heading(
+        of message: OutgoingMessage, answering target: ReceivedMessage?, in conversation: String
+    ) async throws -> MailHeading {
+        let action = message.options.mail?.action ?? .reply
+        guard action != .forward || target?.details["original"] != nil else {
+            throw ChannelFailure.rejected("There is no mail to forward.")
+        }
+        guard message.files.map(\.size).reduce(0, +) <= Self.attachmentLimit else {
+            throw ChannelFailure.rejected(
+                "A mail can have \(Self.attachmentLimit / 1_000_000) MB of attachments at most.")
+        }
+        var heading = try await defaults(
+            of: action, answering: target, customer: message.to, in: conversation)
+        // Otherwise a sender could aim automatic mail at any number of strangers through Reply-To (RFC 3834, section 4).
+        if message.agent == nil {
+            heading.to = MailHeading(.reply, answering: nil, customer: message.to, isOwn: isOwn).to
+        }
+        try heading.apply(message.options.mail, isOwn: isOwn)
+        return heading
+    }
+
+    private func requireConsent(of heading: MailHeading) async throws {
+        for address in heading.recipients where try await isOptedOut(address) {
+            throw ChannelFailure.rejected("\(address) has opted out of email.")
+        }
+    }
+
+    private func record(
+        _ message: OutgoingMessage, answering target: ReceivedMessage?, as number: Int, in conversation: String
+    ) async throws -> OutgoingMail {
+        if let stored = try await OutgoingMail.read(message.id, in: services.database) { return stored }
+        var mail = OutgoingMail(
+            number: number, messageId: message.id + sender.drop { $0 != "@" },
+            heading: try await heading(of: message, answering: target, in: conversation),
+            inReplyTo: target.flatMap { $0.conversation == conversation ? $0.number : nil })
+        let reviews = ReviewQueue(services: services)
+        var request: ReviewQueue.Request?
+        if let agent = message.agent {
+            let name = try await name(of: agent)
+            mail.signature = try await MailSignature.filled(for: agent, named: name, mailbox, services)
+            request = try await reviews.request(for: message, by: name, under: mailbox.sending.review)
+        }
+        try await services.database.transaction { [mail, request] transaction in
+            try await mail.store(as: message.id, in: conversation, transaction)
+            if let request { try await reviews.add(request, in: transaction) }
+        }
+        services.hub.publish(ConversationSignal.channel.on(conversation))
+        return mail
+    }
+
+    private func name(of agent: String) async throws -> String {
+        do {
+            return try await services.cluster.client(forChannel: context.channel).agent(agent).name
+        } catch let error as TandemError where error.status == 404 {
+            return agent
+        }
+    }
+
+    private func send(
+        _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
+    ) async throws -> String {
+        let isForward = mail.heading.action == .forward
+        // The composer does not show the quote, so a third party's text must not reach anyone new through it.
+        let isQuotable = target.map { $0.isFrom(message.to) || $0.involves(mail.heading.recipients) } ?? false
+        // Automatic mail never quotes: with a forged sender, it would pass spam on.
+        let needsOriginal = isForward || (mailbox.sending.quoteHistory && message.agent != nil && isQuotable)
+        var original: StoredFile?
+        if needsOriginal, let received = target, let id = received.details["original"] {
+            original = try await Attachments(services).files([id], in: received.conversation).first
+        }
+        guard original != nil || !isForward else {
+            throw ChannelFailure.rejected("The mail to forward no longer exists.")
+        }
+        let size = message.files.map(\.size).reduce(original?.size ?? 0, +)
+        guard let reservation = try? Self.transfers.reserve(size, for: context.key) else {
+            throw ChannelFailure.deferred("Too many large mails are being sent.")
+        }
+        defer { withExtendedLifetime(reservation) {} }
+
+        var composed = try await compose(message, mail, answering: target, in: conversation)
+        if let original {
+            let content = try await context.content(of: original)
+            let parsed = try await ParsedMail.read(content)
+            if isForward { composed.forward(parsed) } else { composed.quote(parsed) }
+            if isForward, parsed.isIncomplete || (parsed.text.isEmpty && parsed.attachments.isEmpty) {
+                composed.files.append(.init(name: original.name, contentType: original.contentType, content: content))
+            }
+        }
+        try await MailConnection.using(.smtp, of: mailbox, context) { [composed] in
+            try await Submission($0, from: sender).send(composed.encoded, to: mail.heading.recipients)
+        }
+        return mail.messageId
+    }
+
+    func envelope(_ messageId: String) -> ComposedMail {
+        let name = mailbox.sending.fromName ?? mailbox.name
+        var composed = ComposedMail(
+            messageId: messageId, from: MailParty(name: name, address: sender), date: services.now)
+        if sender != HeaderText.address(mailbox.address) {
+            composed.replyTo = MailParty(name: name, address: mailbox.address)
+        }
+        return composed
+    }
+
+    private func compose(
+        _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
+    ) async throws -> ComposedMail {
+        var composed = envelope(mail.messageId)
+        (composed.to, composed.cc, composed.subject) = (mail.heading.to, mail.heading.cc, mail.heading.subject)
+        (composed.text, composed.isAutomatic) = (message.text, message.agent == nil)
+        if let signature = mail.signature { composed.sign(signature) }
+        if let details = target?.details {
+            let ids = "\(details["references"] ?? "")\n\(details["messageId"] ?? "")"
+            composed.references = ids.split(separator: "\n").map(String.init)
+            composed.inReplyTo = mail.heading.action == .forward ? nil : details["messageId"]
+        } else {
+            let earlier = try await OutgoingMail.list(
+                in: conversation, before: mail.number, limit: Self.historyLimit, services.database)
+            (composed.references, composed.inReplyTo) = (earlier.map(\.messageId), earlier.last?.messageId)
+        }
+        for file in message.files {
+            let content = try await context.content(of: file)
+            composed.files.append(.init(name: file.name, contentType: file.contentType, content: content))
+        }
+        return composed
+    }
+}

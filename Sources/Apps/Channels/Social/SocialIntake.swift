@@ -1,0 +1,80 @@
+import Alerts
+import AppCore
+import Channels
+import Database
+import Foundation
+import MessageStore
+
+/// The entry for everything that a social network's adapter receives.
+package struct SocialIntake: Sendable {
+    let context: ChannelContext
+
+    package init(_ context: ChannelContext) { self.context = context }
+
+    /// Applies listening rules and subscriptions, and routes the post if it needs an agent. It is safe to repeat.
+    package func receive(_ received: SocialPost) async throws {
+        let now = context.services.now
+        var post = received
+        post.time = min(post.time, now)
+        if let thread = try await continuedThread(of: post) {
+            (post.message.threadKey, post.isAddressed) = (thread, true)
+        }
+        let verdict = try await rules().verdict(on: post, now: now)
+        let files = post.message.files.compactMap { if case .stored(let file) = $0 { file.id } else { nil } }
+        guard post.isAddressed || !verdict.topics.isEmpty || !files.isEmpty else { return }
+
+        try await context.services.database.transaction { transaction in
+            let store = PostStore(post, context, in: transaction)
+            let isNew = try await store?.add(verdict) ?? false
+            guard post.isAddressed || (verdict.isEscalated && isNew) else {
+                // Listening keeps no files, and an erasure would not find them.
+                if !files.isEmpty { try await Attachments(context.services).deleteUnused(ids: files, in: transaction) }
+                return
+            }
+            var message = post.message
+            message.route = verdict.route
+            message.route?.subscriber = try await SocialSubscription.agent(for: message.from, context, in: transaction)
+            message.details["sentiment"] = verdict.sentiment.rawValue
+            // An author who has not written to the centre gets no automatic response, unless the rule names a flow.
+            if !post.isAddressed, verdict.route.flow == nil { message.allowsAutomaticResponse = false }
+            if try await context.receive(message, in: transaction) { try await store?.markRouted() }
+        }
+    }
+
+    /// Returns the words and phrases that the account's active ingestion rules listen for.
+    package func searchTerms() async throws -> [String] {
+        var seen: Set<String> = []
+        return try await rules().ingestion.flatMap(\.keywords).compactMap(\.nonBlank)
+            .filter { seen.insert($0.lowercased()).inserted }
+    }
+
+    /// Tells the authors of rules that a search has found more posts than one poll reads.
+    package func reportSkippedResults(of query: String) async throws {
+        let key = "\(Social.name)/\(context.key)/\(query.digest.prefix(16))"
+        try await context.services.database.transaction { transaction in
+            try await AlertInbox(context.services).count(1, under: key, in: transaction) { total in
+                Alert(
+                    key: key, severity: .warning, title: "\(context.account.name) has skipped search results",
+                    detail: "The search for \(query) found too many posts \(total == 1 ? "once" : "\(total) times"). "
+                        + "Skipped posts are not counted or escalated. Use narrower keywords, or poll more often.",
+                    link: "/admin/\(SocialIngestionRule.info.path)",
+                    audience: .permission(.manageListening, division: context.account.division))
+            }
+        }
+    }
+
+    private func rules() async throws -> RuleSet {
+        try await RuleStore.shared(context.services).current().limited(to: context)
+    }
+
+    /// Returns the thread of the post's parent if it is the author's own. A bystander's reply must not join it.
+    private func continuedThread(of post: SocialPost) async throws -> String? {
+        guard let parent = post.parent, let key = try await context.threadKey(referredToBy: [parent]) else {
+            return nil
+        }
+        if key == post.threadKey { return key }
+        guard let conversation = try await context.conversation(ofThread: key) else { return nil }
+        let known = try await ChannelConversation.among([conversation], in: context.services.database)
+        return known.first?.thread.address == post.message.from ? key : nil
+    }
+}

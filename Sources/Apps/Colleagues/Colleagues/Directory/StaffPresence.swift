@@ -1,0 +1,71 @@
+import AppCore
+import Database
+import Foundation
+import PhoneSystems
+import TandemSDK
+import PhoneSetup
+import Calls
+
+/// Combines what the phones, the cluster and the users themselves report.
+struct StaffPresence: Sendable {
+    private struct AgentState: Decodable, Sendable {
+        let id: String
+        let presence: String
+    }
+
+    private struct Live: Sendable {
+        let phones: PhoneActivity
+        let agents: [String: String]
+    }
+
+    /// A user is online for this long after the web app's last report.
+    private static let onlineSeconds: TimeInterval = 150
+
+    let cluster: TandemClient
+    private let services: Services
+    private let live = ExpiringCache<Bool, Live>(lifetime: 2, capacity: 4)
+    private let reads = SharedWork<Bool, Live>()
+
+    init(_ services: Services) {
+        self.services = services
+        cluster = services.cluster.client(
+            for: Principal(
+                id: "apps:directory", name: "directory", clusterRoles: [.reporting], divisions: ["*"], permissions: []))
+    }
+
+    func read(
+        _ users: [String], _ plan: DialPlan
+    ) async throws -> [String: (presence: ColleaguePresence, note: String?)] {
+        guard !users.isEmpty else { return [:] }
+        let live = try await live.value(for: true, now: services.now) {
+            try await reads.value(for: true) {
+                async let agents: Page<AgentState>? = try? cluster.get(["activity", "agents"])
+                return await Live(
+                    phones: Calls.activity(services),
+                    agents: Dictionary((agents?.items ?? []).map { ($0.id, $0.presence) }) { first, _ in first })
+            }
+        }
+        let rows = try await services.database.query("SELECT * FROM staff_status WHERE user_id = ANY(\(users))")
+        let statuses: [String: Row] = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("user_id"), $0) })
+        var result: [String: (presence: ColleaguePresence, note: String?)] = [:]
+        for user in users {
+            let row = statuses[user]
+            let isOnline =
+                try live.phones.reachable.contains(user)
+                || row?.get("seen_at") ?? .distantPast > services.now - Self.onlineSeconds
+            let chosen = try row.flatMap { ColleaguePresence(rawValue: try $0.get("status")) } ?? .available
+            let presence: ColleaguePresence =
+                switch live.agents[user] ?? "offline" {
+                case _ where live.phones.onCall.contains(user): .onCall
+                case _ where plan.handling(of: user).doNotDisturb: .doNotDisturb
+                case "offline": isOnline ? chosen : .offline
+                case "available": .available
+                case "busy": .busy
+                case "meeting", "training": .inMeeting
+                default: .away
+                }
+            result[user] = (presence, try row?.optional("note"))
+        }
+        return result
+    }
+}

@@ -1,0 +1,177 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// The one event connection of a browser tab. `docs/integrator/applications-api.md` has its protocol.
+///
+/// For an agent it holds the agent's stream at the cluster, which is the agent's session. Events of conversations come from the
+/// instance's shared stream, for those that the tab watches and the user may read.
+struct TabConnection {
+    private struct Watch {
+        let subscription: Hub.Subscription
+        let checkedAt: Date
+    }
+
+    private static let watchLimit = 100
+    /// The user's access to a watched conversation is checked again after this long.
+    private static let recheck: TimeInterval = 300
+    /// The pause before asking again for an agent that the cluster does not know yet.
+    private static let refusalPause = Duration.seconds(5)
+
+    private let services: Services
+    private let socket: WebSocket
+    private let user: Principal
+    /// The conversations that the tab asked for.
+    private var wanted: Set<String> = []
+    private var watches: [String: Watch] = [:]
+    private var typing = RateLimit(count: 10, seconds: 10)
+
+    private init(_ services: Services, _ socket: WebSocket, _ user: Principal) {
+        (self.services, self.socket, self.user) = (services, socket, user)
+    }
+
+    static func serve(_ call: Call, _ socket: WebSocket) async throws {
+        let services = call.services
+        var messages = socket.messages.makeAsyncIterator()
+        var token: String?
+        let user: Principal
+        // A browser cannot set a header on a WebSocket, and a token in the URL would reach the logs of proxies.
+        if call.request.uri.query == "credentials=token" {
+            token = await messages.next()?["token"]?.text
+            user = try await services.principal(ofBearer: token ?? "")
+        } else {
+            // Browsers send cookies with a WebSocket from any site.
+            if call.bearerToken == nil { try call.requireOwnOrigin() }
+            user = try await call.principal()
+        }
+        let hints = services.hub.subscribe(to: TabAudience.topic) { update in
+            guard case .signal(let signal) = update, TabAudience(of: signal).includes(user) else { return }
+            socket.send(["type": .text(signal.name)])
+        }
+        defer { withExtendedLifetime(hints) {} }
+        async let _: Void = followAgent(user, services, socket)
+        var tab = TabConnection(services, socket, user)
+        // Closing makes the tab reconnect with its new rights.
+        let close: @Sendable ((any Error)?) -> Void = { error in
+            if let error { socket.close(for: error) } else { socket.close(code: 1_000, reason: "") }
+        }
+        var watching = CredentialWatch(call, of: user, token: token).start(close)
+        defer { watching.cancel() }
+        while let message = await messages.next() {
+            switch message["type"]?.text {
+            case "watch": try await tab.watch(message["conversations"]?.list?.compactMap(\.text) ?? [])
+            case "typing": tab.signalTyping(in: message["conversation"]?.text ?? "")
+            case "pong": await tab.checkAccess(announcing: false)
+            case "token":
+                token = message["token"]?.text
+                guard try await services.principal(ofBearer: token ?? "") == user else { return }
+                watching.cancel()
+                watching = CredentialWatch(call, of: user, token: token).start(close)
+            default: break
+            }
+        }
+    }
+
+    private static func followAgent(_ user: Principal, _ services: Services, _ socket: WebSocket) async {
+        guard user.clusterRoles.contains(.agent), user.has(.useDesktop) else { return socket.send(["type": "ready"]) }
+        var announced: String?
+        var hasOpened = false
+        func announce(_ state: String) {
+            if announced != state { socket.send(["type": .text(state)]) }
+            announced = state
+        }
+        repeat {
+            do {
+                try await services.cluster.client(for: user).follow(
+                    ["agent:\(user.id)"], renewEvery: ClusterGateway.streamRenewal
+                ) {
+                    switch $0 {
+                    case .event(let event): socket.send(event)
+                    case .reset: socket.send(["type": "reset"])
+                    case .unavailable: announce("offline")
+                    case .opened:
+                        // The end of an offer is not retained, so the tab loads everything after each gap.
+                        announced = nil
+                        hasOpened = true
+                        announce("ready")
+                    }
+                }
+            } catch {
+                // The agent was deleted. Closing ends the tab's watches too.
+                if hasOpened, Problem(error).status == 403 { return socket.close(for: error) }
+                // The rest of the web app works without an agent, and the desktop shows why it is missing.
+                announce("ready")
+            }
+        } while (try? await Task.sleep(for: refusalPause)) != nil
+    }
+
+    private mutating func watch(_ conversations: [String]) async throws {
+        guard conversations.count <= Self.watchLimit else {
+            throw Problem.malformed("A tab watches at most \(Self.watchLimit) conversations.")
+        }
+        wanted = Set(conversations.filter(\.isIdentifier))
+        watches = watches.filter { wanted.contains($0.key) }
+        await checkAccess(announcing: true)
+    }
+
+    /// Asks the cluster about new and stale watches. One that is not granted is tried again at the next pong.
+    private mutating func checkAccess(announcing: Bool) async {
+        let (now, before) = (services.now, Set(watches.keys))
+        let due = wanted.filter { watches[$0].map { $0.checkedAt + Self.recheck <= now } ?? true }
+        for (conversation, isAllowed) in await Self.access(of: user, to: due, services) {
+            if isAllowed {
+                watches[conversation] = Watch(
+                    subscription: watches[conversation]?.subscription ?? subscribe(conversation), checkedAt: now)
+            } else {
+                watches[conversation] = nil
+            }
+        }
+        guard announcing || Set(watches.keys) != before else { return }
+        socket.send(["type": "watching", "conversations": .list(watches.keys.sorted().map { .text($0) })])
+    }
+
+    private static func access(
+        of user: Principal, to conversations: Set<String>, _ services: Services
+    ) async -> [String: Bool] {
+        await withTaskGroup(of: (String, Bool?).self) { group in
+            for conversation in conversations {
+                group.addTask {
+                    do {
+                        _ = try await ConversationReader(user, of: conversation, services)
+                        return (conversation, true)
+                    } catch {
+                        return (conversation, [403, 404].contains(Problem(error).status) ? false : nil)
+                    }
+                }
+            }
+            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+        }
+    }
+
+    private func subscribe(_ conversation: String) -> Hub.Subscription {
+        services.hub.subscribe(to: Hub.topic(conversation: conversation)) { [socket, me = user.id] update in
+            switch update {
+            case .event(let event): socket.send(event)
+            case .reset: socket.send(["type": "reset"])
+            case .signal(let signal) where signal.details["agent"] != me:
+                let details = signal.details.map { JSONValue.Member($0.key, .text($0.value)) }
+                socket.send(
+                    .object([.init("type", .text(signal.name)), .init("conversation", .text(conversation))] + details))
+            case .signal: break
+            }
+        }
+    }
+
+    private mutating func signalTyping(in conversation: String) {
+        guard watches[conversation] != nil, user.has(.useDesktop), typing.take("", now: services.now) == nil else {
+            return
+        }
+        services.hub.publish(ConversationSignal.typing.on(conversation, ["from": "agent", "agent": user.id]))
+    }
+}
+
+extension WebSocket {
+    fileprivate func send(_ event: TandemEvent) { send(encoded: #"{"type":"event","event":\#(event.json)}"#.utf8) }
+}

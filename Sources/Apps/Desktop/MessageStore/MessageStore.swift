@@ -1,0 +1,72 @@
+import AppCore
+
+/// The tables and jobs that written channels and the desktop share.
+package enum MessageStore: Feature {
+    package static let name = "messaging"
+    package static let isRequired = true
+    package static let fileTables = ["files"]
+    package static let migrations = [
+        """
+        CREATE TABLE inbound_messages (
+            id uuid PRIMARY KEY DEFAULT gen_random_uuid(),
+            channel text NOT NULL,
+            thread text NOT NULL,
+            outside_id text NOT NULL,
+            attempt integer NOT NULL DEFAULT 1,
+            conversation text,
+            number bigint,
+            UNIQUE (channel, thread, outside_id)
+        );
+        CREATE TABLE files (
+            id text PRIMARY KEY,
+            owner text NOT NULL,
+            name text NOT NULL,
+            content_type text NOT NULL,
+            size bigint NOT NULL,
+            created_at timestamptz NOT NULL
+        );
+        CREATE TABLE conversation_files (
+            file text NOT NULL REFERENCES files,
+            conversation text NOT NULL,
+            PRIMARY KEY (file, conversation)
+        );
+        CREATE INDEX conversation_files_by_conversation ON conversation_files (conversation);
+        CREATE TABLE read_marks (
+            conversation text PRIMARY KEY,
+            customer bigint NOT NULL,
+            agent bigint NOT NULL
+        );
+        """,
+        """
+        CREATE INDEX inbound_messages_by_conversation ON inbound_messages (conversation);
+        CREATE INDEX files_by_owner ON files (owner);
+        """,
+        """
+        CREATE TABLE spoken_messages (
+            conversation text NOT NULL,
+            number bigint NOT NULL,
+            time timestamptz NOT NULL,
+            agent text,
+            text text NOT NULL,
+            PRIMARY KEY (conversation, number)
+        );
+        """,
+    ]
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? {
+        MessagingData(attachments: Attachments(services))
+    }
+
+    package static func install(in registry: inout Registry, _ services: Services) {
+        registry.jobs.append(Attachments(services).discardJob)
+    }
+}
+
+/// The signals on a conversation's topic.
+package enum ConversationSignal: String {
+    case typing, read, note, channel, spoken, recording
+
+    package func on(_ conversation: String, _ details: [String: String] = [:]) -> Signal {
+        Signal(rawValue, on: Hub.topic(conversation: conversation), details)
+    }
+}

@@ -1,0 +1,127 @@
+import AppCore
+import CallControl
+import Campaigns
+import Foundation
+
+import TandemSDK
+import PhoneSetup
+import Calls
+
+/// Connects calls with their attempts: the last check, the progress, and the result.
+final class CampaignCalls: CallSource {
+
+    private static let failurePause: TimeInterval = 30
+    private static let abandonPause: TimeInterval = 300
+
+    let line: OutboundLine
+    let ledger: AttemptLedger
+    let cluster: TandemClient
+    /// Cleared by each abandoned call.
+    let recent = ExpiringCache<String, RecentCalls>(lifetime: 2, capacity: 1_000)
+    private let (failures, abandons) = (Streaks(limit: 5), Streaks(limit: 3))
+
+    init(line: OutboundLine, ledger: AttemptLedger) {
+        (self.line, self.ledger, cluster) = (
+            line, ledger, ledger.stores.services.cluster.client(forChannel: Dialer.name)
+        )
+    }
+
+    var services: Services { ledger.stores.services }
+
+    func run() async { await DialLoop(calls: self).run() }
+
+    /// Returns a voice campaign whose gate also refuses what cannot be dialled or spoken.
+    func plan(_ id: String?) async throws -> CampaignPlan? {
+        guard let id, var plan = try await ledger.stores.plan(id), let dialing = plan.campaign.dialing else {
+            return nil
+        }
+        let (routes, divisions) = (try await line.plan(), plan.campaign.division.map { [$0] } ?? [])
+        plan.gate.maker = dialing.mode == .agentless ? .agentless : .dialer
+        plan.gate.objection = { candidate, number in
+            guard case .outside = routes.destination(of: number, from: divisions) else {
+                return .skip(.noRoute, "No outbound route allows calls to the number.")
+            }
+            do { _ = try dialing.treatments(candidate.values) } catch { return .skip(.missingValue, "\(error)") }
+            return nil
+        }
+        return plan
+    }
+
+    func refusal(of call: CampaignCall) async throws -> String? {
+        guard let attempt = try await Attempt.read(call.attempt, in: services.database), attempt.endedAt == nil else {
+            return "The attempt has ended."
+        }
+        var plan = try await plan(attempt.campaign)
+        if call.isPreview { plan?.gate.maker = .preview(by: attempt.agent ?? "") }
+        let verdict = try await ledger.clear(attempt, plan)
+        if verdict.refusal != nil { try await ledger.release(attempt.id, verdict) }
+        return verdict.refusal
+    }
+
+    func preview(_ id: String, in conversation: String, by agent: String) async throws -> CampaignCall? {
+        let attempt = try await Attempt.read(id, in: services.database)
+        if attempt?.isPreview == false { return nil }
+        guard let attempt, attempt.endedAt == nil, !attempt.placed, attempt.agent == agent,
+            attempt.conversation ?? conversation == conversation,
+            let number = attempt.address, let plan = try await plan(attempt.campaign)
+        else { throw Problem.conflict("This preview is over, or belongs to another agent.") }
+        var call = CampaignCall(attempt: id, to: number, of: plan, now: services.now)
+        call.isPreview = true
+        return call
+    }
+
+    func optOut(_ number: String, of campaign: String?) async throws {
+        try await ledger.optOut(number, on: .voice, of: campaign)
+    }
+
+    func note(_ call: CampaignCall) async throws {
+        try await ledger.note(call.attempt, call.change)
+        if call.isAbandoned { recent.removeAll() }
+    }
+
+    func finish(_ call: CampaignCall) async throws {
+        let progress = call.progress
+        guard let attempt = try await Attempt.read(call.attempt, in: services.database), attempt.endedAt == nil else {
+            return
+        }
+        if progress.hasOptedOut { try await optOut(call.number, of: call.campaign) }
+        try await note(call)
+        if attempt.conversation == nil, progress.connectedAt != nil { try await catchUpOnCode(of: call) }
+        if progress.legs == 0 {
+            let detail =
+                progress.refusal ?? (progress.isCleared ? "No trunk was available." : "The call was not started.")
+            try await ledger.release(call.attempt, .wait(until: services.now + Self.failurePause, .withdrawn, detail))
+        } else {
+            let detail = call.isAbandoned && progress.hasOptedOut ? "The contact has opted out." : nil
+            try await ledger.settle(
+                call.attempt, as: call.result ?? .unknown, detail: detail, isReached: call.isReached)
+        }
+        if progress.isCleared { try await holdIfNeeded(after: call) }
+    }
+
+    /// Pauses a campaign whose calls keep failing, or that keeps abandoning calls above its cap.
+    private func holdIfNeeded(after call: CampaignCall) async throws {
+        let runs = CampaignRuns(services)
+        if failures.add(isBad: call.result == .failed, to: call.campaign) {
+            let problem =
+                "The last \(failures.limit) calls have failed: the trunks are down or full, the carrier refuses the calls, or their flow cannot start."
+            try await runs.hold(call.campaign, seconds: Self.failurePause, because: problem)
+        }
+        guard call.progress.waitingSince != nil, abandons.add(isBad: call.isAbandoned, to: call.campaign),
+            let plan = try await ledger.stores.plan(call.campaign), let dialing = plan.campaign.dialing
+        else { return }
+        let day = try await RecentCalls(of: plan, count: 0, now: services.now, in: services.database)
+        guard 100 * Double(day.abandoned) > dialing.abandonPercent * Double(day.liveAnswers) else { return }
+        let problem =
+            "The last \(abandons.limit) people who answered got no agent in time, and the day is above its abandon cap. Check that agents' phones answer at once."
+        try await runs.hold(call.campaign, seconds: Self.abandonPause, because: problem)
+    }
+
+    /// The feed's event can have passed before the attempt knew its conversation.
+    private func catchUpOnCode(of call: CampaignCall) async throws {
+        guard let id = call.progress.conversation,
+            let code = try? await cluster.conversation(id).segments.compactMap(\.wrapUpCode).last
+        else { return }
+        try await services.database.transaction { try await ledger.wrapUp(id, code: code, plan: nil, in: $0) }
+    }
+}

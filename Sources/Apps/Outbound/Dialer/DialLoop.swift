@@ -1,0 +1,200 @@
+import AppCore
+import CallControl
+import Campaigns
+import Foundation
+import Pacing
+import TandemSDK
+import Calls
+
+/// Shares the free agents among the running campaigns, and starts their calls.
+actor DialLoop {
+    private static let interval = Duration.milliseconds(250)
+    private static let idleInterval = Duration.milliseconds(750)
+    /// A call rings at least this long, even if no agent is left.
+    private static let shortestRing: TimeInterval = 15
+    /// A campaign that dials ahead keeps its agents this long before another of the same priority gets them.
+    private static let turn: TimeInterval = 120
+    private static let longestCall: TimeInterval = 4 * 3_600
+    /// A round that has waited longer, for example for a provider, places no more calls for agents.
+    private static let rosterLifetime = Duration.seconds(3)
+
+    let calls: CampaignCalls
+    /// The calls at the start of this round, and those that it has placed.
+    private var current: [CampaignCall] = []
+    private var rosters: [String: Roster] = [:]
+    private var roundStart = ContinuousClock.now
+    /// The agents whom an earlier campaign of this round uses or waits for.
+    var taken: Set<String> = []
+    private var noted: [String: AttemptChange] = [:]
+    /// When each conversation reached its agent.
+    private var connections: [String: Date] = [:]
+    private var servedAt: [String: Date] = [:]
+    private var turnStarts: [String: Date] = [:]
+    var previewedAt: [String: Date] = [:]
+
+    init(calls: CampaignCalls) { self.calls = calls }
+
+    var ledger: AttemptLedger { calls.ledger }
+    var now: Date { calls.services.now }
+
+    func run() async {
+        var isBusy = false
+        while (try? await Task.sleep(for: isBusy ? Self.interval : Self.idleInterval)) != nil {
+            guard calls.line.isConnected else { continue }
+            isBusy = false
+            await reporting { isBusy = try await round() }
+        }
+    }
+
+    func reporting(_ work: () async throws -> Void) async {
+        do { try await work() } catch {
+            if !Task.isCancelled { calls.services.failures.report("the dialer failed, and tries again", error) }
+        }
+    }
+
+    func roster(_ queue: String) async throws -> Roster {
+        if let known = rosters[queue] { return known }
+        let roster = try await Roster(of: queue, calls)
+        rosters[queue] = roster
+        return roster
+    }
+
+    /// Returns whether there is work. Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
+    private func round() async throws -> Bool {
+        (current, rosters, taken, roundStart) = (await calls.line.calls(), [:], [], .now)
+        for call in current where noted[call.attempt] != call.change { try await calls.note(call) }
+        noted = Dictionary(current.map { ($0.attempt, $0.change) }) { first, _ in first }
+        connections = connections.filter { now < $0.value + Self.longestCall }
+        for progress in current.map(\.progress) {
+            if let id = progress.conversation { connections[id] = progress.connectedAt }
+        }
+
+        let open = try await Attempt.all(where: "channel = 'voice' AND ended_at IS NULL", in: calls.services.database)
+        for attempt in open where noted[attempt.id] == nil && !calls.line.hasCall(for: attempt.id) {
+            await reporting { try await follow(attempt) }
+        }
+        var plans: [CampaignPlan] = []
+        for id in try await CampaignRuns(calls.services).active() {
+            await reporting { if let plan = try await calls.plan(id), plan.isScheduled(at: now) { plans.append(plan) } }
+        }
+        func order(_ plan: CampaignPlan) -> (Int, Date, String) {
+            (-(plan.campaign.dialing?.priority ?? 0), servedAt[plan.id] ?? .distantPast, plan.id)
+        }
+        for plan in plans.sorted(by: { order($0) < order($1) }) { await reporting { try await serve(plan) } }
+        return !plans.isEmpty || !open.isEmpty
+    }
+
+    /// Looks after an attempt that has no call: a preview, or one that a crash has left.
+    private func follow(_ known: Attempt) async throws {
+        // A preview's call saves its file before it is marked as placed, and stores its result before it deletes the file.
+        if known.placed {
+            return try await ledger.settle(known.id, as: .unknown, detail: "The call's record was lost.")
+        }
+        if known.isPreview { return try await followPreview(known) }
+        try await ledger.release(known.id, .wait(until: now, .withdrawn, "The call was not started."))
+    }
+
+    private func serve(_ plan: CampaignPlan) async throws {
+        guard let dialing = plan.campaign.dialing else { return }
+        let own = current.filter { $0.campaign == plan.id }
+        // Its result, which is being stored, may pause the campaign.
+        guard !own.contains(where: { $0.isAbandoned && $0.progress.endedAt != nil }) else { return }
+        let lines = (dialing.lines ?? .max) - own.count
+        guard let queue = plan.campaign.queue, dialing.mode != .agentless else {
+            _ = try await place(min(lines, 100), of: plan, roster: nil)
+            return
+        }
+        let roster = try await roster(queue)
+        let waiting = own.filter(\.isUnassigned)
+        for call in waiting where roster.staff.isEmpty && now > call.startedAt + Self.shortestRing {
+            await calls.line.cancel(call.attempt)
+        }
+        var promised = dialing.reservedAgents
+        for call in current where call.isUnassigned && call.campaign != plan.id {
+            if let other = call.queue, try await self.roster(other).overlaps(roster) { promised += 1 }
+        }
+        var free = roster.free.filter { !taken.contains($0) }.sorted {
+            (previewedAt[$0] ?? .distantPast, $0) < (previewedAt[$1] ?? .distantPast, $1)
+        }
+        var maker = try await ledger.nextMaker(of: plan, agents: free)
+        while case .preview(let agent) = maker, free.count > promised + waiting.count,
+            try await startPreview(of: plan, for: agent)
+        {
+            free.removeAll { $0 == agent }
+            servedAt[plan.id] = now
+            maker = try await ledger.nextMaker(of: plan, agents: free)
+        }
+        var fallback: Pacer.Fallback?
+        if maker == .dialer {
+            let decision = try await decide(plan, dialing, roster, waiting: waiting, free: free.count - promised)
+            fallback = decision.fallback
+            if try await place(min(lines, decision.calls), of: plan, roster: roster) {
+                let start = turnStarts[plan.id] ?? now
+                let isOver = dialing.mode == .progressive || fallback != nil || now > start + Self.turn
+                (turnStarts[plan.id], servedAt[plan.id]) = isOver ? (nil, now) : (start, servedAt[plan.id])
+            }
+        }
+        // Later campaigns wait while this one has contacts and lines for these agents.
+        let isKeptBack = dialing.reservedAgents > 0 && free.count <= dialing.reservedAgents && waiting.isEmpty
+        if maker != nil, lines > 0, !isKeptBack { taken.formUnion(roster.staff.map(\.id)) }
+        try await CampaignRuns(calls.services).show(
+            plan.id, pacing: fallback?.rawValue, agents: roster.staff.count, idle: roster.free.count)
+    }
+
+    private func decide(
+        _ plan: CampaignPlan, _ dialing: DialingSettings, _ roster: Roster, waiting: [CampaignCall], free: Int
+    ) async throws -> Pacer.Decision {
+        let (mode, now) = (Pacer.Mode(rawValue: dialing.mode.rawValue) ?? .progressive, now)
+        let staff = roster.staff.filter { !taken.contains($0.id) }
+        var situation = Pacer.Situation()
+        (situation.freeAgents, situation.staff) = (max(0, free), staff.count)
+        situation.ringingFor = waiting.filter { $0.progress.answeredAt == nil }.map {
+            now.timeIntervalSince($0.startedAt)
+        }
+        situation.answered = waiting.count - situation.ringingFor.count
+        var history = CallHistory(attempts: [], handleTimes: [])
+        if mode != .progressive {
+            let recent = try await calls.recent.value(for: plan.id, now: now) { [calls] in
+                try await RecentCalls(of: plan, count: CallHistory.length, now: now, in: calls.services.database)
+            }
+            history = CallHistory(attempts: recent.delays, handleTimes: recent.handleTimes)
+            (situation.liveAnswers, situation.abandoned) = (recent.liveAnswers, recent.abandoned)
+        }
+        if mode == .predictive, free >= 0, try await free > 0 ? true : !roster.hasWaitingCallers(calls.cluster) {
+            situation.busyFor = staff.flatMap(\.inHand).compactMap {
+                connections[$0.conversation].map(now.timeIntervalSince)
+            }
+        }
+        return Pacer(mode, abandonCap: dialing.abandonPercent / 100, minimumAgents: dialing.minimumAgents).decide(
+            situation, history)
+    }
+
+    /// Returns whether it has placed any call.
+    private func place(_ count: Int, of plan: CampaignPlan, roster: Roster?) async throws -> Bool {
+        guard count > 0, let dialing = plan.campaign.dialing else { return false }
+        let started = try await ledger.take(count, of: plan, like: NewAttempt(dialing, mode: dialing.mode))
+        if roster != nil, .now > roundStart + Self.rosterLifetime {
+            for (attempt, _) in started {
+                try await ledger.release(attempt.id, .wait(until: now, .withdrawn, "The agents may have changed."))
+            }
+            return false
+        }
+        for (attempt, candidate) in started {
+            var call = CampaignCall(attempt: attempt.id, to: attempt.address ?? "", of: plan, now: now)
+            (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(candidate.values)
+            (call.attributes, call.agentsWithoutPhone) = (
+                plan.attributes(of: candidate, attempt: attempt.id), roster?.withoutPhone ?? []
+            )
+            try calls.line.place(call)
+            current.append(call)
+        }
+        return !started.isEmpty
+    }
+}
+
+extension NewAttempt {
+    init(_ dialing: DialingSettings, mode: DialingSettings.Mode) {
+        self.init(.voice, mode: mode.rawValue)
+        (sender, senderName) = (dialing.callerId, dialing.callerName)
+    }
+}

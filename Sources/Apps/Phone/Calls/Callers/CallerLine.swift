@@ -1,0 +1,289 @@
+import AppCore
+import Asterisk
+import FlowEngine
+import PhoneAudio
+import PhoneSetup
+
+/// Speaks to the customer's channel, and takes its keys and speech. Keys are never logged or stored here.
+actor CallerLine {
+    private enum Heard {
+        case nothing, speaking
+        case utterance([Int16])
+        case failed
+    }
+
+    private static let keyLimit = 64
+    /// The ids of silences repeat, so that they are known after a restart.
+    private static let silenceIDs = 8
+    private static let keyPause = Duration.seconds(4)
+    private static let discardPause = Duration.seconds(2)
+    /// The longest prompt, with a margin.
+    private static let playLimit = Duration.seconds(660)
+    private static let utteranceLimit = Duration.seconds(20)
+
+    nonisolated let channel: String
+    private let exchange: Exchange
+    private let recognizer: SpeechRecognizer
+    private let changes = Changes()
+    /// The sounds that are still to be played. Each is made after the one before it.
+    private var queue: [Task<String?, Never>] = []
+    private var ready: Set<Task<String?, Never>> = []
+    private var player: Task<Void, Never>?
+    private var playback: String?
+    private var music: String?
+
+    /// Outside a playback, Asterisk reports a key twice if its packets arrive together with those of the previous key, so
+    /// silence is played behind a question. It holds up the channel's later commands until it is stopped.
+    private var silence: (isWanted: Bool, playback: String?, count: Int) = (false, nil, 0)
+    private var hasFailed = false
+    private var digits: [String: String] = [:]
+    private var keys = ""
+    /// A # that follows a complete answer by this time is dropped.
+    private var hashDeadline = ContinuousClock.now
+    private var heard = Heard.nothing
+
+    init(channel: String, of call: String, speech: Speech, in exchange: Exchange) {
+        (self.channel, self.exchange, recognizer) = (
+            channel, exchange, SpeechRecognizer(exchange: exchange, call: call, speech: speech)
+        )
+    }
+
+    /// Stops a silence from before a restart.
+    static func stopSilences(of call: String, _ ari: ARIClient) async throws {
+        for number in 0..<silenceIDs { try await ari.sendIfPresent("DELETE", "playbacks/\(call).silence.\(number)") }
+    }
+
+    func press(_ pressed: String) {
+        for key in pressed where keys.count < Self.keyLimit {
+            if key != "#" || .now > hashDeadline { keys.append(key) }
+            hashDeadline = .now
+        }
+        changes.notify()
+    }
+
+    func didFinish(_ id: String, isFailure: Bool) {
+        if playback == id { (playback, hasFailed) = (nil, hasFailed || isFailure) }
+        changes.notify()
+    }
+
+    func clearKeys() { keys = "" }
+
+    /// Queues a text. Music pauses for it.
+    func say(_ text: String) {
+        let (plan, speech) = (exchange.plans.latest, recognizer.speech)
+        for part in Speaker.parts(of: text, speech, in: plan) {
+            enqueue { [exchange, digit = digits[part]] in
+                if let digit { digit } else { try await exchange.speaker.sound(of: part, speech, in: plan) }
+            }
+        }
+    }
+
+    /// Speaks a text to its end, and returns whether it could be played.
+    func announce(_ text: String) async throws -> Bool {
+        try await finishSpeaking()
+        hasFailed = false
+        say(text)
+        try await finishSpeaking()
+        return !hasFailed
+    }
+
+    /// Drops the keys that the caller presses during the queued texts and until a pause after them.
+    func discardKeys() async throws {
+        try await finishSpeaking()
+        let deadline = ContinuousClock.now + Self.utteranceLimit
+        repeat {
+            keys = ""
+        } while try await changes.wait(upTo: Self.discardPause, until: { !keys.isEmpty }) && .now < deadline
+        keys = ""
+    }
+    func beep() { enqueue { [exchange] in exchange.folder.path(.music, "beep") } }
+
+    /// Makes the sounds of all digits, so that neither files nor a speech server show which of them a card has.
+    func prepareDigits() async throws {
+        for digit in (0...9).map(String.init) {
+            digits[digit] = try await exchange.speaker.sound(of: digit, recognizer.speech, in: exchange.plans.latest)
+        }
+    }
+    func finishSpeaking() async throws { try await changes.wait(upTo: Self.playLimit) { player == nil } }
+
+    /// Sets the class of music that plays between texts; nil is silence.
+    func play(music name: String?) async {
+        guard name != music else { return }
+        music = name
+        if player == nil || name == nil { await applyMusic() }
+    }
+
+    /// Ends the silence and the music, also that from before a restart.
+    func stopMusic() async {
+        (music, silence.isWanted) = (nil, false)
+        await applyMusic()
+    }
+
+    /// Drops what is queued, and stops what is playing.
+    func interrupt() async {
+        for sound in queue { sound.cancel() }
+        queue = []
+        if let playback { try? await exchange.ari.sendIfPresent("DELETE", "playbacks/\(playback)") }
+        playback = nil
+        changes.notify()
+        await player?.value
+    }
+
+    /// Returns the caller's keys; nil if there is none within `seconds` after the last queued text.
+    func keys(upTo count: Int, seconds: Int) async throws -> String? {
+        heard = .nothing
+        guard try await awaitInput(seconds: seconds) else { return nil }
+        return try await collectKeys(upTo: count)
+    }
+
+    func listen(_ listening: Listening) async throws -> FlowInput {
+        let canHear = listening.acceptsSpeech ? await recognizer.provider() != nil : false
+        if listening.needsSpeech, !canHear {
+            return .unheard("The phone number has no provider with a transcription model.")
+        }
+        heard = .nothing
+        let hearing = canHear ? Task { await hear(isNeeded: listening.needsSpeech) } : nil
+        defer { hearing?.cancel() }
+        guard try await awaitInput(seconds: listening.seconds) else { return .silence }
+        try await changes.wait(upTo: Self.utteranceLimit) {
+            if case .speaking = heard { !keys.isEmpty } else { true }
+        }
+        hearing?.cancel()
+        guard keys.isEmpty else {
+            return .message(listening.answer(ofKeys: try await collectKeys(upTo: listening.maximumKeys)))
+        }
+        guard case .utterance(let samples) = heard else { return .unheard("The caller's audio did not arrive.") }
+        do {
+            return .message(try await recognizer.text(of: samples, expected: listening.expected))
+        } catch {
+            try Task.checkCancellation()
+            return .unheard("The transcription has failed. \(error)")
+        }
+    }
+
+    private func hear(isNeeded: Bool) async {
+        do {
+            try await recognizer.listen(to: channel, hearing: "in") { await self.take($0) }
+        } catch {
+            exchange.report("a caller's audio cannot be read", error)
+            if !Task.isCancelled, isNeeded { heard = .failed }
+            changes.notify()
+        }
+    }
+
+    private func take(_ event: UtteranceDetector.Event) {
+        if Task.isCancelled { return }
+        if case .utterance = heard { return }
+        heard = if case .ended(let samples) = event { .utterance(samples) } else { .speaking }
+        changes.notify()
+    }
+
+    /// A key or the start of speech interrupts the question.
+    private func awaitInput(seconds: Int) async throws -> Bool {
+        var hasInput: Bool { if case .nothing = heard { !keys.isEmpty } else { true } }
+        silence.isWanted = true
+        if player == nil, needsSilence { player = Task { await playQueue() } }
+        changes.notify()
+        try await changes.wait(upTo: Self.playLimit) { player == nil || hasInput }
+        guard try await changes.wait(upTo: .seconds(seconds), until: { hasInput }) else { return false }
+        await interrupt()
+        return true
+    }
+
+    /// A * at the start is an answer of its own.
+    private func collectKeys(upTo count: Int) async throws -> String {
+        var answer = ""
+        while answer.count < count, answer != "*" {
+            guard try await changes.wait(upTo: Self.keyPause, until: { !keys.isEmpty }) else { return answer }
+            let key = keys.removeFirst()
+            if key == "#" { return answer }
+            answer.append(key)
+        }
+        if keys.first == "#" { keys.removeFirst() } else if keys.isEmpty { hashDeadline = .now + .seconds(1) }
+        return answer
+    }
+
+    private func enqueue(_ make: @escaping @Sendable () async throws -> String) {
+        let sound = Task { [earlier = queue.last, exchange] () -> String? in
+            _ = await earlier?.value
+            do {
+                try Task.checkCancellation()
+                return try await make()
+            } catch {
+                exchange.report("a prompt cannot be spoken", error)
+                return nil
+            }
+        }
+        queue.append(sound)
+        if player == nil { player = Task { await playQueue() } }
+        Task {
+            _ = await sound.value
+            ready.insert(sound)
+            changes.notify()
+        }
+    }
+
+    private func playQueue() async {
+        while !queue.isEmpty || needsSilence {
+            guard let next = queue.first else {
+                await startSilence()
+                continue
+            }
+            _ = try? await changes.wait(upTo: Self.playLimit) { ready.contains(next) || queue.first != next }
+            guard queue.first == next else { continue }
+            let isPlayed = if let path = await next.value { await play(path, for: next) } else { false }
+            if queue.first == next { (hasFailed, _) = (hasFailed || !isPlayed, queue.removeFirst()) }
+        }
+        (player, playback, ready) = (nil, nil, [])
+        if music != nil { await applyMusic() }
+        changes.notify()
+    }
+
+    /// Returns false if Asterisk refuses the sound.
+    private func play(_ path: String, for sound: Task<String?, Never>) async -> Bool {
+        let id = Signer.randomID()
+        playback = id
+        guard
+            (try? await exchange.ari.send("POST", "channels/\(channel)/play/\(id)", ["media": "sound:\(path)"])) != nil
+        else { return false }
+        await stopSilence()
+        repeat {
+            if needsSilence { await startSilence() }
+        } while (try? await changes.wait(upTo: Self.playLimit) { playback != id || needsSilence }) == true
+            && playback == id
+        // An interruption can have overtaken the start.
+        if queue.first != sound { try? await exchange.ari.sendIfPresent("DELETE", "playbacks/\(id)") }
+        return true
+    }
+
+    private var needsSilence: Bool { silence.isWanted && silence.playback == nil && music == nil }
+
+    private func startSilence() async {
+        silence.count += 1
+        let id = "\(recognizer.call).silence.\(silence.count % Self.silenceIDs)"
+        silence.playback = id
+        let media = Array(repeating: "sound:\(exchange.folder.path(.music, "silence"))", count: 6).joined(
+            separator: ",")
+        try? await exchange.ari.sendIfPresent("POST", "channels/\(channel)/play/\(id)", ["media": media])
+    }
+
+    private func stopSilence() async {
+        guard let id = silence.playback.take() else { return }
+        try? await exchange.ari.sendIfPresent("DELETE", "playbacks/\(id)")
+    }
+    /// A playback ends Asterisk's music, so it is started again after each.
+    private func applyMusic(retries: Int = 5) async {
+        await stopSilence()
+
+        do {
+            try await exchange.ari.sendIfPresent(
+                music == nil ? "DELETE" : "POST", "channels/\(channel)/moh", music.map { ["mohClass": $0] } ?? [:])
+        } catch {
+            guard retries > 0 else { return exchange.report("a caller's music cannot be changed", error) }
+            Task {
+                try await Task.sleep(for: .milliseconds(500))
+                if player == nil { await applyMusic(retries: retries - 1) }
+            }
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import AppCore
+import Asterisk
+import Database
+import Foundation
+import Reporting
+import Synchronization
+import PhoneSetup
+
+/// Phone calls. Only the instance with `voice` in its configuration carries them.
+package enum Calls: Feature, TimelineSource {
+    package static let name = "voice"
+    package static let permissions = [Permission.usePhone, .readCalls, .recordOnDemand]
+    package static let transientTables = ["phone_requests", "phone_exchange", "set_aside_files"]
+    package static let migrations = [
+        """
+        CREATE TABLE calls (
+            id text PRIMARY KEY,
+            conversation text NOT NULL,
+            division text NOT NULL,
+            started_at timestamptz NOT NULL,
+            record jsonb NOT NULL
+        );
+        CREATE INDEX calls_by_conversation ON calls (conversation);
+        CREATE INDEX calls_by_time ON calls (started_at);
+        CREATE TABLE phone_requests (id text PRIMARY KEY, time timestamptz NOT NULL, request text, response text);
+        CREATE TABLE phone_exchange (id boolean PRIMARY KEY, seen_at timestamptz NOT NULL);
+        """, CallDetails.schema, SetAsideFiles.schema,
+    ]
+
+    /// Nil on an instance whose `parts:` leave this feature out.
+    static let installedRelay = Mutex<PhoneRelay?>(nil)
+
+    package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
+
+    /// Lists the parties whom the cluster does not know.
+    package static func timeline(of conversation: String, in transaction: Transaction) async throws -> [TimelineEntry] {
+        let records: [CallRecord] = try await transaction.query(
+            "SELECT record FROM calls WHERE conversation = \(conversation) LIMIT 100"
+        ).map { try $0.json("record") }
+        return records.flatMap { record in
+            record.participants.filter { $0.role == .guest }.flatMap { guest in
+                let agent = record.segments.last { $0.agent != nil && $0.startedAt <= guest.joinedAt }?.agent ?? ""
+                let name = [guest.name, guest.number].compactMap(\.self).joined(separator: ", ").replacing(
+                    "%", with: "")
+                return [("guestJoined", guest.joinedAt, "answered"), ("guestLeft", guest.leftAt, "left the call")]
+                    .compactMap { (type: String, time: Date?, verb: String) in
+                        time.map { TimelineEntry(type, at: $0, "\(name) \(verb)", agent: agent) }
+                    }
+            }
+        }
+    }
+
+    /// Returns nothing while no calls are carried.
+    package static func activity(_ services: Services) async -> PhoneActivity {
+        let relay = installedRelay.withLock { $0 } ?? PhoneRelay(services: services, local: nil)
+        return (try? await relay.send(.activity)) ?? PhoneActivity()
+    }
+
+    /// Whether this instance, or another, carries calls.
+    package static func isRunning(_ services: Services) async throws -> Bool {
+        services.settings.voice != nil ? true : try await PhoneRelay(services: services, local: nil).wasSeen(within: 15)
+    }
+
+    /// Returns the customers' numbers in the calls of these conversations.
+    package static func numbers(in conversations: [String], _ database: some SQLExecutor) async throws -> [String] {
+        try await database.query(
+            "SELECT record->>'number' AS number FROM calls WHERE conversation = ANY(\(conversations))"
+        )
+        .compactMap { try $0.optional("number") }
+    }
+
+    package static func install(in registry: inout Registry, _ services: Services) throws {
+        let exchange = try services.settings.voice.map { try Exchange(services, folder: AsteriskFolder($0)) }
+        let relay = PhoneRelay(services: services, local: exchange)
+        installedRelay.withLock { $0 = relay }
+        registry.routes += PhoneRoutes(relay: relay).routes + CallLog.routes + CallDetails.routes
+        CallDetails.registerReport()
+        registry.jobs.append(CallDetails.expiryJob(services))
+        if services.settings.servesDemo { registry.routes += DemoCallRoutes(relay: relay).routes }
+        guard let exchange else { return }
+        registry.backgroundTasks += [exchange.run, relay.serve]
+        services.metrics.register { exchange.metrics }
+    }
+}
+
+extension Permission {
+    package static let usePhone = Permission(
+        "phone.use", roles: [.admin, .supervisor, .agent], extraRoles: [.businessUser], isEmbeddable: true)
+    static let recordOnDemand = Permission("phone.record", roles: [.admin], isEmbeddable: true)
+    static let readCalls = Permission("calls.read", roles: [.admin, .supervisor, .reporting], extraRoles: [.analyst])
+}

@@ -1,0 +1,126 @@
+import AppCore
+import CallControl
+import Foundation
+import TandemSDK
+import PhoneSetup
+
+/// The calls that users start.
+extension Exchange {
+    /// Calls a number for a user. With a queue, the call is an outbound conversation of that queue.
+    func dial(_ number: String, queue: String?, by user: Principal) async throws -> CallSession {
+        let plan = try await plans.current()
+        try requireFreePhone(of: user.id)
+        let destination = plan.destination(of: number, from: user.dialingDivisions)
+        if case .refused(let reason) = destination { throw Problem.invalid("/to", "cannot be called. \(reason)") }
+        if case .outside(let number, _, _) = destination, let queue {
+            var request = NewConversation(mediaType: "voice", queue: queue)
+            (request.direction, request.customer) = ("outbound", number.hasPrefix("+") ? .init(phone: number) : nil)
+            let conversation = try await services.cluster.client(for: user).createConversation(request)
+            do {
+                return try open(.outbound, conversation, to: number, by: user.id)
+            } catch {
+                _ = try? await cluster.endConversation(conversation.id)
+                throw error
+            }
+        }
+        if case .user(user.id, _) = destination { throw Problem.invalid("/to", "is your own number") }
+        var caller = Party(number: plan.number(of: user.id), user: user.id, now: services.now)
+        caller.name = user.name
+        return try carry(StoredCall(from: caller, to: destination, in: plan, now: services.now))
+    }
+
+    /// Calls the customer of a callback that is being dialled, or of an outbound conversation.
+    /// - Parameter isAutomatic: leaves a preview or a voicemail to its agent.
+    @discardableResult
+    func dial(_ id: String, by agent: String, isAutomatic: Bool) async throws -> CallSession? {
+        // The call in which the customer asked for the callback may not have let go of the conversation yet.
+        for _ in 0..<50 where isAutomatic && session(ofConversation: id) != nil {
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        let (conversation, routing) = try await read(id)
+        _ = try await plans.current()
+        if isAutomatic, conversation.owner != agent { return nil }
+        guard conversation.owner == agent else {
+            throw Problem.forbidden("Only the conversation's agent can call its customer.")
+        }
+        let isCallback = conversation.state == "dialing"
+        if isAutomatic {
+            guard isCallback, routing.callback?.dialMode != "preview",
+                conversation.attributes[StoredCall.voicemailAttribute] == nil
+            else { return nil }
+
+        } else {
+            try requireFreePhone(of: agent)
+        }
+        guard isCallback || (conversation.mediaType == "voice" && conversation.direction == "outbound"),
+            let number = routing.callback?.number ?? conversation.customer?["phone"]
+        else { throw Problem.conflict("The conversation has no customer to call now.") }
+        if !isCallback, let attempt = conversation.attributes[CampaignCall.attribute],
+            let call = try await dialer.preview(attempt, in: id, by: agent)
+        {
+            return try carry(StoredCall(call, in: plans.latest, now: services.now), for: conversation)
+        }
+        return try open(isCallback ? .callback : .outbound, conversation, to: number, by: agent)
+    }
+
+    /// Dials an accepted callback in the background. An agent without a phone dials by other means.
+    func dialCallback(_ id: String, by agent: String?) {
+        guard isConnected, let agent, hasPhone(agent) else { return }
+        Task {
+            do { try await dial(id, by: agent, isAutomatic: true) } catch {
+                if session(ofConversation: id) == nil { refreshPhone(of: agent, notice: Problem(error).detail) }
+            }
+        }
+    }
+
+    /// Dials the callbacks that were accepted while events were missed.
+    func dialMissedCallbacks() async throws {
+        let page: Page<Conversation> = try await cluster.get(
+            ["conversations"], query: ["state": "dialing", "limit": "500"])
+        for callback in page.items where session(ofConversation: callback.id) == nil {
+            dialCallback(callback.id, by: callback.owner)
+        }
+    }
+
+    func read(_ id: String) async throws -> (Conversation, RoutingState) {
+        let response = try await cluster.send("GET", "\(TandemClient.basePath)/conversations/\(id)")
+        guard response.status == 200 else { throw TandemError(response) }
+        return (try TandemJSON.decode(from: response.body), try TandemJSON.decode(from: response.body))
+    }
+
+    func carry(_ stored: StoredCall?) throws -> CallSession {
+        guard let session = stored.flatMap(open) else {
+            throw Problem.conflict("The call was not started: it is in progress already, or there are too many calls.")
+        }
+        return session
+    }
+
+    private func open(
+        _ direction: CallState.Direction, _ conversation: Conversation, to number: String, by agent: String
+    ) throws -> CallSession {
+        let plan = plans.latest
+        let destination = plan.destination(of: number, from: [conversation.division])
+        if case .refused(let reason) = destination { throw Problem.conflict(reason) }
+        guard let customer = Party(destination, now: services.now) else {
+            throw Problem.conflict("\(number) is one of the centre's own numbers.")
+        }
+        var stored = StoredCall(CallState(id: Self.newCallID(), direction, customer: customer), now: services.now)
+        stored.state.ownNumber = plan.queues[conversation.queue]?.callerId ?? plan.number(of: agent, isOutside: true)
+        return try carry(stored, for: conversation)
+    }
+
+    private func carry(_ call: StoredCall, for conversation: Conversation) throws -> CallSession {
+        var stored = call
+        stored.state.conversation = conversation.id
+        stored.state.recording = plans.latest.queues[conversation.queue]?.recordsOutbound == true ? .on : .off
+        stored.speech.division = conversation.division
+        return try carry(stored)
+    }
+
+    private func requireFreePhone(of user: String) throws {
+        guard hasPhone(user) else { throw Problem.conflict("You have no phone. Turn on the browser phone first.") }
+        guard browsers.channel(of: user).map(browsers.isBusy) != true else {
+            throw Problem.conflict("You are on another call.")
+        }
+    }
+}

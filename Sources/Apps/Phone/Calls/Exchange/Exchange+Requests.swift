@@ -1,0 +1,101 @@
+import AppCore
+import CallControl
+import TandemSDK
+import PhoneSetup
+
+/// The requests of users.
+extension Exchange {
+    private static let demoCallLimit = 10
+
+    /// Returns the response's JSON.
+    func respond(to request: PhoneRequest) async throws -> [UInt8] {
+        try TandemJSON.encode(try await response(to: request))
+    }
+
+    private func response(to request: PhoneRequest) async throws -> any Encodable {
+        switch request {
+        case .health: return try await health()
+        case .phone(let user): return await phone(of: user)
+        case _ where !isConnected: throw Problem.unavailable("The phone system is down.")
+        case .activity: return try await activity()
+        case .connect(let user, let offer):
+            let (channel, answer) = try await browsers.connect(offer, for: user)
+            for earlier in browsers.channels(of: user) where earlier != channel { await drop(browser: earlier) }
+            for session in sessions(ofUser: user) { session.wake() }
+            refreshPhone(of: user)
+            return PhoneConnection(id: channel, sdp: answer)
+        case .disconnect(let user, let connection):
+            if browsers.channels(of: user).contains(connection) { await drop(browser: connection) }
+        case .dial(let user, let call):
+            let session =
+                if let number = call.to {
+                    try await dial(number, queue: call.queue, by: user)
+                } else {
+                    try await dial(call.conversation ?? "", by: user.id, isAutomatic: false)
+                }
+            return StartedCall(id: session?.id ?? "", conversation: await session?.state.conversation)
+        case .command(let user, let call, let command): try await existing(session(call)).perform(command, by: user)
+        case .secureFlows(let user, let call): return ItemList(try await existing(session(call)).secureFlows(for: user))
+        case .recording(let conversation, let pauses, let byAgent):
+            guard let session = session(ofConversation: conversation) else { return RecordingSuspension() }
+            if let pauses { try await session.pauseRecording(pauses, byAgent: byAgent, requiresRecording: false) }
+            return RecordingSuspension(isSuspended: await session.isRecordingSuspended)
+        case .demoCall(let number, let offer): return try await demoCall(to: number, offer: offer)
+        case .demoCommand(let connection, let command):
+            let session = try existing(
+                browsers.channels(of: nil).contains(connection) ? session(ofChannel: connection) : nil)
+            if let command { try await session.perform(command, by: nil) }
+        }
+        return NoContent()
+    }
+
+    private func existing(_ session: CallSession?) throws -> CallSession {
+        guard let session else { throw Problem.notFound("such call in progress") }
+        return session
+    }
+
+    private func phone(of user: String) async -> Phone {
+        let plan = (try? await plans.current()) ?? DialPlan()
+        if !knowsRights(of: user) { _ = try? await principal(of: user) }
+        var phone = Phone(
+            isAvailable: true, connection: isConnected ? browsers.channel(of: user) : nil,
+            deskPhone: plan.phone(of: user).flatMap { plan.phones[$0]?.name }, number: plan.number(of: user))
+        for session in sessions(ofUser: user) {
+            if let call = await session.view(for: user) { phone.calls.append(call) }
+        }
+        phone.notice = notices.value(for: user, now: services.now)
+        return phone
+    }
+
+    private func activity() async throws -> PhoneActivity {
+        let phones = plans.latest.phones
+        let online = try await health().phones.filter { $0.state == .online }.compactMap { phones[$0.id]?.user }
+        var activity = PhoneActivity(reachable: browsers.users.union(online))
+        for session in sessions {
+            let call = await session.state
+            activity.onCall.formUnion(
+                call.parties.filter { $0.value.isUp || ($0.key == .customer && $0.value.isLive) }.values.compactMap(
+                    \.user))
+        }
+        return activity
+    }
+
+    /// A visitor can call only numbers that lead to a queue.
+    private func demoCall(to number: String, offer: String) async throws -> PhoneConnection {
+        let plan = try await plans.current()
+        let destination = plan.destination(of: number, from: nil)
+        guard case .routed(let own) = destination, own.isRouted else {
+            throw Problem.invalid("/number", "is not a number of the centre")
+        }
+        guard browsers.channels(of: nil).count < Self.demoCallLimit else {
+            throw Problem.unavailable("All lines of the demo are busy.")
+        }
+        let (channel, answer) = try await browsers.connect(offer, for: nil)
+        var caller = Party(now: services.now)
+        caller.channel = channel
+        caller.enter(.up, now: services.now)
+        browsers.claim(
+            channel, for: try carry(StoredCall(from: caller, to: destination, in: plan, now: services.now)).id)
+        return PhoneConnection(id: channel, sdp: answer)
+    }
+}

@@ -1,0 +1,198 @@
+import AppCore
+import Asterisk
+import CallControl
+import FlowRuns
+import Foundation
+import Recordings
+import Synchronization
+import TandemSDK
+import PhoneSetup
+
+/// One Asterisk with its calls.
+final class Exchange: Sendable {
+    struct Directory {
+        var calls: [String: CallSession] = [:]
+        /// The ids of calls, by channel, conversation and user.
+        var channels: [String: String] = [:]
+        var conversations: [String: String] = [:]
+        var users: [String: Set<String>] = [:]
+        /// The trunk of each channel.
+        var trunks: [String: String] = [:]
+        /// The numbers of the customers who are on the line, by call.
+        var numbers: [String: String] = [:]
+        /// For each call, the caller's number with each outside number that it is forwarded to now.
+        var forwards: [String: Set<[String?]>] = [:]
+        /// The incoming channels that have no call yet, and have not hung up.
+        var arriving: Set<String> = []
+    }
+
+    /// Further calls are refused.
+    static let callLimit = 5_000
+
+    let services: Services
+    let folder: AsteriskFolder
+    let ari: ARIClient
+    let plans: DialPlans
+    let speaker: Speaker
+    let recordings: RecordingIntake
+    let flows: FlowChannel
+    let browsers: Browsers
+    /// Reports what phones have done. A user's own commands use that user's token.
+    let cluster: TandemClient
+    let directory = Mutex(Directory())
+    /// Asterisk's version while it is connected, and otherwise why it is not.
+    let link = Mutex<(version: String?, problem: String?)>((nil, "Tandem has not connected yet."))
+    let taskChanges = Changes()
+    let dueTasks = Mutex<Set<PeriodicTask>>([])
+    let offlineTrunks = Mutex<Set<String>>([])
+    /// The endpoints of the last finished reload. During a reload, Asterisk lists a new one but still refuses its peer.
+    let loadedEndpoints = Mutex<Set<String>>([])
+    private let source = Mutex<(any CallSource)?>(nil)
+    /// They are honoured for as long as a browser's session is.
+    private let principals = ExpiringCache<String, Principal?>(lifetime: 12 * 3_600, capacity: 50_000)
+    /// The latest reason why each user's call has failed.
+    let notices = ExpiringCache<String, PhoneNotice>(lifetime: 60, capacity: 50_000)
+
+    init(_ services: Services, folder: AsteriskFolder) throws {
+        (self.services, self.folder) = (services, folder)
+        ari = ARIClient(port: folder.settings.ariPort, password: try folder.prepare())
+        (plans, speaker, flows) = (DialPlans(services), Speaker(services, folder: folder), FlowChannel(services))
+        recordings = RecordingIntake(services, folder: folder, ari: ari)
+        browsers = Browsers(relay: MediaRelay(port: folder.settings.rtpenginePort, ari: ari))
+        cluster = Self.client(services, divisions: ["*"])
+    }
+
+    static func client(_ services: Services, divisions: [String]) -> TandemClient {
+        services.cluster.client(
+            for: Principal(
+                id: "apps:voice", name: "voice", clusterRoles: [.integration, .supervisor], divisions: divisions,
+                permissions: []))
+    }
+
+    var dialer: any CallSource {
+        source.withLock { source in
+            if let source { return source }
+            guard let feature = services.features.lazy.compactMap({ $0 as? any DialingFeature.Type }).first else {
+                preconditionFailure("No feature provides the dialer")
+            }
+            let made = feature.source(for: OutboundLine(exchange: self), services)
+            source = made
+            return made
+        }
+    }
+
+    var isConnected: Bool { link.withLock { $0.version != nil } }
+    var sessions: [CallSession] { directory.withLock { Array($0.calls.values) } }
+
+    @Sendable func run() async {
+        await withDiscardingTaskGroup { group in
+            group.addTask { await self.followAsterisk() }
+            group.addTask { await self.followCluster() }
+            group.addTask { await self.dialer.run() }
+            for task in PeriodicTask.allCases { group.addTask { await self.repeating(task) } }
+        }
+    }
+
+    func session(_ id: String) -> CallSession? { directory.withLock { $0.calls[id] } }
+
+    func session(ofChannel id: String) -> CallSession? {
+        directory.withLock { all in all.channels[id].flatMap { all.calls[$0] } }
+    }
+
+    func session(ofConversation id: String) -> CallSession? {
+        directory.withLock { all in all.conversations[id].flatMap { all.calls[$0] } }
+    }
+
+    func sessions(ofUser id: String) -> [CallSession] {
+        directory.withLock { all in (all.users[id] ?? []).sorted().compactMap { all.calls[$0] } }
+    }
+
+    /// Starts to carry a call. Returns nil if there are too many, or its conversation has one already.
+    @discardableResult
+    func open(_ stored: StoredCall) -> CallSession? {
+        let (session, state) = (CallSession(stored, in: self), stored.state)
+        let isOpen = directory.withLock { all in
+            guard all.calls.count < Self.callLimit, state.conversation.flatMap({ all.conversations[$0] }) == nil else {
+                return false
+            }
+            all.calls[state.id] = session
+            all.index(state, replacing: nil)
+            return true
+        }
+        guard isOpen else { return nil }
+        Task { await session.start() }
+        return session
+    }
+
+    /// Counts a channel against its trunk's limit. Returns false if the trunk is full.
+    func occupy(_ trunk: String, with channel: String) -> Bool {
+        let limit = plans.latest.trunks[trunk]?.maximumChannels
+        return directory.withLock { all in
+            if let limit, all.trunks.values.count(where: { $0 == trunk }) >= limit { return false }
+            all.trunks[channel] = trunk
+            return true
+        }
+    }
+
+    /// Returns false if two other calls of this caller are forwarded to the number, which is a loop through another system.
+    func mayForward(_ call: CallState, to number: String) -> Bool {
+        directory.withLock {
+            $0.forwards.count { $0.key != call.id && $0.value.contains([call.customer.number, number]) } < 2
+        }
+    }
+    func vacate(_ channel: String) { directory.withLock { $0.trunks[channel] = nil } }
+
+    /// Returns a user's rights; nil if the user is disabled. While PostgreSQL is down, the last known ones apply.
+    func principal(of user: String) async throws -> Principal? {
+        do {
+            let principal = try await services.sessions.currentPrincipal(user)
+            principals.set(principal, for: user, now: services.now)
+            return principal
+        } catch {
+            guard let known = principals.value(for: user, now: services.now) else { throw error }
+            return known
+        }
+    }
+
+    func knowsRights(of user: String) -> Bool { principals.value(for: user, now: services.now) != nil }
+
+    /// Makes a user's tabs read their phone's state again.
+    func refreshPhone(of user: String, notice: String? = nil) {
+        if let notice { notices.set(PhoneNotice(text: notice, time: services.now), for: user, now: services.now) }
+        services.hub.publish(TabAudience(user: user).signal("phone"))
+    }
+
+    func report(_ message: String, _ error: any Error) {
+        if !(error is CancellationError), !Task.isCancelled { services.failures.report(message, error) }
+    }
+
+    static func newCallID() -> String { "call-" + Signer.randomID().prefix(20) }
+}
+
+extension Exchange.Directory {
+    /// - Parameter state: nil after the call's end.
+    mutating func index(_ state: CallState?, replacing old: CallState?) {
+        if let old {
+            for party in old.parties.values {
+                if let channel = party.channel, channels[channel] == old.id { channels[channel] = nil }
+                guard let user = party.user else { continue }
+                users[user]?.remove(old.id)
+                if users[user]?.isEmpty == true { users[user] = nil }
+            }
+            if let conversation = old.conversation, conversations[conversation] == old.id {
+                conversations[conversation] = nil
+            }
+            numbers[old.id] = nil
+            forwards[old.id] = nil
+        }
+        guard let state else { return }
+        for party in state.parties.values where party.isLive {
+            if let channel = party.channel { channels[channel] = state.id }
+            if let user = party.user { users[user, default: []].insert(state.id) }
+        }
+        if let conversation = state.conversation { conversations[conversation] = state.id }
+        numbers[state.id] = state.customer.isUp ? state.customer.number : nil
+        let outside = state.parties.filter { $0.key != .customer && $0.value.isLive && $0.value.trunk != nil }
+        if !outside.isEmpty { forwards[state.id] = Set(outside.values.map { [state.customer.number, $0.number] }) }
+    }
+}

@@ -1,0 +1,114 @@
+import Accounts
+import AppCore
+import Foundation
+import JSONDocuments
+import Synchronization
+import TandemSDK
+
+/// Keeps the ``DialPlan`` current. While PostgreSQL is down, calls use the last one.
+package final class DialPlans: Sendable {
+    private struct DialTest: APIModel {
+        static let rules = ["number": FieldRule(.text(1...64)), "division": FieldRule(.identifier)]
+        let number: String
+        let division: String?
+    }
+
+    private struct DialTestResult: APIModel {
+        enum Kind: String, Choice {
+            case routed, user, group, outside, refused
+        }
+
+        let kind: Kind
+        var number: String?
+        var user: String?
+        var plan: String?
+        var trunks: [String]?
+        var reason: String?
+    }
+
+    private struct State {
+        var plan: DialPlan?
+        var changes = 0
+        /// The number of changes that the plan includes.
+        var loaded = -1
+    }
+
+    private static let topics = [
+        ConfigurationStore<Trunk>.topic, ConfigurationStore<DeskPhone>.topic, ConfigurationStore<AssignedNumber>.topic,
+        ConfigurationStore<NumberPlan>.topic, ConfigurationStore<OutboundRoute>.topic,
+        ConfigurationStore<VoiceQueue>.topic, ConfigurationStore<VoicePrompt>.topic,
+        ConfigurationStore<RingGroup>.topic, ConfigurationStore<Attendant>.topic,
+        ConfigurationStore<StaffProfile>.topic, StaffMember.topic,
+    ]
+
+    private let services: Services
+    private let state = Mutex(State())
+    private let loads = SharedWork<Int, DialPlan>()
+
+    package init(_ services: Services) { self.services = services }
+
+    /// Follows changes for as long as the result is retained.
+    package func subscribe(_ didChange: @escaping @Sendable () -> Void) -> [Hub.Subscription] {
+        Self.topics.map { topic in
+            services.hub.subscribe(to: topic) { [self] _ in
+                invalidate()
+                didChange()
+            }
+        }
+    }
+
+    package func invalidate() { state.withLock { $0.changes += 1 } }
+
+    /// The plan that was loaded last.
+    package var latest: DialPlan { state.withLock { $0.plan } ?? DialPlan() }
+
+    package func current() async throws -> DialPlan {
+        let known = state.withLock { $0 }
+        if let plan = known.plan, known.loaded == known.changes { return plan }
+        var plan = known.plan
+        do {
+            plan = try await loads.value(for: known.changes) { [services] in
+                try await Self.load(services, country: known.plan?.country)
+            }
+        } catch {
+            guard plan != nil else { throw error }
+        }
+        state.withLock { if known.changes > $0.loaded { ($0.plan, $0.loaded) = (plan, known.changes) } }
+        return latest
+    }
+
+    static func testRoute(_ services: Services) -> Route {
+        Route(.post, "/telephony/dial-test", "Show where a dialled number leads", access: .permission(.readTelephony)) {
+            (_, _, test: DialTest) -> DialTestResult in
+            switch try await load(services, country: nil).destination(of: test.number, from: [test.division ?? "*"]) {
+            case .routed(let own): DialTestResult(kind: .routed, number: own.number)
+            case .user(let user, let number): DialTestResult(kind: .user, number: number, user: user)
+            case .group(_, let number): DialTestResult(kind: .group, number: number)
+            case .outside(let number, let plan, let trunks):
+                DialTestResult(kind: .outside, number: number, plan: plan, trunks: trunks)
+            case .refused(let reason): DialTestResult(kind: .refused, reason: reason)
+            }
+        }
+    }
+
+    /// - Parameter country: is kept if the cluster does not respond.
+    private static func load(_ services: Services, country: String?) async throws -> DialPlan {
+        func all<Kind: ConfigurationKind>(
+            by key: (String, Kind) -> String = { id, _ in id }
+        ) async throws -> [String: Kind] {
+            let documents = try await ConfigurationStore<Kind>(services).documents(in: services.database)
+            return Dictionary(documents.map { (key($0.id, $0.document), $0.document) }) { first, _ in first }
+        }
+        var plan = DialPlan()
+        (plan.trunks, plan.phones, plan.plans, plan.routes) = try await (all(), all(), all(), all())
+        plan.numbers = try await all { $1.number }
+        plan.queues = try await all { $1.queue }
+        (plan.groups, plan.attendants) = try await (all(), all())
+        plan.profiles = try await all { $1.user }
+        plan.staff = try await StaffMember.read(in: services.database)
+        plan.prompts = try await PromptAudio(services).recorded(among: all())
+        let organization = try? await services.cluster.client(forChannel: PhoneSetup.name).json("organization")
+        plan.country = organization == nil ? country : organization?["country"]?.text
+        return plan
+    }
+}

@@ -1,0 +1,110 @@
+import AppCore
+import Database
+import Foundation
+import Hummingbird
+import JSONDocuments
+import PhoneAudio
+import TextAnalysis
+
+/// The uploaded audio of prompts, which is stored as telephone samples.
+struct PromptAudio: Sendable {
+    private struct PromptRecording: APIModel {
+        let prompt: String
+        let seconds: Double
+    }
+
+    private static let uploadLimit = 20 << 20
+    private static let discardKind = "telephony.discard"
+
+    private let services: Services
+    private let prompts: ConfigurationStore<VoicePrompt>
+
+    init(_ services: Services) { (self.services, prompts) = (services, ConfigurationStore(services)) }
+
+    var routes: [Route] {
+        let path = "/voice-prompts/{id}/audio"
+        return [
+            Route(
+                .put, path, "Upload a prompt's audio as WAV, MP3, FLAC or Ogg Vorbis",
+                access: .permission(.manageTelephony), input: .bytes, handler: upload),
+            Route(
+                .get, path, "Download a prompt's audio as callers hear it", access: .permission(.readTelephony),
+                output: .bytes, handler: download),
+            Route(
+                .get, "/voice-prompt-audio", "List the prompts that have audio", access: .permission(.readTelephony),
+                handler: list),
+        ]
+    }
+
+    var discardJob: JobKind {
+        JobKind(Self.discardKind, .atLeastOnce(attempts: 20)) { job in
+            let unused: SQL = "prompt_audio WHERE id = \(job.key) AND prompt IS NULL"
+            guard try await !services.database.query("SELECT FROM \(sql: unused)").isEmpty else { return .done }
+            try await services.files.delete(job.key)
+            try await services.database.query("DELETE FROM \(sql: unused)")
+            return .done
+        }
+    }
+
+    func recorded(among prompts: [String: VoicePrompt]) async throws -> [RecordedPrompt] {
+        try await services.database.query("SELECT * FROM prompt_audio WHERE prompt IS NOT NULL").compactMap { row in
+            let (id, file): (String, String) = (try row.get("prompt"), try row.get("id"))
+            return prompts[id].map {
+                RecordedPrompt(id: id, key: $0.text.map(Words.key), division: $0.division, file: file)
+            }
+        }
+    }
+
+    func detach(from prompt: String, in transaction: Transaction) async throws {
+        for row in try await transaction.query(
+            "UPDATE prompt_audio SET prompt = NULL WHERE prompt = \(prompt) RETURNING id")
+        {
+            try await services.jobs.schedule(Self.discardKind, key: row.get("id"), at: services.now, in: transaction)
+        }
+    }
+
+    @Sendable private func upload(_ call: Call, _ user: Principal) async throws -> PromptRecording {
+        let (prompt, file) = (call["id"], Signer.randomID())
+        _ = try await prompts.document(prompt, for: user)
+        let samples = try await AudioPrograms.convert(call.bytes(limit: Self.uploadLimit))
+        // The row and its clean-up come first, so that no stored content is ever unaccounted for.
+        try await services.database.transaction { transaction in
+            try await transaction.query("INSERT INTO prompt_audio VALUES (\(file), NULL, \(samples.count / 2))")
+            try await services.jobs.schedule(
+                Self.discardKind, key: file, at: services.now.addingTimeInterval(3_600), in: transaction)
+        }
+        try await services.files.put(samples, key: file)
+        try await services.database.transaction { transaction in
+            try await transaction.lock(PhoneSetup.name)
+            guard try await prompts.document(prompt, in: transaction) != nil else {
+                throw Problem.notFound("prompt '\(prompt)'")
+            }
+            try await detach(from: prompt, in: transaction)
+            try await transaction.query("UPDATE prompt_audio SET prompt = \(prompt) WHERE id = \(file)")
+        }
+        services.hub.publish(Signal("changed", on: ConfigurationStore<VoicePrompt>.topic))
+        return PromptRecording(prompt: prompt, seconds: Double(samples.count / 2) / Double(WAV.rate))
+    }
+
+    @Sendable private func download(_ call: Call, _ user: Principal) async throws -> Response {
+        _ = try await prompts.document(call["id"], for: user)
+        let rows = try await services.database.query("SELECT id FROM prompt_audio WHERE prompt = \(call["id"])")
+        guard let row = rows.first, let samples = try await services.files.get(row.get("id")) else {
+            throw Problem.notFound("audio for the prompt '\(call["id"])'")
+        }
+        let file = ByteBuffer(bytes: WAV.file(of: WAV.samples(in: samples)))
+        return Response(file: "\(call["id"]).wav", type: "audio/wav", body: ResponseBody(byteBuffer: file))
+    }
+
+    @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<PromptRecording> {
+        let visible = Set(
+            try await prompts.documents(in: services.database).filter { user.sees($0.document.division) }.map(\.id))
+        let rows = try await services.database.query(
+            "SELECT * FROM prompt_audio WHERE prompt IS NOT NULL ORDER BY prompt")
+        let all = try rows.map {
+            PromptRecording(
+                prompt: try $0.get("prompt"), seconds: try $0.get("samples", as: Double.self) / Double(WAV.rate))
+        }
+        return ItemList(all.filter { visible.contains($0.prompt) })
+    }
+}

@@ -1,0 +1,125 @@
+import AppCore
+import Database
+import Foundation
+import MessageStore
+import TandemSDK
+
+/// A visitor's session: one chat, or one messaging thread with its conversations.
+struct VisitorSession: Sendable {
+    let id: String
+    let deployment: String
+    /// The deployment's mode when the session began.
+    let mode: WebDeployment.Mode
+    let details: VisitorDetails
+    /// Oldest first.
+    let conversations: [String]
+    /// When a socket was last open.
+    let seenAt: Date
+    /// When the chat was last found on hold or parked.
+    let heldAt: Date?
+    /// The session lasts at least until then; ``VisitorSessions/find(_:)`` extends it.
+    let expiresAt: Date
+
+    /// The owner of the files that the visitor uploads.
+    var fileOwner: String { Self.fileOwner(id) }
+    /// The topic on which a new conversation of the session is signalled.
+    var topic: String { "visitor/\(id)" }
+
+    static func fileOwner(_ id: String) -> String { "web:\(id)" }
+}
+
+/// The tables of visitors' sessions.
+struct VisitorSessions: Sendable {
+    /// A session ends this long after its last conversation did.
+    private static let viewWindow: TimeInterval = 72 * 3_600
+    static let expiryKind = "web-chat.expire"
+
+    private let services: Services
+
+    init(_ services: Services) { self.services = services }
+
+    /// Returns the new session's id.
+    func create(deployment: String, mode: WebDeployment.Mode, details: VisitorDetails) async throws -> String {
+        let (id, now) = (Signer.randomID(), services.now)
+        try await services.database.transaction { transaction in
+            try await transaction.query(
+                """
+                INSERT INTO web_sessions (id, deployment, mode, visitor, seen_at, expires_at)
+                VALUES (\(id), \(deployment), \(mode.rawValue), \(try details.json().encodedText), \(now), \(now + Self.viewWindow))
+                """)
+            try await services.jobs.schedule(Self.expiryKind, key: id, at: now + Self.viewWindow, in: transaction)
+        }
+        return id
+    }
+
+    /// Returns nil if the session has expired. A session with an open conversation never expires, so that no reply is lost.
+    func find(_ id: String) async throws -> VisitorSession? {
+        guard let session = try await load(id) else { return nil }
+        guard session.expiresAt <= services.now else { return session }
+        // Agents write to the cluster directly, so only the cluster knows the last activity.
+        guard let last = session.conversations.last,
+            let conversation = try await services.cluster.client(forChannel: WebChat.channel).conversationIfPresent(
+                last)
+        else { return nil }
+        let expiry = (conversation.endedAt ?? services.now) + Self.viewWindow
+        guard services.now < expiry else { return nil }
+        try await services.database.query("UPDATE web_sessions SET expires_at = \(expiry) WHERE id = \(id)")
+        return try await load(id)
+    }
+
+    /// Adds a conversation to the session, and starts a chat's timeouts.
+    func add(_ conversation: String, to session: VisitorSession, _ referral: Referral?) async throws {
+        try await services.database.transaction { transaction in
+            try await referral?.didOpen(conversation, transaction)
+            try await transaction.query(
+                "INSERT INTO web_conversations (session, conversation) VALUES (\(session.id), \(conversation)) ON CONFLICT DO NOTHING"
+            )
+            guard session.mode == .chat else { return }
+            try await services.jobs.schedule(ChatTimeoutJob.name, key: session.id, at: services.now, in: transaction)
+        }
+        services.hub.publish(Signal("conversation", on: session.topic, ["id": conversation]))
+    }
+
+    func markSeen(_ ids: [String]) async throws {
+        // Locked in order, because several instances can hold sockets of the same sessions.
+        try await services.database.query(
+            """
+            UPDATE web_sessions SET seen_at = \(services.now)
+            WHERE id IN (SELECT id FROM web_sessions WHERE id = ANY(\(ids)) ORDER BY id FOR NO KEY UPDATE)
+            """)
+    }
+
+    func markHeld(_ id: String) async throws {
+        try await services.database.query("UPDATE web_sessions SET held_at = \(services.now) WHERE id = \(id)")
+    }
+
+    /// Deletes a session, with the visitor's details, once it has expired.
+    var expiryJob: JobKind {
+        JobKind(Self.expiryKind, .atLeastOnce(attempts: 50)) { job in
+            if let session = try await find(job.key) { return .again(at: session.expiresAt) }
+            try await services.database.transaction { try await delete(job.key, in: $0) }
+            return .done
+        }
+    }
+
+    func delete(_ id: String, in transaction: Transaction) async throws {
+        try await InboundMessages(channel: WebChat.channel, services).delete(thread: id, in: transaction)
+        try await transaction.query("DELETE FROM web_sessions WHERE id = \(id)")
+    }
+
+    private func load(_ id: String) async throws -> VisitorSession? {
+        let rows = try await services.database.query(
+            """
+            SELECT *, to_json(ARRAY(SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations
+            FROM web_sessions WHERE id = \(id)
+            """)
+        return try rows.first.map { row in
+            VisitorSession(
+                id: id, deployment: try row.get("deployment"),
+                mode: WebDeployment.Mode(rawValue: try row.get("mode")) ?? .chat,
+                details: try row.json("visitor"), conversations: try row.json("conversations"),
+                seenAt: try row.get("seen_at"),
+                heldAt: try row.optional("held_at"), expiresAt: try row.get("expires_at"))
+        }
+    }
+}

@@ -1,0 +1,246 @@
+import AppCore
+import FlowEngine
+import FlowRuns
+import Foundation
+import MessageStore
+import TandemSDK
+
+/// A visitor's conversations in the cluster.
+struct VisitorThread: Sendable {
+    /// The most messages, and conversations, that one read returns: the newest ones.
+    private static let (messageLimit, conversationLimit) = (1_000, 20)
+
+    let cluster: TandemClient
+    let hours: OpeningHours
+    private let services: Services
+    private let sessions: VisitorSessions
+    private let flows: FlowChannel
+    private let agentNames = ExpiringCache<String, String?>(lifetime: 60, capacity: 10_000)
+
+    init(_ services: Services, sessions: VisitorSessions) {
+        (self.services, self.sessions, cluster) = (
+            services, sessions, services.cluster.client(forChannel: WebChat.channel)
+        )
+        (flows, hours) = (FlowChannel(services), OpeningHours(services))
+    }
+
+    /// Messaging accepts messages at any time.
+    func requireOpen(_ deployment: WebDeployment, for mode: WebDeployment.Mode) async throws {
+        if mode == .chat, try await !hours.isOpen(deployment) { throw Self.closed(deployment.closedMessage) }
+    }
+
+    func send(_ message: NewWidgetMessage, from visitor: Visitor) async throws -> MessageID {
+        let (session, files) = (visitor.session, Attachments(services))
+        let attachments = try await files.attachments(message.files, of: session.fileOwner)
+        let offering = try message.choice.map { try MessageID($0.message, in: session) }
+        let ended = Problem(
+            409, "chat-ended", "The chat has ended", "This chat has ended. Start a new one to write again.")
+        let delivery = InboundMessages.Delivery(
+            current: session.conversations.last, refusalAfterEnd: session.mode == .chat ? ended : nil,
+            open: { try await open(visitor, with: message) },
+            message: { conversation in
+                try await files.link(message.files, to: conversation)
+                var posted = NewMessage(message.text, from: "customer", attachments: attachments)
+                // A button of an earlier conversation sends only its label.
+                if let offering, let choice = message.choice, offering.conversation == conversation {
+                    posted.choice = MessageChoice(message: offering.number, payload: choice.payload)
+                }
+                return try await flows.screen(
+                    posted, in: conversation, key: message.clientId, isSensitive: message.sensitive == true)
+            })
+        let receipt = try await InboundMessages(channel: WebChat.channel, services).deliver(
+            message.clientId, in: session.id, delivery)
+        if visitor.deployment.flow != nil || session.details.visit != nil {
+            try await flows.didPost(receipt.number, in: receipt.conversation, key: message.clientId)
+        }
+        return MessageID(conversation: receipt.conversation, number: receipt.number)
+    }
+
+    /// Reports that the visitor has received or read the conversation up to this message.
+    func report(_ progress: DeliveryReport.Progress, upTo message: MessageID) async throws {
+        do {
+            try await cluster.reportDelivery(
+                DeliveryReport(progress, includeEarlier: true), of: message.number, in: message.conversation)
+        } catch let error as TandemError where error.status == 404 || error.status == 422 {
+            // The conversation was erased or deleted, or the cluster's version floor has no delivery states yet.
+        }
+    }
+
+    /// Returns the session's messages after `cursor`, oldest first.
+    func messages(of session: VisitorSession, after cursor: MessageID?) async throws -> [WidgetMessage] {
+        var result: [WidgetMessage] = []
+        let conversations = session.conversations.drop { cursor != nil && $0 != cursor?.conversation }
+        for conversation in conversations.suffix(Self.conversationLimit).reversed()
+        where result.count < Self.messageLimit {
+            let after = cursor.flatMap { $0.conversation == conversation ? $0.number : nil } ?? 0
+            var views: [WidgetMessage] = []
+            do {
+                for message in try await cluster.messages(
+                    in: conversation, after: after, limit: Self.messageLimit - result.count)
+                {
+                    views.append(try await view(of: message, in: conversation))
+                }
+            } catch let error as TandemError where error.status == 404 {
+                continue
+            }
+            result = try await markingFlows(in: views) + result
+        }
+        return result
+    }
+
+    func status(of session: VisitorSession, token: String) async throws -> WidgetStatus {
+        var status = WidgetStatus(token: token)
+        guard let id = session.conversations.last else { return status }
+        let marks = try await ReadMarks.of(id, services)
+        let conversation = try await cluster.conversationIfPresent(id)
+        status.state = conversation.map(Self.state) ?? .ended
+        (status.conversation, status.agentRead, status.customerRead) = (id, marks.agent, marks.customer)
+        status.position = conversation?.position
+        status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
+        if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
+        return status
+    }
+
+    static func state(of conversation: Conversation) -> WidgetStatus.State {
+        switch conversation.state {
+        case "ended": .ended
+        case "connected": .connected
+        case "selfService": .selfService
+        case "held", "parked": .held
+        default: .waiting
+        }
+    }
+
+    /// Writes a last system message, then abandons the conversation if it waits and ends it otherwise.
+    func close(_ id: String, saying text: String) async throws {
+        guard let conversation = try await cluster.conversationIfPresent(id), Self.state(of: conversation) != .ended
+        else { return }
+        // A messaging conversation can end several times, each with more segments than before.
+        try await cluster.postOnce(text, in: id, key: "closing-\(conversation.segments.count)")
+        if [.waiting, .selfService].contains(Self.state(of: conversation)),
+            try await unlessConflict({ try await cluster.abandonConversation(id) })
+        {
+            return
+        }
+        try await unlessConflict { try await cluster.endConversation(id) }
+    }
+
+    /// Creates the conversation, or reopens it within the queue's threading window. The session's id makes this repeatable.
+    private func open(_ visitor: Visitor, with message: NewWidgetMessage) async throws -> String {
+        let (session, deployment) = (visitor.session, visitor.deployment)
+        try await requireOpen(deployment, for: session.mode)
+        let referral = try await visitor.referral(services)
+        let program = try await flows.usableProgram(
+            referral?.target.map(\.flow) ?? deployment.flow, for: deployment.division)
+        var request = Self.request(for: visitor, referral)
+        if program != nil { request.lease = FlowChannel.lease }
+        let conversation: Conversation
+        do {
+            conversation = try await cluster.createConversation(request)
+        } catch let error as TandemError where error.status == 409 {
+            throw Self.closed(deployment.closedMessage)
+        } catch let error as TandemError where error.status == 422 {
+            // The reason concerns the centre's configuration, and is not for visitors.
+            services.failures.report(
+                "the cluster refused a web conversation", error, ["deployment": "\(session.deployment)"])
+            throw Self.closed("Chat is not available at the moment.")
+        }
+        if let program {
+            let inputs = [
+                "topic": Self.topic(of: visitor).id, "message": message.sensitive == true ? "" : message.text,
+            ]
+            try await flows.start(program, on: conversation, inputs: inputs, awaitsMessage: true)
+        } else if let greeting = conversation.treatment?.message?.trimmed,
+            !session.conversations.contains(conversation.id)
+        {
+            try await cluster.postOnce(greeting, in: conversation.id, key: "greeting")
+        }
+        try await sessions.add(conversation.id, to: session, referral)
+        return conversation.id
+    }
+
+    /// Marks the messages of flows among those of one conversation.
+    private func markingFlows(in messages: [WidgetMessage]) async throws -> [WidgetMessage] {
+        guard let newest = messages.last, messages.contains(where: { $0.from == "system" }) else { return messages }
+        let passages = try await flows.passages(of: newest.conversation)
+        return messages.map { message in
+            guard message.from == "system", let passage = passages.first(where: { $0.numbers.contains(message.number) })
+            else { return message }
+            var marked = message
+            marked.automated = true
+            if passage.isSensitive, message.number == newest.number { marked.sensitive = true }
+            return marked
+        }
+    }
+
+    /// The visitor's topic may have been removed since the session began.
+    private static func topic(of visitor: Visitor) -> WebTopic {
+        visitor.deployment.topics.first { $0.id == visitor.session.details.topic } ?? visitor.deployment.topics[0]
+    }
+
+    private static func request(for visitor: Visitor, _ referral: Referral?) -> NewConversation {
+        let (session, details, topic) = (visitor.session, visitor.session.details, topic(of: visitor))
+        var request = NewConversation(
+            mediaType: session.mode.mediaType, queue: topic.queue, serviceLine: topic.serviceLine)
+        request.skills = topic.skills?.map {
+            SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
+        }
+        (request.language, request.priority) = (topic.language, topic.priority)
+        if let target = referral?.target {
+            (request.queue, request.serviceLine, request.language) = (target.queue, nil, nil)
+            request.skills = target.skills.map { SkillRequest($0) }
+        }
+        request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }
+        // These names choose the agent's script, the CRM record or the route, so a visitor must not set them.
+        var attributes = (details.attributes ?? [:]).filter {
+            $0.key != "script" && !$0.key.hasPrefix("crm") && Referral.Attribute(rawValue: $0.key) == nil
+        }
+        for (name, value) in referral?.attributes ?? [:] { attributes[name.rawValue] = value }
+        attributes["channel"] = WebChat.channel
+        attributes["deployment"] = session.deployment
+        attributes["topic"] = referral?.target == nil ? topic.label : nil
+        attributes["page"] = details.page?.trimmed
+        attributes["visitorName"] = details.name?.trimmed
+        request.attributes = attributes
+        if session.mode == .chat { request.externalId = session.id } else { request.threadKey = session.id }
+        return request
+    }
+
+    /// Returns false if the conversation's state has changed so that the command no longer applies.
+    @discardableResult
+    private func unlessConflict(_ command: () async throws -> Conversation) async throws -> Bool {
+        do {
+            _ = try await command()
+            return true
+        } catch let error as TandemError where error.status == 409 {
+            return false
+        }
+    }
+
+    private func view(of message: Message, in conversation: String) async throws -> WidgetMessage {
+        let attachments = message.attachments.map { attachment in
+            let file = Attachments.fileID(of: attachment)
+            return WidgetMessage.WidgetAttachment(
+                name: attachment.name, contentType: attachment.contentType, file: file,
+                url: file == nil ? attachment.url : nil)
+        }
+        return WidgetMessage(
+            id: MessageID(conversation: conversation, number: message.number).description, conversation: conversation,
+            number: message.number, from: message.from, agentName: try await name(ofAgent: message.agent),
+            text: message.text,
+            time: message.time, attachments: attachments, quickReplies: message.quickReplies, cards: message.cards)
+    }
+
+    private func name(ofAgent id: String?) async throws -> String? {
+        guard let id else { return nil }
+        return try await agentNames.value(for: id, now: services.now) {
+            do {
+                return try await cluster.agent(id).name
+            } catch let error as TandemError where error.status != nil {
+                return nil
+            }
+        }
+    }
+
+    private static func closed(_ message: String) -> Problem { Problem(409, "closed", "Chat is closed", message) }
+}

@@ -1,0 +1,197 @@
+import AppCore
+import Foundation
+import JSONDocuments
+import MessageStore
+import TandemSDK
+
+/// The public part of a deployment.
+struct WidgetSettings: APIModel {
+    struct WidgetTopic: APIModel {
+        let id: String
+        let label: String
+    }
+
+    let mode: WebDeployment.Mode
+    let title: String
+    let welcomeMessage: String
+    let color: String
+    let position: WebDeployment.Position
+    let askName: Bool
+    let askEmail: Bool
+    let topics: [WidgetTopic]
+    let open: Bool
+    let closedMessage: String
+    let allowFiles: Bool
+    let coBrowse: Bool
+    let maxMessageLength: Int
+    let maxFileBytes: Int
+    let fileExtensions: [String]
+
+    init(_ deployment: WebDeployment, isOpen: Bool) {
+        (mode, title, welcomeMessage) = (deployment.mode, deployment.title, deployment.welcomeMessage)
+        (color, position, askName, askEmail) = (
+            deployment.color, deployment.position, deployment.askName, deployment.askEmail
+        )
+        topics = deployment.topics.map { WidgetTopic(id: $0.id, label: $0.label) }
+        (open, closedMessage, allowFiles) = (isOpen, deployment.closedMessage, deployment.allowFiles)
+        coBrowse = deployment.coBrowse != nil
+        (maxMessageLength, maxFileBytes, fileExtensions) = (
+            NewWidgetMessage.lengthLimit, Attachments.sizeLimit, FileType.extensions
+        )
+    }
+}
+
+/// The visitor's own statements at the start of a session. None of them is verified.
+struct VisitorDetails: APIModel {
+    static let rules = [
+        "topic": FieldRule(.identifier, note: "Required if the deployment has several."),
+        "name": FieldRule(.text(0...100)), "email": FieldRule(.text(0...254)),
+        "page": FieldRule(.text(0...2_048), note: "The address of the page."),
+        "visit": FieldRule(.text(1...500), note: "The tracking script's token. With it the topic is optional."),
+        "attributes": FieldRule(.text(0...500), note: "The site's own facts for the agent.", count: 0...20),
+    ]
+
+    let topic: String?
+    let name: String?
+    let email: String?
+    let page: String?
+    let attributes: [String: String]?
+    let visit: String?
+
+    func problems() -> [FieldProblem] {
+        guard let email = email?.trimmed, !email.isEmailAddress else { return [] }
+        return [FieldProblem("/email", "must be an email address, as name@example.com")]
+    }
+}
+
+struct WidgetSession: APIModel {
+    let token: String
+}
+
+struct NewWidgetMessage: APIModel {
+    struct WidgetChoice: APIModel {
+        static let rules = [
+            "message": FieldRule(.text(1...100), note: "The id of the message that offered it."),
+            "payload": FieldRule(.text(1...1_000)),
+        ]
+        let message: String
+        let payload: String
+    }
+
+    static let lengthLimit = 4_000
+    static let rules = [
+        "clientId": FieldRule(.identifier, note: "Chosen by the sender. A repetition with it has no further effect."),
+        "text": FieldRule(.text(0...lengthLimit), standard: ""),
+        "files": FieldRule(.identifier, note: "Ids of uploaded files.", standard: [], count: 0...5, unique: ""),
+        "sensitive": FieldRule(note: "Keeps the text out of the transcript, even if the question has just timed out."),
+    ]
+
+    let clientId: String
+    let text: String
+    let files: [String]
+    let choice: WidgetChoice?
+    let sensitive: Bool?
+
+    func problems() -> [FieldProblem] {
+        text.trimmed == nil && files.isEmpty ? [FieldProblem("/text", "may be blank only with files")] : []
+    }
+}
+
+struct SentWidgetMessage: APIModel {
+    let id: String
+}
+
+struct WidgetMessage: APIModel {
+    struct WidgetAttachment: APIModel {
+        static let rules = [
+            "file": FieldRule(note: "The id for /widget/files/{id}."),
+            "url": FieldRule(note: "The address of an outside file."),
+        ]
+        let name: String
+        let contentType: String
+        let file: String?
+        let url: String?
+    }
+
+    static let rules = [
+        "from": FieldRule(.choice(["customer", "agent", "system"])),
+        "automated": FieldRule(note: "True for a system message during a flow."),
+        "sensitive": FieldRule(note: "True on the newest message while a flow waits for a sensitive answer."),
+    ]
+
+    let id: String
+    let conversation: String
+    let number: Int
+    let from: String
+    let agentName: String?
+    let text: String
+    let time: Date
+    let attachments: [WidgetAttachment]
+    let quickReplies: [QuickReply]?
+    let cards: [Card]?
+    var automated: Bool?
+    var sensitive: Bool?
+}
+
+/// A message's id in the widget: `<conversation>:<number>`.
+struct MessageID: CustomStringConvertible {
+    let conversation: String
+    let number: Int
+
+    var description: String { "\(conversation):\(number)" }
+}
+
+extension MessageID {
+    /// - Throws: 404 unless it names a message in one of the session's conversations.
+    init(_ text: String, in session: VisitorSession) throws {
+        let parts = text.split(separator: ":").map(String.init)
+        guard parts.count == 2, session.conversations.contains(parts[0]), let number = UInt32(parts[1]) else {
+            throw Problem.notFound("such message")
+        }
+        self.init(conversation: parts[0], number: Int(number))
+    }
+}
+
+struct WidgetReadMark: APIModel {
+    static let rules = [
+        "message": FieldRule(.text(1...100), note: "The id of the newest message that the visitor has seen.")
+    ]
+    let message: String
+}
+
+struct WidgetDeliveryMark: APIModel {
+    static let rules = [
+        "message": FieldRule(.text(1...100), note: "The id of the newest message that the widget has received.")
+    ]
+    let message: String
+}
+
+struct WidgetStatus: APIModel {
+    enum State: String, Choice {
+        case new, selfService, waiting, connected, held, ended
+    }
+
+    static let rules = [
+        "agentRead": FieldRule(note: "The highest message number of the conversation that the agent has read."),
+        "token": FieldRule(note: "Replaces the stored token."),
+    ]
+
+    var state = State.new
+    var conversation: String?
+    var position: Int?
+    var waitSeconds: Int?
+    var agentName: String?
+    var agentRead = 0
+    var customerRead = 0
+    var token: String
+}
+
+extension String {
+    package var isEmailAddress: Bool { wholeMatch(of: /[^@\s]+@[^@\s]+\.[^@\s]+/) != nil }
+
+    /// The text without surrounding white space; nil if nothing is left.
+    var trimmed: String? {
+        let text = trimmingCharacters(in: .whitespacesAndNewlines)
+        return text.isEmpty ? nil : text
+    }
+}

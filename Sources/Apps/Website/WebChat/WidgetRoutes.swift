@@ -1,0 +1,110 @@
+import AppCore
+import JSONDocuments
+import MessageStore
+
+/// The widget's HTTP API.
+struct WidgetRoutes: Sendable {
+    private let visitors: Visitors
+    private let sessions: VisitorSessions
+    private let thread: VisitorThread
+    private let sessionsByAddress = RateLimiter(30, per: 300, of: "new chats from this address")
+    private let messagesBySession = RateLimiter(60, per: 60, of: "messages")
+    private let uploadsBySession = RateLimiter(20, per: 600, of: "uploads")
+    private let uploadsByAddress = RateLimiter(100, per: 3_600, of: "uploads from this address")
+
+    init(visitors: Visitors, sessions: VisitorSessions, thread: VisitorThread) {
+        (self.visitors, self.sessions, self.thread) = (visitors, sessions, thread)
+    }
+
+    var routes: [Route] {
+        let (site, visitor) = (visitors.site, visitors.visitor)
+        let after = Schema.Field.optional("after", .text(1...100), "The id of the last message that the widget has.")
+        return [
+            Route(.get, "/widget/deployments/{id}", "Read the widget's settings", access: site) { _, deployment in
+                WidgetSettings(deployment, isOpen: try await thread.hours.isOpen(deployment))
+            },
+            Route(
+                .post, "/widget/deployments/{id}/sessions", "Start a visitor's session", access: site, statuses: [201],
+                handler: start),
+            Route(
+                .post, "/widget/messages", "Send a visitor's message", access: visitor, statuses: [201], handler: send),
+            Route(
+                .get, "/widget/messages", "Read the session's messages, oldest first", access: visitor, query: [after],
+                handler: read),
+            Route(.get, "/widget/status", "Read the state of the session's conversation", access: visitor) {
+                _, visitor in
+                try await thread.status(of: visitor.session, token: visitors.token(for: visitor.session.id))
+            },
+            Route(.put, "/widget/read-mark", "Record how far the visitor has read", access: visitor, handler: markRead),
+            Route(
+                .put, "/widget/delivery-mark", "Record which messages the widget has received", access: visitor,
+                handler: markDelivered),
+            Route(.post, "/widget/end", "Leave the queue, or end the conversation", access: visitor, handler: end),
+            Route(
+                .post, "/widget/files", "Upload a file to attach to a message", access: visitor,
+                query: Attachments.uploadQuery,
+                input: .bytes, statuses: [201], handler: upload),
+            Route(.get, "/widget/files/{id}", "Download a file of the session", access: visitor, output: .bytes) {
+                call, visitor in
+                try await Attachments(call.services)
+                    .download(
+                        call["id"], conversations: visitor.session.conversations, owner: visitor.session.fileOwner,
+                        client: call.client)
+            },
+        ]
+    }
+
+    @Sendable private func start(
+        _ call: Call, _ deployment: WebDeployment, _ details: VisitorDetails
+    ) async throws -> WidgetSession {
+        let topics = deployment.topics.map(\.id)
+        guard details.topic.map(topics.contains) ?? (topics.count == 1 || details.visit != nil) else {
+            throw Problem.invalid("/topic", "must be one of \(topics.joined(separator: ", "))")
+        }
+        try await thread.requireOpen(deployment, for: deployment.mode)
+        try sessionsByAddress.take("\(call["id"]) \(call.client)", now: call.services.now)
+        let id = try await sessions.create(deployment: call["id"], mode: deployment.mode, details: details)
+        return WidgetSession(token: try visitors.token(for: id))
+    }
+
+    @Sendable private func send(
+        _ call: Call, _ visitor: Visitor, _ message: NewWidgetMessage
+    ) async throws -> SentWidgetMessage {
+        try messagesBySession.take(visitor.session.id, now: call.services.now)
+        return SentWidgetMessage(id: try await thread.send(message, from: visitor).description)
+    }
+
+    @Sendable private func read(_ call: Call, _ visitor: Visitor) async throws -> ItemList<WidgetMessage> {
+        let cursor = try call.query["after"].map { try MessageID($0, in: visitor.session) }
+        return ItemList(try await thread.messages(of: visitor.session, after: cursor))
+    }
+
+    @Sendable private func markRead(_ call: Call, _ visitor: Visitor, _ mark: WidgetReadMark) async throws -> NoContent
+    {
+        let message = try MessageID(mark.message, in: visitor.session)
+        try await ReadMarks.advance(message.conversation, customer: message.number, call.services)
+        try await thread.report(.read, upTo: message)
+        return NoContent()
+    }
+
+    @Sendable private func markDelivered(
+        _ call: Call, _ visitor: Visitor, _ mark: WidgetDeliveryMark
+    ) async throws -> NoContent {
+        try await thread.report(.delivered, upTo: MessageID(mark.message, in: visitor.session))
+        return NoContent()
+    }
+
+    @Sendable private func end(_ call: Call, _ visitor: Visitor) async throws -> NoContent {
+        if let conversation = visitor.session.conversations.last {
+            try await thread.close(conversation, saying: "The visitor ended the chat.")
+        }
+        return NoContent()
+    }
+
+    @Sendable private func upload(_ call: Call, _ visitor: Visitor) async throws -> StoredFile {
+        guard visitor.deployment.allowFiles else { throw Problem.forbidden("This chat does not accept files.") }
+        try uploadsBySession.take(visitor.session.id, now: call.services.now)
+        try uploadsByAddress.take(call.client, now: call.services.now)
+        return try await Attachments(call.services).upload(call, owner: visitor.session.fileOwner, client: call.client)
+    }
+}

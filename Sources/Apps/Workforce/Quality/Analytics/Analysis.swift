@@ -1,0 +1,129 @@
+import AppCore
+import Database
+import Foundation
+import LanguageModels
+import MessageStore
+import PhoneAudio
+import Recordings
+import TandemSDK
+import TextAnalysis
+
+/// Makes an interaction's transcript, finds its sentiment and topics, and indexes it.
+struct Analysis {
+    private static let (lineLimit, lineLength, textLimit) = (2_000, 8_000, 400_000)
+    private static let (requestSeconds, turnSeconds) = (120, 60)
+    /// A resumed transcription repeats this many utterances, so that the masking knows what was said before.
+    private static let repeatedUtterances = 4
+    /// The most phrases that the model is told to expect.
+    private static let hintLimit = 30
+    /// A live line is stored after its pause, and a word takes about this long to say.
+    private static let (livePause, wordSeconds) = (1.0, 0.35)
+
+    let stores: QualityStores
+    private var services: Services { stores.services }
+
+    /// Returns false if its turn ended before the transcription. What is known is stored then, and after a failure too.
+    func update(_ interaction: QualityInteraction, _ conversation: Conversation) async throws -> Bool {
+        let program = try await TopicProgram.applying(to: interaction, stores)
+        var topics: [String: Topic] = [:]
+        for id in program?.topics ?? [] { topics[id] = try await stores.topics.document(id) }
+        var transcript = try await Transcript.read(interaction.id, in: services.database)
+        transcript.lines.removeAll { $0.recording == nil }
+        var (isDone, failure): (Bool, (any Error)?) = (true, nil)
+        if interaction.isSpoken, let program, let provider = try await stores.providers.document(program.provider ?? "")
+        {
+            let hints = Array(topics.sorted { $0.key < $1.key }.flatMap(\.value.phrases).prefix(Self.hintLimit))
+            let deadline = ContinuousClock.now + .seconds(Self.turnSeconds)
+            do {
+                for recording in try await RecordingStore(services).recordings(where: interaction.owns)
+                where isDone && !transcript.recordings.contains(recording.id) {
+                    isDone = try await transcribe(recording, of: conversation, into: &transcript, until: deadline) {
+                        try await ModelClient(provider, outbound: services.outbound, seconds: Self.requestSeconds)
+                            .transcribe(
+                                wav: WAV.file(of: $0), language: String(program.language.prefix(2)), expected: hints)
+                    }
+                }
+            } catch { failure = error }
+        }
+        if interaction.isSpoken, transcript.lines.isEmpty {
+            transcript.lines = try await SpokenMessages(services).messages(in: conversation.id).map {
+                line($0, isSpoken: true)
+            }
+        }
+        transcript.lines += try await conversation.messages(
+            from: interaction.startedAt - 0.001, to: interaction.endedAt, stores
+        ).map { line($0, isSpoken: false) }
+        var size = 0
+        transcript.lines = transcript.lines.sorted { $0.time < $1.time }.prefix(Self.lineLimit).prefix {
+            size += $0.text.utf8.count
+            return size <= Self.textLimit
+        }.map(\.self)
+        try await store(transcript, topics: topics, of: interaction.id)
+        if let failure { throw failure }
+        return isDone
+    }
+
+    private func store(_ given: Transcript, topics: [String: Topic], of id: Int) async throws {
+        var transcript = given
+        let (sentiment, sentences) = (transcript.assessSentiment(), Sentence.all(in: given.lines))
+        let found = topics.mapValues { $0.lines(in: sentences) }.filter { !$0.value.isEmpty }
+        for index in transcript.lines.indices {
+            transcript.lines[index].topics = found.filter { $0.value.contains(index) }.keys.sorted()
+        }
+        let entry = SearchEntry(transcript.lines, interaction: id)
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                """
+                UPDATE quality_interactions SET sentiment = \(sentiment.score), trend = \(sentiment.trend), topics = \(found.keys.sorted())
+                WHERE id = \(id) AND storage <> 'deleted' RETURNING 1
+                """)
+            guard !rows.isEmpty, !transcript.lines.isEmpty || !transcript.recordings.isEmpty else { return }
+            try await transaction.query(
+                """
+                INSERT INTO quality_transcripts
+                VALUES (\(id), \(String(decoding: TandemJSON.encode(transcript), as: UTF8.self)), \(entry.customerWords), \(entry.agentWords), \(entry.terms))
+                ON CONFLICT (interaction) DO UPDATE SET transcript = excluded.transcript, customer_words = excluded.customer_words,
+                    agent_words = excluded.agent_words, terms = excluded.terms
+                """)
+        }
+    }
+
+    private func line(_ message: Message, isSpoken: Bool) -> TranscriptLine {
+        let text = Masking.masked(Words.cleaned(message.text, limit: Self.lineLength))
+        let delay = isSpoken ? Self.livePause + Self.wordSeconds * Double(Words.of(text).count) : 0
+        return TranscriptLine(
+            .init(rawValue: message.from) ?? .system, agent: message.agent, time: message.time - delay, text: text)
+    }
+
+    /// Each side has its own track, so the speaker is certain.
+    private func transcribe(
+        _ recording: StoredRecording, of conversation: Conversation, into transcript: inout Transcript,
+        until deadline: ContinuousClock.Instant, with model: ([Int16]) async throws -> String
+    ) async throws -> Bool {
+        var number = 0
+        let done = transcript.utterancesDone ?? 0
+        for (index, track) in try await RecordingStore(services).tracks(of: recording).enumerated() {
+            var masking = SpokenMasking()
+            for (offset, samples) in UtteranceDetector.utterances(in: track) {
+                number += 1
+                guard number > done - Self.repeatedUtterances else { continue }
+                guard number <= done + 1 || ContinuousClock.now < deadline else { return false }
+                let text = masking.masked(Words.cleaned(Words.spoken(try await model(samples)), limit: Self.lineLength))
+                guard number > done else { continue }
+                transcript.utterancesDone = number
+                guard !text.isEmpty else { continue }
+                let time = recording.startedAt + Double(offset) / Double(WAV.rate)
+                let agent = conversation.segments.last {
+                    $0.role == "owner" && $0.connectedAt ?? .distantFuture <= time + 1
+                }?.agent
+                var line = TranscriptLine(
+                    index == 0 ? .customer : .agent, agent: index == 0 ? nil : agent, time: time, text: text)
+                line.recording = recording.id
+                transcript.lines.append(line)
+            }
+        }
+        transcript.recordings.append(recording.id)
+        transcript.utterancesDone = nil
+        return true
+    }
+}

@@ -1,0 +1,188 @@
+import AppCore
+
+import Database
+import Foundation
+import JSONDocuments
+import MessageCampaigns
+
+/// What happens to the interactions that meet some criteria.
+struct QualityPolicy: ConfigurationKind {
+    struct Retention: APIModel {
+        static let schemaName = "PolicyRetention"
+        static let rules = [
+            "days": FieldRule(
+                .integer(1...36_500), title: "Delete after (days)",
+                note: "By default never. The longest period of all matching policies applies."),
+            "archiveAfterDays": FieldRule(.integer(0...36_500), title: "Archive after (days)"),
+        ]
+        let days: Int?
+        let archiveAfterDays: Int?
+    }
+
+    struct Screens: APIModel {
+        static let schemaName = "PolicyScreens"
+        static let rules = [
+            "monitors": FieldRule(.integer(1...4), standard: 1),
+            "includesWrapUp": FieldRule(title: "Record after-contact work", standard: false),
+            "days": FieldRule(.integer(1...3_650), title: "Delete after (days)", standard: 30),
+        ]
+        let monitors: Int
+        let includesWrapUp: Bool
+        let days: Int
+    }
+
+    struct Assignment: APIModel {
+        enum Period: String, Choice {
+            case day, week, month
+        }
+
+        static let schemaName = "PolicyAssignment"
+        static let rules = [
+            "form": FieldRule(.identifier, references: "evaluation-forms"),
+            "evaluators": FieldRule(.identifier, count: 1...50, unique: "", references: "evaluators"),
+            "count": FieldRule(
+                .integer(1...1_000),
+                note:
+                    "Drawn at random at the end of each period: evaluations for each agent, calibrations in all. By default every interaction is assigned at once."
+            ),
+            "per": FieldRule(standard: "week"),
+        ]
+        let form: String
+        let evaluators: [String]
+        let count: Int?
+        let per: Period
+    }
+
+    struct Survey: APIModel {
+        static let schemaName = "PolicySurvey"
+        static let rules = [
+            "form": FieldRule(.identifier, references: "survey-forms"),
+            "account": FieldRule(
+                .text(3...130), note: "The sender, as mailboxes/ID, smpp-numbers/ID or twilio-numbers/ID."),
+            "template": FieldRule(
+                .identifier, note: "The invitation, with {{surveyUrl}} and optionally {{contact.name}}.",
+                references: "notification-templates"),
+            "linkDays": FieldRule(.integer(1...365), title: "The link works for (days)", standard: 14),
+            "quietDays": FieldRule(.integer(0...365), title: "Days between a customer's invitations", standard: 0),
+        ]
+        let form: String
+        let account: String
+        let template: String?
+        let linkDays: Int
+        let quietDays: Int
+    }
+
+    static let info = KindInfo.quality(
+        "quality-policies", "Policies", "policy",
+        "Which interactions are retained, deleted, exported, evaluated and surveyed.")
+    static let rules = [
+        "name": FieldRule(.text(1...200)), "enabled": FieldRule(standard: true),
+        "order": FieldRule(
+            .integer(0...10_000), note: "Of several surveys, that of the lowest order is sent.", standard: 100),
+        "criteria": FieldRule(standard: [:]),
+        "delete": FieldRule(
+            note: "Deletes the recordings at the end, and stops the actions of all other policies.", standard: false),
+        "export": FieldRule(note: "Copies recordings and transcript to the export store.", standard: false),
+        "confirmsDeletion": FieldRule(note: "Required to switch on a policy that deletes.", standard: false),
+        "timeZone": FieldRule(.text(1...64), note: "Of the periods.", standard: "UTC"),
+        "division": FieldRule(.identifier),
+    ]
+    private static let limit = 200
+
+    let name: String
+    let enabled: Bool
+    let order: Int
+    let criteria: PolicyCriteria
+    let delete: Bool
+    let retain: Retention?
+    let export: Bool
+    let screens: Screens?
+    let evaluation: Assignment?
+    let calibration: Assignment?
+    let survey: Survey?
+    let confirmsDeletion: Bool
+    let timeZone: String
+    let division: String?
+
+    func problems() -> [FieldProblem] {
+        var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone")
+        let hasOthers =
+            export || retain != nil || screens != nil || evaluation != nil || calibration != nil || survey != nil
+        if delete == hasOthers {
+            problems.append(
+                FieldProblem(
+                    "/delete",
+                    delete
+                        ? "cannot be combined with another action" : "is required unless the policy has another action")
+            )
+        }
+        if retain?.archiveAfterDays ?? -1 >= retain?.days ?? .max {
+            problems.append(FieldProblem("/retain/archiveAfterDays", "must be before the deletion"))
+        }
+        if calibration?.evaluators.count == 1 {
+            problems.append(FieldProblem("/calibration/evaluators", "must have at least two"))
+        }
+        return problems
+    }
+
+    func problems(checkedWith services: Services) async throws -> [FieldProblem] {
+        var checks = KindChecks(services, division: division)
+        try await criteria.check(&checks)
+        for case (let field, let assignment?) in [("evaluation", evaluation), ("calibration", calibration)] {
+            try await checks.expectDocument("evaluation-forms", assignment.form, at: "/\(field)/form")
+            for (index, id) in assignment.evaluators.enumerated() {
+                let user = try await services.sessions.currentPrincipal(id)
+                checks.expect(
+                    user?.has(.evaluate) == true && user?.sees(division) == true, "/\(field)/evaluators/\(index)",
+                    "names no user who may evaluate in this division")
+            }
+        }
+        if let survey {
+            try await checks.expectDocument("survey-forms", survey.form, at: "/survey/form")
+            try await SystemMessages(services).check(
+                account: survey.account, template: survey.template, using: SurveyInvitation.linkName, at: "/survey",
+                &checks)
+        }
+        if enabled, delete || retain?.days != nil, !confirmsDeletion {
+            let count: Int = try await services.database.query(
+                "SELECT count(*) FROM quality_interactions WHERE \(sql: criteria.lastWeek(in: division, now: services.now))"
+            )[0].get("count")
+            checks.expect(
+                false, "/confirmsDeletion",
+                "must be true, because this policy deletes. It would have matched \(count) of the last week's interactions"
+            )
+        }
+        return checks.problems
+    }
+
+    static func didChange(
+        _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
+    ) async throws {
+        if new == nil { try await transaction.query("DELETE FROM evaluation_candidates WHERE policy = \(id)") }
+        guard old == nil, try await ConfigurationStore<Self>(services).documents(in: transaction).count > limit else {
+            return
+        }
+        throw Problem.conflict("There can be at most \(limit) policies.")
+    }
+}
+
+extension QualityStores {
+    /// Returns the enabled policies that an interaction meets, in order.
+    /// - Parameter row: a query for its one row.
+    func policies(matching row: SQL, isOpen: Bool = false) async throws -> [(id: String, document: QualityPolicy)] {
+        let all = try await policies.documents(in: services.database).filter {
+            $0.document.enabled && (!isOpen || $0.document.screens != nil || $0.document.delete)
+        }
+        guard !all.isEmpty else { return [] }
+        let tests: [SQL] = all.map { id, policy in
+            // A deletion that depends on the end must not prevent a screen recording.
+            "CASE WHEN \(sql: policy.criteria.sql(in: policy.division, isOpen: isOpen && !policy.delete)) THEN \(id)::text END"
+        }
+        let found: [String?]? = try await services.database.query(
+            "SELECT to_json(ARRAY[\(sql: tests.joined(", "))]) AS ids FROM (\(sql: row)) AS one"
+        ).first?.json("ids")
+        return all.filter { found?.contains($0.id) == true }.sorted {
+            ($0.document.order, $0.id) < ($1.document.order, $1.id)
+        }
+    }
+}

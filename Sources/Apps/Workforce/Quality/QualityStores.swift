@@ -1,0 +1,32 @@
+import AppCore
+import LanguageModels
+import MessageCampaigns
+import TandemSDK
+
+/// The configuration and clients that the feature's parts share.
+struct QualityStores: Sendable {
+    let services: Services
+    let policies: ConfigurationStore<QualityPolicy>
+    let topics: ConfigurationStore<Topic>
+    let programs: ConfigurationStore<TopicProgram>
+    let forms: ConfigurationStore<EvaluationForm>
+    let surveyForms: ConfigurationStore<SurveyForm>
+    let providers: ConfigurationStore<ModelProvider>
+    let messages: SystemMessages
+    /// Also reads legal holds.
+    let cluster: TandemClient
+
+    init(_ services: Services) {
+        (self.services, policies, topics, programs) = (
+            services, ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
+        )
+        (forms, surveyForms, providers) = (
+            ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
+        )
+        messages = SystemMessages(services)
+        cluster = services.cluster.client(
+            for: Principal(
+                id: "apps:quality", name: "quality", clusterRoles: [.integration, .compliance], divisions: ["*"],
+                permissions: []))
+    }
+}

@@ -1,0 +1,74 @@
+import AppCore
+import Campaigns
+import Channels
+import Database
+import Foundation
+import JSONDocuments
+import MessageCampaigns
+import TandemSDK
+
+/// The message with a survey's link, or the reason why there is none. Only the link's hash is stored.
+struct SurveyInvitation {
+    static let linkName = "surveyUrl"
+    private static let standard = NoticeContent(
+        text: "Thank you for contacting us. How did we do? Please tell us: {{surveyUrl}}", subject: "How did we do?")
+
+    private let settings: QualityPolicy.Survey
+    private let interaction: QualityInteraction
+    private let form: SurveyForm
+    private let stores: QualityStores
+    private let token = Signer.randomID()
+    private var message: SystemMessages.Message?
+    private var omission: String?
+
+    init?(
+        _ settings: QualityPolicy.Survey, after interaction: QualityInteraction, _ conversation: Conversation,
+        _ stores: QualityStores
+    ) async throws {
+        guard let form = try await stores.surveyForms.document(settings.form, in: stores.services.database) else {
+            return nil
+        }
+        (self.settings, self.interaction, self.form, self.stores) = (settings, interaction, form, stores)
+        var profile = JSONValue.null
+        do {
+            if conversation.customerId != nil, conversation.customerUnverified != true {
+                profile = try await stores.cluster.json("conversations/\(conversation.id)/customer")
+            }
+        } catch let error as TandemError where error.status == 404 {
+            // The customer is being erased.
+        }
+        let addresses = ["email", "phone"].flatMap {
+            [conversation.customer?[$0], profile[$0 + "s"]?.list?.first?.text]
+        }.compactMap(\.self)
+        var values = [Self.linkName: "\(stores.services.settings.baseURL)\(TandemClient.basePath)/survey/\(token)"]
+        values["name"] = profile["name"]?.text ?? conversation.attributes["visitorName"]
+        do {
+            message = try await stores.messages.prepare(
+                from: settings.account, toOneOf: addresses, template: settings.template, or: Self.standard,
+                values: values, tag: "survey", division: interaction.division)
+        } catch let failure as ContactTemplate.Failure {
+            omission = "\(failure)"
+        }
+    }
+
+    func send(in transaction: Transaction) async throws {
+        let (now, recipient) = (stores.services.now, message?.address.digest)
+        var omission = omission
+        if let recipient, settings.quietDays > 0 {
+            try await transaction.lock("surveys/\(recipient)")
+            let recent = try await transaction.query(
+                "SELECT FROM surveys WHERE recipient = \(recipient) AND invited_at > \(now - 86_400 * Double(settings.quietDays)) LIMIT 1"
+            )
+            if !recent.isEmpty { omission = "The customer was invited less than \(settings.quietDays) days ago." }
+        }
+        let sent = omission == nil ? message : nil
+        if let sent { try await stores.messages.send(sent, in: transaction) }
+        try await transaction.query(
+            """
+            INSERT INTO surveys (interaction, token, message, recipient, conversation, division, queue, agent, media, channel, form, document, omission, began, updated, invited_at, expires_at)
+            SELECT id, \(sent == nil ? nil : token.digest), \(sent?.id), \(sent == nil ? nil : recipient), conversation, division, queue, agent, media, channel, \(settings.form),
+                \(form.json().encodedText), \(omission), began, began, \(now), \(now + 86_400 * Double(settings.linkDays))
+            FROM quality_interactions WHERE id = \(interaction.id)
+            """)
+    }
+}
