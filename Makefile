@@ -112,7 +112,7 @@ acceptance:
 screenshots:
 	@Scripts/setup test
 	@Scripts/build --quick programs web
-	@.build/venv/bin/python Tests/EndToEnd/screenshots.py
+	@PYTHONPATH=Scripts:Tests/EndToEnd .build/venv/bin/python -m screenshots
 
 test-planted: programs
 	@echo '== Planting each bug in whole nodes: each must be caught within 300 seeds'

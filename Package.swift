@@ -89,9 +89,11 @@ func system(_ group: String, _ name: String, pkgConfig: String, apt: String) -> 
     .systemLibrary(name: name, path: "Sources/\(group)/\(name)", pkgConfig: pkgConfig, providers: [.apt([apt])])
 }
 
-/// The tests in `Tests/<name>`.
-func test(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: tests)
+/// The tests in `Tests/<path>`.
+func test(_ path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+    let name = String(path.split(separator: "/").last ?? "")
+    return .testTarget(
+        name: name, dependencies: dependencies, path: "Tests/\(path)", exclude: exclude, swiftSettings: tests)
 }
 
 let package = Package(
@@ -324,47 +326,51 @@ let package = Package(
                 "Cryptography", "SecureTransport", "OperatorCommands", "ContactCentre", "HTTPAPI",
                 "DecisionDocuments", "DecisionTables",
             ], path: "Tests/Fuzz/Targets", swiftSettings: strict),
-        test("FuzzTests", ["FuzzTargets", "Primitives"]),
-        test("SimulationTests", ["Simulation", "Primitives"]),
-        test("PrimitivesTests", ["Primitives", "Cluster", "Routing"]),
-        test("ConsensusTests", ["Consensus", "Primitives"], exclude: ["Transcripts"]),
-        test("MembershipTests", ["Membership", "Primitives"], exclude: ["Transcripts"]),
-        test("NodeLogTests", ["NodeLog", "NodeIO", "CLZ4", "Primitives"]),
-        test("RoutingTests", ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"]),
-        test("ClusterTests", ["Cluster", "Primitives", "Consensus", "NodeLog", "NodeIO", "Routing", "ContactCentre"]),
-        test("DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments"], exclude: ["Cases"]),
-        test("TidyTests", []),
-        test("ValueParsingTests", ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"]),
-        test("ExpressionTests", ["Expressions", "JSONDocuments", "Primitives"], exclude: ["Cases", "README.md"]),
-        test("FlowEngineTests", ["FlowEngine", "JSONDocuments", "Primitives", "YAMLDocuments"], exclude: ["Cases"]),
-        test("TextFilesTests", ["TextFiles", "Primitives"]),
+        test("Cluster/FuzzTests", ["FuzzTargets", "Primitives"]),
+        test("Cluster/SimulationTests", ["Simulation", "Primitives"]),
+        test("Cluster/PrimitivesTests", ["Primitives", "Cluster", "Routing"]),
+        test("Cluster/ConsensusTests", ["Consensus", "Primitives"], exclude: ["Transcripts"]),
+        test("Cluster/MembershipTests", ["Membership", "Primitives"], exclude: ["Transcripts"]),
+        test("Cluster/NodeLogTests", ["NodeLog", "NodeIO", "CLZ4", "Primitives"]),
+        test("Cluster/RoutingTests", ["Routing", "NodeIO", "Primitives"], exclude: ["Hours", "WorkItems"]),
         test(
-            "SecureTransportTests",
+            "Cluster/ClusterTests",
+            ["Cluster", "Primitives", "Consensus", "NodeLog", "NodeIO", "Routing", "ContactCentre"]),
+        test("Cluster/DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments"], exclude: ["Cases"]),
+        test("TidyTests", []),
+        test("Cluster/ValueParsingTests", ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"]),
+        test("Apps/ExpressionTests", ["Expressions", "JSONDocuments", "Primitives"], exclude: ["Cases", "README.md"]),
+        test(
+            "Apps/FlowEngineTests", ["FlowEngine", "JSONDocuments", "Primitives", "YAMLDocuments"], exclude: ["Cases"]),
+        test("Cluster/TextFilesTests", ["TextFiles", "Primitives"]),
+        test(
+            "Cluster/SecureTransportTests",
             ["Cryptography", "SecureTransport", "Primitives", "Cluster", "COpenSSL", nio, nioPosix, nioHTTP1, logging]),
         test(
-            "HTTPAPITests",
+            "Cluster/HTTPAPITests",
             ["HTTPAPI", "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes]),
-        test("TandemctlTests", ["OperatorCommands", nio, nioPosix, yams]),
-        test("NodeConfigurationTests", ["NodeIO", "Primitives"]),
-        test("APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
+        test("Cluster/TandemctlTests", ["OperatorCommands", nio, nioPosix, yams]),
+        test("Cluster/NodeConfigurationTests", ["NodeIO", "Primitives"]),
+        test("Cluster/APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
         test(
-            "AppsTests",
+            "Apps/AppsTests",
             [
                 "Reporting", "ReportExports", "WhatIf", "TandemSDK", "AppCore", "Database", "CustomerSearch",
                 "MessageStore", "SCIM", "JourneyAnalysis", "Supervision", "Engagement", "Webhooks", "DataActions",
                 "JSONDocuments", "Primitives", logging,
             ]),
-        test("BotTests", ["Bots", "Primitives"]),
-        test("PlanningTests", ["Planning"]),
-        test("CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "PhoneSetup"]),
-        test("ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
-        test("AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
+        test("Apps/BotTests", ["Bots", "Primitives"]),
+        test("Apps/PlanningTests", ["Planning"]),
+        test(
+            "Apps/CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "PhoneSetup"]),
+        test("Apps/ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
+        test("Cluster/AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.
         .target(
             name: "ScenarioReference", dependencies: ["PhoneNumbers", "Scenarios", "Routing", "Primitives"],
-            path: "Tests/ScenarioReference", swiftSettings: strict),
-        test("ScenarioTests", ["ScenarioReference", "JSONDocuments"], exclude: ["Scenarios"]),
-        test("LabTests", ["History", "Linearizability", "TextFiles", yams]),
+            path: "Tests/Cluster/ScenarioReference", swiftSettings: strict),
+        test("Cluster/ScenarioTests", ["ScenarioReference", "JSONDocuments"], exclude: ["Scenarios"]),
+        test("Cluster/LabTests", ["History", "Linearizability", "TextFiles", yams]),
     ]
 )
 

@@ -27,7 +27,7 @@ class Source:
 
     @property
     def target(self) -> Path:
-        return Path(*self.path.parts[: 3 if self.path.parts[0] == "Sources" else 2])
+        return Path(*self.path.parts[:3])
 
 
 class Project:
@@ -35,7 +35,7 @@ class Project:
         self.root = root
         self.texts: dict[Path, str] = {}
         self.generated: dict[Path, str] = {}
-        for path in sorted([*root.glob("Sources/*/*/**/*.swift"), *root.glob("Tests/*Tests/**/*.swift")]):
+        for path in sorted([*root.glob("Sources/*/*/**/*.swift"), *root.glob("Tests/*/*Tests/**/*.swift")]):
             text = path.read_text()
             is_generated = text.startswith(HEADER.partition("%")[0])
             (self.generated if is_generated else self.texts)[path.relative_to(root)] = text

@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-# The folder that holds one folder for each use case, its source files, and the start of a check's declaration.
-SWIFT = ("Tests/AcceptanceTests", "*.swift", r"func `{case} check (\d+):")
-PYTHON = ("Tests/EndToEnd", "test_*.py", r"def test_{case}_check_(\d+)_")
+# The folders that hold one folder for each use case, their source files, and the start of a check's declaration.
+SWIFT = ("Tests/Cluster/AcceptanceTests", "*.swift", r"func `{case} check (\d+):")
+PYTHON = ("Tests/EndToEnd/*", "test_*.py", r"def test_{case}_check_(\d+)_")
 
 
 class SelectionError(Exception):
@@ -25,7 +25,7 @@ def find_checks(root: Path, language: tuple[str, str, str]) -> dict[str, set[str
     """Maps each use case that has tests in the language to the numbers of its checks."""
     folder, sources, declaration = language
     found = {}
-    for case in (root / folder).glob("[A-Z][A-Z][0-9][0-9]"):
+    for case in root.glob(f"{folder}/[A-Z][A-Z][0-9][0-9]"):
         if text := "\n".join(path.read_text() for path in case.rglob(sources)):
             found[case.name] = set(re.findall(declaration.format(case=case.name), text))
     return found
@@ -50,7 +50,7 @@ def select(root: Path, cases: list[str], checks: list[str]) -> Selection:
         swift_filter = rf"^AcceptanceTests\.({'|'.join(swift_cases)})"
         if checks:
             swift_filter += f".* check ({'|'.join(checks)}):"
-    arguments = [f"{PYTHON[0]}/{case}" for case in selected(python)]
+    arguments = [str(path.relative_to(root)) for case in selected(python) for path in root.glob(f"{PYTHON[0]}/{case}")]
     if arguments and checks:
         arguments += ["-k", " or ".join(f"_check_{check}_" for check in checks)]
     return Selection(swift_filter, arguments)

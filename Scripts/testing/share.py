@@ -1,10 +1,10 @@
 """Chooses the order in which CI spends its remaining time on end-to-end tests."""
 
 import hashlib
+import re
 import subprocess
-import tomllib
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -13,6 +13,13 @@ END_TO_END = "Tests/EndToEnd"
 RECENT_SECONDS = 4 * 3600
 # More files than fit in the time. The others rotate, even after a change to every area.
 CHANGED_LIMIT = 60
+# An area's tests cover the folders of the same name in Sources/Apps and web/src/features, and these.
+OTHER_SOURCES = {
+    "cluster": ["Sources/Base", "Sources/Domain", "Sources/Lab", "Sources/Node", "Sources/Platform"],
+    "core": ["Sources/Apps/Libraries", "Sources/Apps/tandem-apps", "web/src/app", "web/src/shared"],
+    "tools": ["Sources/Client"],
+    "website": ["web/src/site"],
+}
 
 
 @dataclass(frozen=True)
@@ -31,13 +38,11 @@ class Share:
 
 
 def read_areas(root: Path) -> list[Area]:
-    def folders(table: Mapping[str, str], **parents: str) -> tuple[str, ...]:
-        return tuple(f"{parent}/{name}/" for key, parent in parents.items() for name in table.get(key, "").split())
-
-    return [
-        Area(folders(table, core="Sources", apps="Sources/Apps", web="web/src"), folders(table, tests=END_TO_END))
-        for table in tomllib.loads((root / END_TO_END / "areas.toml").read_text()).values()
-    ]
+    areas = []
+    for name in sorted({Path(file).relative_to(END_TO_END).parts[0] for file in find_test_files(root)}):
+        sources = [f"Sources/Apps/{name.title()}", f"web/src/features/{name}", *OTHER_SOURCES.get(name, [])]
+        areas.append(Area(tuple(f"{folder}/" for folder in sources), (f"{END_TO_END}/{name}/",)))
+    return areas
 
 
 def find_test_files(root: Path) -> list[str]:
@@ -53,10 +58,11 @@ def recent_changes(root: Path, base: str | None) -> Counter[str]:
     newest = int(git(root, "log", "-1", "--format=%ct"))
     commits = f"{base}..HEAD" if base else f"--max-age={newest - RECENT_SECONDS}"
     lines: Counter[str] = Counter()
-    for row in filter(None, git(root, "log", "--numstat", "--no-renames", "--format=", commits, "--").splitlines()):
-        added, removed, path = row.split("\t")
+    log = git(root, "log", "--numstat", "-z", "--find-renames", "-l0", "--format=", commits, "--")
+    # A moved file has two paths, of which the second is the new one.
+    for added, removed, path in re.findall(r"(\d+|-)\t(\d+|-)\t(?:\0[^\0]+\0)?([^\0]+)", log):
         lines[path] += 1 if added == "-" else int(added) + int(removed)
-    return lines
+    return +lines
 
 
 def choose(files: Sequence[str], areas: Sequence[Area], changes: Counter[str], commit: str) -> Share:

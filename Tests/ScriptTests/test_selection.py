@@ -10,9 +10,9 @@ from testing.selection import Selection, SelectionError, select
 @pytest.fixture
 def root(tmp_path):
     sources = {
-        "Tests/AcceptanceTests/XX01/XX01Tests.swift": "func `XX01 check 1: a`()\nfunc `XX01 check 13: b`()",
-        "Tests/EndToEnd/XX01/test_one.py": "def test_XX01_check_1_a():\ndef test_XX01_check_3_c():",
-        "Tests/EndToEnd/XX02/test_two.py": "def test_XX02_check_3_a():",
+        "Tests/Cluster/AcceptanceTests/XX01/XX01Tests.swift": "func `XX01 check 1: a`()\nfunc `XX01 check 13: b`()",
+        "Tests/EndToEnd/phone/XX01/test_one.py": "def test_XX01_check_1_a():\ndef test_XX01_check_3_c():",
+        "Tests/EndToEnd/tasks/XX02/test_two.py": "def test_XX02_check_3_a():",
     }
     for name, text in sources.items():
         (tmp_path / name).parent.mkdir(parents=True)
@@ -22,13 +22,13 @@ def root(tmp_path):
 
 def test_a_case_selects_its_tests_in_both_languages(root):
     selection = select(root, ["XX01", "XX02"], [])
-    assert selection.pytest_arguments == ["Tests/EndToEnd/XX01", "Tests/EndToEnd/XX02"]
+    assert selection.pytest_arguments == ["Tests/EndToEnd/phone/XX01", "Tests/EndToEnd/tasks/XX02"]
     assert re.search(selection.swift_filter, "AcceptanceTests.XX01ClusterTests/`any name`()")
     assert not re.search(selection.swift_filter, "AcceptanceTests.XX03Tests/`any name`()")
 
 
 def test_a_check_that_is_only_in_python_selects_no_swift_test(root):
-    assert select(root, ["XX01"], ["3"]) == Selection(None, ["Tests/EndToEnd/XX01", "-k", "_check_3_"])
+    assert select(root, ["XX01"], ["3"]) == Selection(None, ["Tests/EndToEnd/phone/XX01", "-k", "_check_3_"])
 
 
 def test_a_check_that_is_only_in_swift_selects_no_python_test(root):

@@ -52,16 +52,31 @@ def test_changes_are_those_of_the_last_hours_or_after_the_base(tmp_path):
     assert share.recent_changes(tmp_path, "HEAD~1") == {"picture": 1}
 
 
-def test_every_source_and_test_folder_has_an_area():
-    listed = {folder for area in share.read_areas(ROOT) for folder in area.sources + area.tests}
-    sources = [path for parent in ("Sources", "Sources/Apps", "web/src") for path in (ROOT / parent).iterdir()]
-    present = {f"{path.relative_to(ROOT)}/" for path in sources if path.is_dir()} - {"Sources/Apps/"}
-    present |= {"/".join(file.split("/")[:3]) + "/" for file in share.find_test_files(ROOT)}
-    assert listed == present
+def test_a_moved_file_counts_only_the_lines_that_changed(tmp_path):
+    def commit():
+        share.git(tmp_path, "add", ".")
+        share.git(tmp_path, "-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-qm", "Change")
+
+    share.git(tmp_path, "init", "--quiet")
+    for name in "ab":
+        (tmp_path / name).write_text(f"a line of {name}\n" * 20)
+    commit()
+    (tmp_path / "a").rename(tmp_path / "moved")
+    (tmp_path / "b").rename(tmp_path / "edited").write_text("a line of b\n" * 21)
+    commit()
+
+    assert share.recent_changes(tmp_path, "HEAD~1") == {"edited": 1}
+
+
+def test_every_source_folder_has_an_area():
+    listed = {folder for area in share.read_areas(ROOT) for folder in area.sources}
+    parents = ("Sources", "Sources/Apps", "web/src", "web/src/features")
+    present = {f"{path.relative_to(ROOT)}/" for parent in parents for path in (ROOT / parent).iterdir() if path.is_dir()}
+    assert present - listed == {"Sources/Apps/", "web/src/features/"}
 
 
 def test_every_use_case_has_a_main_path():
-    cases = list((ROOT / share.END_TO_END).glob("[A-Z][A-Z][0-9][0-9]"))
+    cases = list((ROOT / share.END_TO_END).glob("*/[A-Z][A-Z][0-9][0-9]"))
     assert len(cases) == 31
     for case in cases:
         assert any("@pytest.mark.main_path" in path.read_text() for path in case.glob("test_*.py")), case.name

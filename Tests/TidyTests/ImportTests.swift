@@ -46,7 +46,8 @@ import Testing
     }
 
     @Test func `acceptance tests know the product by its HTTP API alone`() {
-        let files = Project.shared.swift.filter { $0.path.hasPrefix("Tests/Acceptance") }
+        let files = Project.shared.swift.filter { $0.path.hasPrefix("Tests/Cluster/AcceptanceTests/") }
+        #expect(!files.isEmpty)
         let findings = files.flatMap { ImportTable.productImports(in: $0) }
         #expect(findings.isEmpty, "\(findings.report)")
     }

@@ -1,4 +1,4 @@
-"""Runs the steps of a case file. Tests/EndToEnd/cases/README.md describes the format."""
+"""Runs the steps of a case file. Tests/EndToEnd/cluster/cases/README.md describes the format."""
 
 import json
 import math
