@@ -4,41 +4,43 @@ from datetime import UTC, datetime
 
 from playwright.sync_api import Page, expect
 
-from screenshots import actions
-from screenshots import activity
-from screenshots import admin
-from screenshots import assist
-from screenshots import bots
-from screenshots import campaigns
-from screenshots import capture
-from screenshots import case_system
-from screenshots import channels
-from screenshots import cobrowse
-from screenshots import colleagues
-from screenshots import contacts
-from screenshots import customers
-from screenshots import engagement
-from screenshots import filtered_mail
-from screenshots import flows
-from screenshots import forecasts
-from screenshots import journeys
-from screenshots import listening
-from screenshots import live
-from screenshots import mail
-from screenshots import phone
-from screenshots import quality
-from screenshots import quality_search
-from screenshots import reports
-from screenshots import schedules
-from screenshots import scripts
-from screenshots import tables
-from screenshots import tasks
-from screenshots import team
-from screenshots import telephony
-from screenshots import triggers
-from screenshots import what_if
-from screenshots import widget_flow
-from screenshots import worktypes
+from screenshots import (
+    actions,
+    activity,
+    admin,
+    assist,
+    bots,
+    campaigns,
+    capture,
+    case_system,
+    channels,
+    cobrowse,
+    colleagues,
+    contacts,
+    customers,
+    engagement,
+    filtered_mail,
+    flows,
+    forecasts,
+    journeys,
+    listening,
+    live,
+    mail,
+    phone,
+    quality,
+    quality_search,
+    reports,
+    schedules,
+    scripts,
+    tables,
+    tasks,
+    team,
+    telephony,
+    triggers,
+    what_if,
+    widget_flow,
+    worktypes,
+)
 from support.browser import PHONE, People, chromium
 from support.desktop_page import DesktopPage
 from support.processes import ROOT

@@ -3,7 +3,7 @@ enum CodeRules {
     static let lineLimit = 400
     /// A generated file, and two scripts that were written when the limit applied only to Swift.
     private static let longFiles: Set<String> = [
-        "web/src/api/generated.ts", "docs/models/offer-model.py", "Benchmarks/bench-failover",
+        "web/src/shared/api/generated.ts", "docs/models/offer-model.py", "Benchmarks/bench-failover",
     ]
     /// A proof stands at most so many lines above what it proves.
     private static let proofDistance = 12

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Turns Tandem's OpenAPI document into the TypeScript types of web/src/api/generated.ts.
+"""Turns Tandem's OpenAPI document into the TypeScript types of web/src/shared/api/generated.ts.
 
-Usage: web/tools/generate_api_types.py URL-OR-FILE > web/src/api/generated.ts
+Usage: web/tools/generate_api_types.py URL-OR-FILE > web/src/shared/api/generated.ts
 """
 
 import json

@@ -12,7 +12,7 @@ from support.processes import ROOT
 
 def install(centre, vendor):
     """Applies the vendor's template with every host replaced by the stand-in. Returns the ids of its actions."""
-    text = (ROOT / f"web/src/actions/templates/{type(vendor).__name__.lower()}.json").read_text()
+    text = (ROOT / f"web/src/features/automation/actions/templates/{type(vendor).__name__.lower()}.json").read_text()
     template = json.loads(re.sub(r"https://[\w.-]+", vendor.url, text).replace("YOUR-TENANT", "tenant"))
 
     def create(kind, document, **fields):

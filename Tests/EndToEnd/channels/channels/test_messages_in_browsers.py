@@ -75,7 +75,7 @@ def test_card_images_load_on_a_phone_without_a_referrer(centre, people, site):
 
     def serve(route):
         referrers.append(route.request.headers.get("referer"))
-        path = ROOT / "web/src/demo/art" / route.request.url.rpartition("/")[2]
+        path = ROOT / "web/src/site/demo/art" / route.request.url.rpartition("/")[2]
         route.fulfill(path=path) if path.exists() else route.fulfill(status=404)
 
     # The test site's policy allows no outside images.

@@ -32,7 +32,9 @@ def rings(centre, queue):
 
 def kinds_of(centre):
     kinds = [kind for plane in ("", "app-") for kind in centre.admin.get(f"/{plane}configuration/catalogue")["items"]]
-    listed = (ROOT / "web/src/admin/kinds/kind.ts").read_text().split("kindsOfOtherAreas = [")[1].split("]")[0]
+    listed = (
+        (ROOT / "web/src/features/core/admin/kinds/kind.ts").read_text().split("kindsOfOtherAreas = [")[1].split("]")[0]
+    )
     elsewhere = set(re.findall('"(.+)"', listed))
     in_channels = {each["kind"] for each in centre.admin.get("/channel-kinds")["items"]}
     return [kind for kind in kinds if kind["id"] not in elsewhere | in_channels]

@@ -6,7 +6,7 @@ import sys
 from support.processes import ROOT
 
 GENERATOR = "web/tools/generate_api_types.py"
-TYPES = "web/src/api/generated.ts"
+TYPES = "web/src/shared/api/generated.ts"
 
 
 def test_generated_types_match_the_openapi_document(stack):

@@ -7,7 +7,7 @@ import pytest
 
 from support.processes import ROOT, WEB
 
-UNIT_TESTS = sorted((ROOT / "web/src").glob("*/tests/*.test.js"))
+UNIT_TESTS = sorted((ROOT / "web/src").rglob("*.test.js"))
 
 
 def test_the_script_is_at_most_30_kb_gzipped():

@@ -1,0 +1,22 @@
+// The design system comes first, so that the features' styles follow its styles in the bundle.
+import "../shared/ui";
+import { createRoot } from "react-dom/client";
+import { EmbeddedApp, prepareEmbedding, signInPages } from "../features/desktop/desktop/embed";
+import { activityArea } from "../features/workforce/activity";
+import { installedExtensions } from "../shared/channels";
+import { guardInputMethod, prepareInstallation, restoreTheme } from "../shared/ui";
+import { areas } from "./areas";
+import { channelExtensions } from "./channelExtensions";
+import { App } from "./shell/App";
+
+guardInputMethod(window);
+installedExtensions.push(...channelExtensions);
+const embedded = prepareEmbedding();
+// A browser that blocks third-party cookies also refuses a frame its local storage.
+if (!embedded) restoreTheme();
+if (!embedded) prepareInstallation();
+const root = document.getElementById("root");
+if (root)
+  createRoot(root).render(
+    embedded ? <EmbeddedApp id={embedded} activity={activityArea} /> : <App areas={areas} barePages={signInPages} />,
+  );

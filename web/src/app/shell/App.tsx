@@ -1,0 +1,75 @@
+import { type ComponentType, useEffect } from "react";
+import { refreshSession, sessionState, useLoad } from "../../shared/api";
+import { Redirect, usePath, useQueryParameter } from "../../shared/router";
+import { useStore } from "../../shared/state";
+import { ErrorState, Spinner, Toasts } from "../../shared/ui";
+import type { Area } from "./area";
+import { CrashBoundary } from "./CrashBoundary";
+import { SetupPage } from "./SetupPage";
+import { Shell } from "./Shell";
+import { SignedInPage, SignInAgain, SignInPage, signedInPath } from "./SignIn";
+import "./App.css";
+
+interface AppProps {
+  areas: readonly Area[];
+  /** Pages by path that need a signed-in user, but no shell. */
+  barePages: Record<string, ComponentType>;
+}
+
+export function App(props: AppProps) {
+  return (
+    <div className="shell-window">
+      <CrashBoundary>
+        <Screen {...props} />
+      </CrashBoundary>
+      <Toasts />
+    </div>
+  );
+}
+
+/** Chooses between the pages for signing in and the shell. */
+function Screen({ areas, barePages }: AppProps) {
+  const { status, session } = useStore(sessionState);
+  const path = usePath();
+  const [next] = useQueryParameter("next");
+  const target = isLocalPath(next) ? next : "/";
+  const firstLoad = useLoad(refreshSession, []);
+  useEffect(() => {
+    // Another tab may have signed in or out. If this check fails, the next request finds out.
+    const check = () => refreshSession().catch(() => undefined);
+    window.addEventListener("focus", check);
+    return () => window.removeEventListener("focus", check);
+  }, []);
+
+  if (status === "unknown") {
+    return (
+      <main className="shell-centered">
+        {firstLoad.error === undefined ? (
+          <Spinner />
+        ) : (
+          <ErrorState error={firstLoad.error} onRetry={firstLoad.reload} />
+        )}
+      </main>
+    );
+  }
+  if (!session) {
+    if (path === "/setup") return <SetupPage />;
+    if (path === "/sign-in") return <SignInPage returnTo={target} />;
+    return <Redirect to={path === "/" ? "/sign-in" : `/sign-in?next=${encodeURIComponent(path + location.search)}`} />;
+  }
+  if (path === "/sign-in" || path === "/setup") return <Redirect to={target} />;
+  if (path === signedInPath) return <SignedInPage />;
+  const BarePage = barePages[path];
+  if (BarePage) return <BarePage />;
+  return (
+    <>
+      <Shell key={session.user.id} areas={areas.filter((area) => area.allows(session))} allAreas={areas} />
+      {status === "expired" && <SignInAgain username={session.user.username} />}
+    </>
+  );
+}
+
+/** Browsers read `//host` and `/\host` as another site, and drop white space before they do. */
+function isLocalPath(address: string): boolean {
+  return /^\/[\w-]/.test(address);
+}

@@ -1,0 +1,111 @@
+import { useState } from "react";
+import { api, beginSession, useAction, useLoad } from "../../shared/api";
+import { usePageTitle, useQueryParameter } from "../../shared/router";
+import { useFields } from "../../shared/state";
+import { Banner, Button, Field, Form, Input, LinkButton, Modal, rejectFields } from "../../shared/ui";
+import { EntryCard } from "./EntryCard";
+import { signOnError } from "./signOnErrors";
+import { t } from "./texts";
+
+export const signedInPath = "/signed-in";
+
+export function SignInPage({ returnTo }: { returnTo: string }) {
+  const [error] = useQueryParameter("error");
+  usePageTitle(t("signIn"));
+  const setup = useLoad((signal) => api.get("/setup", { signal }), []);
+  return (
+    <main className="shell-entry-screen">
+      <EntryCard title={t("signInTitle")}>
+        {setup.data?.required && <Banner>{t("setupPending")}</Banner>}
+        {error && <Banner tone="danger">{signOnError(error)}</Banner>}
+        <SignInMethods username="" returnTo={returnTo} />
+      </EntryCard>
+    </main>
+  );
+}
+
+/** Covers the shell after its session has ended. The pages stay mounted behind it, so no draft is lost. */
+export function SignInAgain({ username }: { username: string }) {
+  return (
+    <Modal label={t("signInAgainTitle")} className="shell-entry-screen">
+      <EntryCard title={t("signInAgainTitle")} description={t("signInAgainDescription")}>
+        <SignInMethods username={username} returnTo={signedInPath} />
+      </EntryCard>
+    </Modal>
+  );
+}
+
+/** Ends a single sign-on that ran in a tab of its own. */
+export function SignedInPage() {
+  usePageTitle(t("signedInTitle"));
+  return (
+    <main className="shell-entry-screen">
+      <EntryCard title={t("signedInTitle")}>{t("signedInDescription")}</EntryCard>
+    </main>
+  );
+}
+
+function SignInMethods({ username, returnTo }: { username: string; returnTo: string }) {
+  const options = useLoad((signal) => api.get("/sign-in-options", { signal }), []);
+  const { providers = [], passwords = "all" } = options.data ?? {};
+  const [wantsPassword, setWantsPassword] = useState(false);
+  const showsForm = passwords === "all" || wantsPassword;
+  return (
+    <>
+      {providers.map(({ id, name, url }) => (
+        <LinkButton
+          key={id}
+          to={`${url}?returnTo=${encodeURIComponent(returnTo)}`}
+          variant={showsForm ? "secondary" : "primary"}
+          external
+          newTab={returnTo === signedInPath}
+        >
+          <span className="truncate">{t("signInWith", { name })}</span>
+        </LinkButton>
+      ))}
+      {showsForm && providers.length > 0 && <p className="shell-entry-divider muted">{t("or")}</p>}
+      {showsForm && <SignInForm username={username} />}
+      {!showsForm && passwords === "administrators" && (
+        <Button variant="ghost" onClick={() => setWantsPassword(true)}>
+          {t("administratorPassword")}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function SignInForm({ username }: { username: string }) {
+  const { values, bind } = useFields({ username, password: "" });
+  const signIn = useAction(async () => {
+    const body = { ...values, username: values.username.trim() };
+    rejectFields({
+      "/username": !body.username && t("enterUsername"),
+      "/password": !body.password && t("enterPassword"),
+    });
+    beginSession(await api.post("/session", { body }));
+  });
+  return (
+    <Form onSubmit={signIn.run} error={signIn.error}>
+      <Field label={t("username")} error={signIn.fieldErrors["/username"]}>
+        <Input
+          autoComplete="username"
+          autoCapitalize="none"
+          spellCheck={false}
+          autoFocus={!username}
+          {...bind("username")}
+        />
+      </Field>
+      <Field label={t("password")} error={signIn.fieldErrors["/password"]}>
+        <Input
+          type="password"
+          autoComplete="current-password"
+          data-autofocus={username ? true : undefined}
+          {...bind("password")}
+        />
+      </Field>
+      <Button type="submit" variant="primary" busy={signIn.busy}>
+        {t("signIn")}
+      </Button>
+    </Form>
+  );
+}

@@ -1,0 +1,97 @@
+import signOutIcon from "icons/box-arrow-right.svg";
+import systemIcon from "icons/circle-half.svg";
+import installIcon from "icons/download.svg";
+import keyIcon from "icons/key.svg";
+import darkIcon from "icons/moon.svg";
+import lightIcon from "icons/sun.svg";
+import { useState } from "react";
+import { signOut, useSession } from "../../shared/api";
+import { navigate } from "../../shared/router";
+import { useStore } from "../../shared/state";
+import {
+  Avatar,
+  chooseTheme,
+  installPrompt,
+  isInstalled,
+  Menu,
+  MenuGroup,
+  MenuItem,
+  theme,
+  themes,
+  useCommands,
+  useSignOut,
+} from "../../shared/ui";
+import { InstallDialog } from "./InstallDialog";
+import { PasswordDialog } from "./PasswordDialog";
+import { RailButton } from "./RailButton";
+import { t } from "./texts";
+import "./UserMenu.css";
+
+const themeIcons = { system: systemIcon, light: lightIcon, dark: darkIcon };
+
+export function UserMenu() {
+  const { user, provider } = useSession();
+  const currentTheme = useStore(theme);
+  const [isChangingPassword, setChangingPassword] = useState(false);
+  const [showsInstallSteps, setShowsInstallSteps] = useState(false);
+  const install = useStore(installPrompt) ?? (() => setShowsInstallSteps(true));
+  const leave = useSignOut(() => signOut().then(() => navigate("/sign-in", { replace: true, force: true })));
+  const group = t("accountGroup");
+  const accountCommands = [
+    { id: "shell.password", label: t("changePassword"), group, icon: keyIcon, run: () => setChangingPassword(true) },
+    ...(isInstalled() ? [] : [{ id: "shell.install", label: t("install"), group, icon: installIcon, run: install }]),
+    { id: "shell.signOut", label: t("signOut"), group, icon: signOutIcon, run: leave.run },
+  ].filter(({ id }) => !provider || id !== "shell.password");
+  useCommands([
+    ...themes.map((name) => ({
+      id: `shell.theme.${name}`,
+      label: t("useTheme", { name: t(`theme.${name}`) }),
+      group: t("theme"),
+      icon: themeIcons[name],
+      priority: -2,
+      run: () => chooseTheme(name),
+    })),
+    ...accountCommands.map((command) => ({ ...command, priority: -3 })),
+  ]);
+
+  return (
+    <>
+      <Menu
+        label={group}
+        side="right"
+        trigger={(attributes) => (
+          <RailButton aria-label={t("userMenu", { name: user.name })} {...attributes}>
+            <Avatar name={user.name} />
+          </RailButton>
+        )}
+      >
+        <div className="shell-user">
+          <strong className="truncate">{user.name}</strong>
+          <span className="truncate muted">{user.username}</span>
+        </div>
+        <MenuGroup label={t("theme")}>
+          {themes.map((name) => (
+            <MenuItem
+              key={name}
+              icon={themeIcons[name]}
+              checked={name === currentTheme}
+              onSelect={() => chooseTheme(name)}
+            >
+              {t(`theme.${name}`)}
+            </MenuItem>
+          ))}
+        </MenuGroup>
+        <MenuGroup>
+          {accountCommands.map(({ id, label, icon, run }) => (
+            <MenuItem key={id} icon={icon} onSelect={run}>
+              {label}
+            </MenuItem>
+          ))}
+        </MenuGroup>
+      </Menu>
+      {leave.dialog}
+      {showsInstallSteps && <InstallDialog onClose={() => setShowsInstallSteps(false)} />}
+      {isChangingPassword && <PasswordDialog onClose={() => setChangingPassword(false)} />}
+    </>
+  );
+}

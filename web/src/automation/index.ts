@@ -1,9 +1,0 @@
-import icon from "icons/diagram-3.svg";
-import { sectionedArea } from "../shell";
-import { sections } from "./sections";
-import { t } from "./texts";
-
-export const automationArea = sectionedArea(
-  { path: "/automation", label: t("area"), shortLabel: t("areaShort"), icon },
-  sections,
-);

@@ -1,0 +1,9 @@
+import icon from "icons/diagram-3.svg";
+import { sectionedArea } from "../../../app/shell";
+import { sections } from "./sections";
+import { t } from "./texts";
+
+export const automationArea = sectionedArea(
+  { path: "/automation", label: t("area"), shortLabel: t("areaShort"), icon },
+  sections,
+);

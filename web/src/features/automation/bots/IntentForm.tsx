@@ -1,0 +1,80 @@
+import deleteIcon from "icons/trash.svg";
+import { useEffect, useRef, useState } from "react";
+import type { BotIntent } from "../../../shared/api/generated";
+import { type Editor, nameOf, PhrasesField, ReferenceField, Rows, suggestId, TextField } from "../../../shared/editing";
+import { Button, ConfirmDialog, Section } from "../../../shared/ui";
+import type { References } from "./documents";
+import { type Draft, intentsOf, positionOf, titleOf, unusedId } from "./model";
+import { SlotFields } from "./SlotFields";
+import { t } from "./texts";
+
+interface IntentFormProps {
+  editor: Editor<Draft>;
+  references: References;
+  intent: BotIntent;
+  position: number;
+}
+
+export function IntentForm({ editor, references, intent, position }: IntentFormProps) {
+  const { document: bot } = editor;
+  const at = `/intents/${position}`;
+  const [isDeleting, setDeleting] = useState(false);
+  const others = intentsOf(bot).filter((each) => each !== intent);
+  const codes = (bot.wrapUpCodes ?? []).map((id) => ({ id, name: nameOf(references["wrap-up-codes"], id) }));
+
+  // The ID of an intent that has just been added follows its label, until it is edited or saved.
+  const [isFresh, setFresh] = useState(!intent.label && !intent.examples?.length);
+  const followsLabel = isFresh && positionOf(editor.stored, intent.id) !== position;
+  const followLabel = (label: string) =>
+    followsLabel && editor.set(`${at}/id`, unusedId({ intents: others }, suggestId(label) || "new-intent"));
+  const names = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (followsLabel) names.current?.querySelector("input")?.focus();
+  }, [followsLabel]);
+
+  return (
+    <>
+      <Section title={t("intent")}>
+        <div ref={names} className="editing-row">
+          <TextField at={`${at}/label`} label={t("label")} hint={t("labelHint")} optional onChange={followLabel} />
+          <TextField at={`${at}/id`} label={t("id")} hint={t("idHint")} code onChange={() => setFresh(false)} />
+        </div>
+        <TextField at={`${at}/description`} label={t("description")} placeholder={t("descriptionHint")} optional />
+        <PhrasesField at={`${at}/examples`} label={t("examples")} noun={t("example")} hint={t("examplesHint")} />
+      </Section>
+      <Section title={t("slots")} description={t("slotsAbout")}>
+        <Rows at={`${at}/slots`} noun={t("slot")} blank={{ type: "text" }} ordered divided>
+          {(slot) => <SlotFields at={slot} hasDescription={bot.recognition === "languageModel"} />}
+        </Rows>
+      </Section>
+      <Section title={t("completion")} description={t("completionAbout", { example: "{{order}}" })}>
+        <TextField at={`${at}/confirmation`} label={t("confirmation")} hint={t("confirmationHint")} optional />
+        <TextField at={`${at}/reply`} label={t("reply")} hint={t("replyHint")} optional multiline />
+        <ReferenceField
+          at={`${at}/wrapUpCode`}
+          label={t("wrapUpCode")}
+          hint={t("wrapUpCodeHint")}
+          among={codes}
+          none={t("defaultCode")}
+        />
+      </Section>
+      {!editor.readOnly && (
+        <div>
+          <Button icon={deleteIcon} onClick={() => setDeleting(true)}>
+            {t("deleteIntent")}
+          </Button>
+        </div>
+      )}
+      {isDeleting && (
+        <ConfirmDialog
+          title={t("deleteIntentTitle", { title: titleOf(intent) })}
+          description={t("deleteIntentHint")}
+          confirmLabel={t("deleteIntent")}
+          danger
+          onConfirm={() => editor.set("/intents", others)}
+          onClose={() => setDeleting(false)}
+        />
+      )}
+    </>
+  );
+}

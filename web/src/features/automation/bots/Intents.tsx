@@ -1,0 +1,78 @@
+import problemIcon from "icons/exclamation-circle-fill.svg";
+import addIcon from "icons/plus-lg.svg";
+import { useState } from "react";
+import { BareForm, type Editor, PhrasesField } from "../../../shared/editing";
+import { currentPath, navigate, useQueryParameter } from "../../../shared/router";
+import { formatNumber } from "../../../shared/text";
+import { Badge, IconButton, SearchInput, Section } from "../../../shared/ui";
+import type { References } from "./documents";
+import { IntentForm } from "./IntentForm";
+import { type Draft, intentsOf, type Target, targetAt, titleOf, withIntent } from "./model";
+import { t } from "./texts";
+
+export function showIntent(target: Target): void {
+  navigate(`${currentPath()}?tab=intents&intent=${target}`, { replace: true });
+}
+
+/** The list of intents beside the form of the selected one. */
+export function Intents({ editor, references }: { editor: Editor<Draft>; references: References }) {
+  const [given] = useQueryParameter("intent");
+  const [search, setSearch] = useState("");
+  const intents = intentsOf(editor.document);
+  const wanted = Math.min(Number(given) || 0, intents.length - 1);
+  const intent = given === "none" ? undefined : intents[wanted];
+  const selected: Target = intent ? wanted : "none";
+  const invalid = Object.keys(editor.errors).map(targetAt);
+  const matches = [...intents.entries()].filter(([, { id, label, examples }]) =>
+    [id, label, ...(examples ?? [])].join("\n").toLowerCase().includes(search.trim().toLowerCase()),
+  );
+  const add = () => {
+    editor.set("", withIntent(editor.document, "new-intent"));
+    setSearch("");
+    showIntent(intents.length);
+  };
+  const entry = (target: Target, title: string, examples?: readonly string[] | null) => (
+    <li key={target}>
+      <button
+        type="button"
+        className="editing-entry"
+        aria-current={target === selected}
+        onClick={() => showIntent(target)}
+      >
+        <span className="truncate">{title}</span>
+        {invalid.includes(target) ? (
+          <Badge tone="danger" icon={problemIcon}>
+            {t("invalid")}
+          </Badge>
+        ) : (
+          <small>{formatNumber(examples?.length ?? 0)}</small>
+        )}
+      </button>
+    </li>
+  );
+  return (
+    <div className="bots-intents">
+      <nav aria-label={t("intents")}>
+        <div className="row">
+          <SearchInput label={t("search")} value={search} onChange={({ target }) => setSearch(target.value)} />
+          {!editor.readOnly && <IconButton variant="secondary" icon={addIcon} label={t("newIntent")} onClick={add} />}
+        </div>
+        <ul className="editing-list">
+          {matches.map(([position, each]) => entry(position, titleOf(each) || t("unnamed"), each.examples))}
+          {entry("none", t("noneOfThese"), editor.document.noneExamples)}
+        </ul>
+      </nav>
+      <div key={selected} className="bots-pane">
+        <BareForm editor={editor}>
+          {intent ? (
+            <IntentForm editor={editor} references={references} intent={intent} position={wanted} />
+          ) : (
+            <Section title={t("noneOfThese")} description={t("noneAbout")}>
+              <PhrasesField at="/noneExamples" label={t("examples")} noun={t("example")} />
+            </Section>
+          )}
+        </BareForm>
+      </div>
+    </div>
+  );
+}

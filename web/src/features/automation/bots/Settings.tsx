@@ -1,0 +1,101 @@
+import {
+  type Editor,
+  EditorForm,
+  FlagField,
+  LanguageField,
+  ReferenceField,
+  ReferencesField,
+  SelectField,
+  TextField,
+} from "../../../shared/editing";
+import { Section } from "../../../shared/ui";
+import { defaultThreshold, type References } from "./documents";
+import type { Draft } from "./model";
+import { t } from "./texts";
+
+const recognitions = (["examples", "languageModel", "engine"] as const).map(
+  (id) => [id, t(`recognition.${id}`)] as const,
+);
+const answerModes = (["highlight", "generate"] as const).map((id) => [id, t(`answerMode.${id}`)] as const);
+const messages = [
+  "question",
+  "anythingElse",
+  "notUnderstood",
+  "unknown",
+  "invalid",
+  "resume",
+  "cancelled",
+  "handOver",
+  "failure",
+] as const;
+const words = ["source", "yes", "no"] as const;
+
+export function Settings({ editor, references }: { editor: Editor<Draft>; references: References }) {
+  const recognition = editor.document.recognition ?? "examples";
+  const text = (name: (typeof messages | typeof words)[number]) => (
+    <TextField key={name} at={`/texts/${name}`} label={t(`text.${name}`)} placeholder={t("standardText")} />
+  );
+  return (
+    <div className="bots-pane">
+      <EditorForm editor={editor}>
+        <Section title={t("understanding")}>
+          <div className="editing-row">
+            <SelectField
+              at="/recognition"
+              label={t("recognition")}
+              hint={t(`recognitionHint.${recognition}`)}
+              options={recognitions}
+            />
+            <ReferenceField
+              at="/provider"
+              label={t("provider")}
+              hint={t("providerHint")}
+              among={references["model-providers"]}
+              none={t("none")}
+            />
+          </div>
+          {(recognition === "engine" || editor.errors["/engineUrl"]) && (
+            <>
+              <TextField at="/engineUrl" label={t("engineUrl")} code />
+              <div className="editing-row">
+                <TextField at="/engineToken" label={t("engineToken")} hint={t("tokenHint")} type="password" optional />
+                <TextField at="/engineTimeoutSeconds" label={t("engineTimeout")} type="number" placeholder="3" />
+              </div>
+            </>
+          )}
+          <div className="editing-row">
+            <TextField
+              at="/threshold"
+              label={t("threshold")}
+              hint={t("thresholdHint")}
+              placeholder={String(defaultThreshold)}
+              type="number"
+              step={0.05}
+            />
+            <TextField at="/retries" label={t("retries")} hint={t("retriesHint")} type="number" placeholder="1" />
+          </div>
+        </Section>
+        <Section title={t("knowledge")} description={t("knowledgeAbout")}>
+          <ReferencesField at="/knowledgeBases" label={t("knowledgeBases")} among={references["knowledge-bases"]} />
+          <div className="editing-row">
+            <SelectField at="/answerMode" label={t("answerMode")} options={answerModes} />
+            <LanguageField at="/language" />
+          </div>
+        </Section>
+        <Section title={t("wrapUp")}>
+          <ReferencesField
+            at="/wrapUpCodes"
+            label={t("wrapUpCodes")}
+            hint={t("wrapUpCodesHint")}
+            among={references["wrap-up-codes"]}
+          />
+          <FlagField at="/summary" label={t("summary")} hint={t("summaryHint")} />
+        </Section>
+        <Section title={t("texts")} description={t("textsAbout")}>
+          {messages.map(text)}
+          <div className="editing-row">{words.map(text)}</div>
+        </Section>
+      </EditorForm>
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import type { BotSlot } from "../../../shared/api/generated";
+import { FlagField, Rows, SelectField, TextField, useValue, WordsField } from "../../../shared/editing";
+import { t } from "./texts";
+
+const types = (["text", "number", "amount", "date", "list", "pattern", "email", "phone", "yesNo"] as const).map(
+  (type) => [type, t(`type.${type}`)] as const,
+);
+
+export function SlotFields({ at, hasDescription }: { at: string; hasDescription: boolean }) {
+  const { value: slot, set } = useValue<BotSlot>(at);
+  if (!slot) return null;
+  const changeType = (chosen: string) => {
+    const type = chosen as BotSlot["type"];
+    set({ ...slot, type, values: type === "list" ? [{ value: "" }] : [], formats: [] });
+  };
+  return (
+    <div className="bots-slot stack">
+      <div className="editing-row">
+        <TextField at={`${at}/name`} label={t("name")} code />
+        <SelectField at={`${at}/type`} label={t("type")} options={types} onChange={changeType} />
+      </div>
+      <TextField at={`${at}/prompt`} label={t("prompt")} />
+      {hasDescription && (
+        <TextField at={`${at}/description`} label={t("description")} hint={t("slotDescriptionHint")} optional />
+      )}
+      {slot.type === "list" && (
+        <Rows at={`${at}/values`} title={t("values")} noun={t("value")}>
+          {(value) => (
+            <>
+              <TextField at={`${value}/value`} label={t("value")} hideLabel />
+              <WordsField at={`${value}/synonyms`} label={t("synonyms")} placeholder={t("synonymsHint")} hideLabel />
+            </>
+          )}
+        </Rows>
+      )}
+      <div className="editing-row">
+        {slot.type === "pattern" && (
+          <WordsField at={`${at}/formats`} label={t("formats")} placeholder="ORD-######" hint={t("formatsHint")} />
+        )}
+        <WordsField at={`${at}/cues`} label={t("cues")} hint={t("cuesHint")} optional />
+      </div>
+      <FlagField at={`${at}/sensitive`} label={t("sensitive")} hint={t("sensitiveHint")} />
+    </div>
+  );
+}

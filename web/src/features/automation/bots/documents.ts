@@ -1,0 +1,47 @@
+import icon from "icons/robot.svg";
+import type { Listed, ListedKind } from "../../../shared/editing";
+import type { Draft } from "./model";
+import { botsPath } from "./paths";
+import { t } from "./texts";
+
+export const bots: ListedKind = {
+  id: "bots",
+  path: botsPath,
+  icon,
+  title: t("bots"),
+  newTitle: t("newBot"),
+  emptyTitle: t("noBots"),
+  about: t("about"),
+  deleteDescription: t("deleteHint"),
+  canManage: ({ permissions }) => permissions.includes("bots.edit"),
+};
+
+export type References = Partial<Record<"knowledge-bases" | "model-providers" | "wrap-up-codes", Listed[]>>;
+
+export const defaultThreshold = 0.6;
+
+/** Shows both kinds of intent: one that the bot answers, and one that collects a detail for an agent or a flow. */
+export const starter: Draft = {
+  language: "en",
+  threshold: defaultThreshold,
+  retries: 1,
+  summary: true,
+  intents: [
+    {
+      id: "opening-hours",
+      label: t("starter.hours"),
+      examples: t("starter.hours.examples").split("|"),
+      reply: t("starter.hours.reply"),
+    },
+    {
+      id: "track-order",
+      label: t("starter.order"),
+      examples: t("starter.order.examples").split("|"),
+      slots: [{ name: "order", type: "pattern", formats: ["ORD-######"], prompt: t("starter.order.prompt") }],
+    },
+  ],
+  noneExamples: t("starter.none.examples").split("|"),
+};
+
+/** A bot that has no name yet can be tried and analysed too. */
+export const trialOf = (bot: Draft) => ({ id: bot.id, document: { ...bot, name: bot.name || t("newBot") } });

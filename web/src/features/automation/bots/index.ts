@@ -1,0 +1,26 @@
+import reportIcon from "icons/graph-up.svg";
+import botIcon from "icons/robot.svg";
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { defineTexts } from "../../../shared/text";
+import { botsPath, reportsPath } from "./paths";
+
+// Apart from the other texts, which load with the pages.
+const t = defineTexts({ bots: "Bots", reports: "Bot reports" } as const);
+const allows: AreaSection["allows"] = ({ permissions }) => permissions.includes("bots.read");
+
+export const botsSection: AreaSection = {
+  path: botsPath,
+  title: t("bots"),
+  icon: botIcon,
+  allows,
+  Page: lazy(async () => ({ default: (await import("./BotsPage")).BotsPage })),
+};
+
+export const botReportsSection: AreaSection = {
+  path: reportsPath,
+  title: t("reports"),
+  icon: reportIcon,
+  allows,
+  Page: lazy(async () => ({ default: (await import("./ReportPage")).ReportPage })),
+};

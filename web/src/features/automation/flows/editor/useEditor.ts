@@ -1,0 +1,111 @@
+import { useEffect, useMemo, useState } from "react";
+import { ApiError, api, useLoad } from "../../../../shared/api";
+import { useDraft } from "../../../../shared/editing";
+import { useQueryParameter } from "../../../../shared/router";
+import { useDebounced } from "../../../../shared/state";
+import { type Catalogue, type Exit, exitsOf, type FlowDocument, startId } from "../model/document";
+import { catalogueForItems, isForItems } from "../model/kinds";
+import { type Problem, toProblem } from "../model/problems";
+import { fromDocument, type Source } from "../model/source";
+import { type Choices, type OpenFlow, useRights } from "../server";
+import { t } from "../texts";
+import { itemLists, useChoices, useReloadOnFocus } from "../useChoices";
+
+const checkDelayMs = 350;
+const panels = ["step", "simulate", "problems", "tests", "versions"] as const;
+
+export type Editor = ReturnType<typeof useEditor>;
+
+/** Holds the state that the editor's panes share. */
+export function useEditor({ stored, catalogue: allTypes }: OpenFlow) {
+  const { summary, draft } = useFlowDraft(stored);
+  const { flow } = draft.value;
+  const forItems = isForItems(flow);
+  const catalogue = useMemo(() => (forItems ? catalogueForItems(allTypes) : allTypes), [forItems, allTypes]);
+  const rights = useRights();
+  const [step, setStep] = useQueryParameter("step");
+  const [panel, setPanel] = useQueryParameter("panel");
+  const [view, setView] = useQueryParameter("view");
+  const [openExit, setOpenExit] = useState<Exit>();
+  const [yamlTarget, setYamlTarget] = useState<Pick<Problem, "pointer" | "line">>();
+  const offeredPanels = panels.filter((each) => each !== "simulate" || rights.canEdit);
+  // Forms and the graph rest while the YAML is unreadable, because their changes would replace the text.
+  const canChange = rights.canEdit && !draft.value.mistakes;
+  useEffect(() => {
+    if (draft.value.mistakes && view !== "yaml") setView("yaml");
+  });
+  return {
+    ...rights,
+    ...useCheck(stored.id, draft.value, catalogue),
+    ...{ id: stored.id, summary, draft, flow, catalogue, canChange, openExit, setOpenExit, yamlTarget, setPanel },
+    choices: useStepChoices(flow.division, forItems),
+    forItems,
+    exits: useMemo(() => exitsOf(flow, catalogue), [flow, catalogue]),
+    panels: offeredPanels,
+    panel: offeredPanels.find((each) => each === panel) ?? "step",
+    showsYaml: view === "yaml",
+    selected: flow.steps.some(({ id }) => id === step) ? step : startId,
+    select: (id: string) => {
+      setStep(id === startId ? "" : id);
+      setPanel("");
+    },
+    /** Shows the YAML at a place, or else the graph. */
+    showYaml: (target: typeof yamlTarget) => {
+      setView(target ? "yaml" : "");
+      setYamlTarget(target && { ...target });
+    },
+    edit: (change: (flow: FlowDocument) => FlowDocument, group?: string) => {
+      if (canChange) draft.change((last) => ({ flow: change(last.flow) }), group);
+    },
+  };
+}
+
+/** A flow can call only flows of its own kind. */
+function useStepChoices(division: unknown, forItems: boolean): Choices {
+  const all = useChoices(division, forItems ? itemLists : undefined);
+  return useMemo(
+    () => ({ ...all, flows: all.flows?.filter((each) => isForItems(each) === forItems) }),
+    [all, forItems],
+  );
+}
+
+function useFlowDraft(stored: OpenFlow["stored"]) {
+  const path = { id: stored.id };
+  const [summary, setSummary] = useState(stored);
+  const adopt = (flow: OpenFlow["stored"]) => {
+    setSummary(flow);
+    return versioned(flow);
+  };
+  const draft = useDraft<Source>({
+    key: `flows/${stored.id}`,
+    stored: useMemo(() => versioned(stored), [stored]),
+    read: async () => adopt(await api.get("/flows/{id}", { path })),
+    write: async ({ flow, mistakes }, ifMatch) => {
+      if (mistakes) throw new ApiError(422, { detail: t("correctYaml") });
+      return adopt(await api.put("/flows/{id}/draft", { path, body: flow, ifMatch })).etag;
+    },
+  });
+  return { summary, draft };
+}
+
+const versioned = ({ document, revision }: OpenFlow["stored"]) => ({
+  data: fromDocument(document),
+  etag: `"${revision}"`,
+});
+
+function useCheck(id: string, { flow, mistakes }: Source, catalogue: Catalogue) {
+  const document = useDebounced(flow, checkDelayMs);
+  const check = useLoad(
+    async (signal) => {
+      const result = await api.post("/flow-checks", { body: { id, document }, signal });
+      return { ...result, problems: result.findings.map((finding) => toProblem(finding, document, catalogue)) };
+    },
+    [document],
+    { keepPrevious: true },
+  );
+  useReloadOnFocus(check.reload);
+  const unreadable = mistakes?.map(
+    (mistake): Problem => ({ ...mistake, severity: "error", pointer: "", path: [], place: t("line", mistake) }),
+  );
+  return { check, isChecked: document === flow && !check.loading, problems: unreadable ?? check.data?.problems ?? [] };
+}

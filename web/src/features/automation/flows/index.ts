@@ -1,0 +1,25 @@
+import flowIcon from "icons/diagram-3.svg";
+import reportIcon from "icons/graph-up.svg";
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { defineTexts } from "../../../shared/text";
+import { flowsPath, reportsPath } from "./paths";
+
+// Apart from the other texts, which load with the pages.
+const t = defineTexts({ flows: "Flows", reports: "Flow reports" } as const);
+
+export const flowsSection: AreaSection = {
+  path: flowsPath,
+  title: t("flows"),
+  icon: flowIcon,
+  allows: ({ permissions }) => permissions.includes("flows.read"),
+  Page: lazy(async () => ({ default: (await import("./FlowPages")).FlowsPage })),
+};
+
+export const flowReportsSection: AreaSection = {
+  path: reportsPath,
+  title: t("reports"),
+  icon: reportIcon,
+  allows: ({ permissions }) => permissions.includes("flows.read") && permissions.includes("flowRuns.read"),
+  Page: lazy(async () => ({ default: (await import("./FlowPages")).FlowReportsPage })),
+};

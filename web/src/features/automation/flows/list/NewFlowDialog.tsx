@@ -1,0 +1,70 @@
+import { useState } from "react";
+import { api } from "../../../../shared/api";
+import { NameDialog, type Naming } from "../../../../shared/editing";
+import { navigate } from "../../../../shared/router";
+import { Field, FieldGroup, Icon } from "../../../../shared/ui";
+import { ReferenceInput } from "../form/ReferenceInput";
+import { fieldsOf } from "../model/json";
+import { flowsPath } from "../paths";
+import { t } from "../texts";
+import { useChoices } from "../useChoices";
+import { callStarters } from "./callStarters";
+import { starters, withQueue } from "./starters";
+
+type Starter = (typeof starters | typeof callStarters)[number];
+
+/** Stores a document as a new flow, and opens it. */
+export async function createFlow({ id, ...naming }: Naming, document: unknown): Promise<void> {
+  const { name, division, ...content } = fieldsOf(document);
+  await api.put("/flows/{id}", { path: { id }, body: { ...naming, ...content }, createOnly: true });
+  navigate(`${flowsPath}/${id}`);
+}
+
+export function NewFlowDialog({ onClose }: { onClose: () => void }) {
+  const [starter, setStarter] = useState<Starter>(starters[0]);
+  const { queues } = useChoices(undefined, ["queues"]);
+  const [queue = (queues?.length === 1 && queues[0]?.id) || "", setQueue] = useState<string>();
+  const kind = starter.id === "workItem" ? starter.id : undefined;
+  const inputs = "inputs" in starter ? starter.inputs : undefined;
+  const group = (label: string, members: readonly Starter[]) => (
+    <FieldGroup label={label}>
+      <div className="flows-starters">
+        {members.map((each) => (
+          <label key={each.id}>
+            <span className="flows-icon">
+              <Icon icon={each.icon} />
+            </span>
+            <span>
+              <strong>{t(`starter.${each.id}`)}</strong> <small>{t(`starter.${each.id}.hint`)}</small>
+            </span>
+            <input type="radio" name="starter" checked={each === starter} onChange={() => setStarter(each)} />
+          </label>
+        ))}
+      </div>
+    </FieldGroup>
+  );
+  return (
+    <NameDialog
+      title={t("newFlow")}
+      size="large"
+      initial={{ division: queues?.find(({ id }) => id === queue)?.division }}
+      submitLabel={t("create")}
+      onSubmit={(naming) => createFlow(naming, { kind, inputs, steps: withQueue(starter.steps, queue) })}
+      onClose={onClose}
+    >
+      {() => (
+        <>
+          {queues && (
+            <fieldset disabled={!starter.steps.some(({ type }) => type === "transfer")}>
+              <Field label={t("queue")} optional hint={t("queueHint")}>
+                <ReferenceInput list="queues" choices={queues} value={queue} onChange={setQueue} />
+              </Field>
+            </fieldset>
+          )}
+          {group(t("startFrom"), starters)}
+          {group(t("startForCalls"), callStarters)}
+        </>
+      )}
+    </NameDialog>
+  );
+}

@@ -1,0 +1,117 @@
+import { Fragment } from "react";
+import type { FlowEvent } from "../../../../shared/api/generated";
+import { ChatBubble, ChatLog } from "../../../../shared/editing";
+import { Banner } from "../../../../shared/ui";
+import type { Editor } from "../editor/useEditor";
+import { isBotStep } from "../model/document";
+import { fieldsOf, itemsOf, leaves, textOf } from "../model/json";
+import { asSentence } from "../model/problems";
+import { nameIn } from "../server";
+import { t } from "../texts";
+import type { Turn } from "./run";
+
+/** The chat as the customer sees it, with the flow's own work between the messages. */
+export function Transcript({ editor, turns }: { editor: Editor; turns: readonly Turn[] }) {
+  return (
+    <ChatLog>
+      {[...turns.entries()].map(([number, { reply, events, status }]) => (
+        <Fragment key={number}>
+          {typeof reply === "string" && (
+            <ChatBubble from="customer" concealed={!!turns[number - 1]?.sensitive}>
+              {reply}
+            </ChatBubble>
+          )}
+          {typeof reply === "object" && <p className="editing-event">{t("noReply")}</p>}
+          {[...events.entries()].map(([position, event]) => (
+            <Entry key={position} editor={editor} event={event} />
+          ))}
+          {status === "timer" && <p className="editing-event">{t("waits", { count: events.at(-1)?.seconds ?? 0 })}</p>}
+        </Fragment>
+      ))}
+    </ChatLog>
+  );
+}
+
+function Entry({
+  editor: { flow, choices, exits, forItems },
+  event: { kind, step, exit, text, value },
+}: {
+  editor: Editor;
+  event: FlowEvent;
+}) {
+  switch (kind) {
+    case "say":
+      return <ChatBubble>{text}</ChatBubble>;
+    case "result": {
+      if (exit === "next" && isBotStep(flow, step)) return null;
+      const label =
+        exit === "next"
+          ? t("succeeded")
+          : (exits.find((each) => each.step === step && each.path === exit)?.label ?? exit);
+      return (
+        <details className="editing-event flows-details" open={forItems}>
+          <summary>{[step, label, text].filter(Boolean).join(" · ")}</summary>
+          <Values value={value} />
+        </details>
+      );
+    }
+    case "request": {
+      const { number, queue } = fieldsOf(value);
+      const notes: Record<string, string> = {
+        payment: t("simulated.payment"),
+        forward: t("simulated.forward", { number: textOf(number) }),
+        optOut: t("simulated.optOut"),
+        voicemail: t("simulated.voicemail", { queue: nameIn(choices, "queues", textOf(queue)) }),
+      };
+      const note = notes[text ?? ""];
+      return note ? <p className="editing-event">{note}</p> : null;
+    }
+    case "outcome":
+    case "survey": {
+      // The server records a start as a failure, until a success follows.
+      const isStart = flow.steps.some(({ id, result }) => id === step && result === "start");
+      const values = { name: text ?? "", value: isStart ? "start" : textOf(value) };
+      return <p className="editing-event">{t(`recorded.${kind}`, values)}</p>;
+    }
+    case "transfer": {
+      const { queue, priority, skills } = fieldsOf(value);
+      const parts = [
+        t("transferredTo", { queue: nameIn(choices, "queues", textOf(queue)) }),
+        typeof priority === "number" && t("priority", { priority }),
+        ...itemsOf(skills).map((skill) => nameIn(choices, "skills", textOf(skill))),
+      ];
+      return <Banner tone="success">{parts.filter(Boolean).join(" · ")}</Banner>;
+    }
+    case "end":
+      return <Banner tone="neutral">{t(forItems ? "items.ended" : "conversationEnded")}</Banner>;
+    case "warning":
+      return (
+        <Banner tone="warning">
+          {step}: {text}
+        </Banner>
+      );
+    case "fail":
+      return (
+        <Banner tone="danger">
+          {t(forItems ? "items.failed" : "flowFailed", { step, reason: asSentence(text ?? "") })}
+        </Banner>
+      );
+    default:
+      return null;
+  }
+}
+
+export function Values({ value }: { value: unknown }) {
+  const rows = leaves(value);
+  if (rows.length === 0) return <p className="muted">{t("noValues")}</p>;
+  return (
+    <dl className="flows-values">
+      {rows.map(([path, text]) => (
+        <Fragment key={path}>
+          <dt>{path}</dt>
+          <dd>{text}</dd>
+        </Fragment>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,32 @@
+import { useEffect, useMemo } from "react";
+import { useLoad } from "../../../shared/api";
+import { readLists } from "../../../shared/editing";
+import type { Choices } from "./server";
+
+/** A flow without a division may use these from all divisions. */
+const routingLists = ["queues", "skills", "service-lines", "workbins"];
+export const itemLists = [...routingLists, "decision-tables", "data-actions", "flows", "knowledge-bases"];
+const conversationLists = [...itemLists.filter((list) => list !== "workbins"), "bots", "payment-applications"];
+
+/** Reloads when the user returns, perhaps from creating a queue or publishing a table in another tab. */
+export function useReloadOnFocus(reload: () => void): void {
+  useEffect(() => {
+    window.addEventListener("focus", reload);
+    return () => window.removeEventListener("focus", reload);
+  }, [reload]);
+}
+
+/** Loads the documents that the steps of a flow in `division` can name. */
+export function useChoices(division?: unknown, lists = conversationLists): Choices {
+  const { data, reload } = useLoad((signal) => readLists<Choices>(lists, signal), [lists]);
+  useReloadOnFocus(reload);
+  return useMemo(() => {
+    const usable = Object.entries(data ?? {}).map(([list, items]) => [
+      list,
+      division
+        ? items?.filter((item) => (item.division || division) === division)
+        : items?.map((item) => ({ ...item, needsDivision: !!item.division && !routingLists.includes(list) })),
+    ]);
+    return Object.fromEntries(usable);
+  }, [data, division]);
+}

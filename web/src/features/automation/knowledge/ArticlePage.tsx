@@ -1,0 +1,156 @@
+import withdrawIcon from "icons/eye-slash.svg";
+import moreIcon from "icons/three-dots.svg";
+import deleteIcon from "icons/trash.svg";
+import { useState } from "react";
+import { NoAccessPage, NotFoundPage } from "../../../app/shell";
+import { api, hasStatus, useLoad, useSession } from "../../../shared/api";
+import type { Article, KnowledgeBase } from "../../../shared/api/generated";
+import {
+  ConflictBanner,
+  FormContext,
+  LanguageField,
+  LeaveGuard,
+  mayEdit,
+  newId,
+  PhrasesField,
+  TextField,
+} from "../../../shared/editing";
+import { useQueryParameter } from "../../../shared/router";
+import {
+  Badge,
+  Button,
+  ConfirmDialog,
+  Form,
+  IconButton,
+  Menu,
+  MenuItem,
+  Page,
+  Tabs,
+  WhenLoaded,
+} from "../../../shared/ui";
+import { ArticlePreview } from "./ArticlePreview";
+import { ArticleState } from "./ArticleState";
+import { bases } from "./documents";
+import { t } from "./texts";
+import { useArticle } from "./useArticle";
+import { Versions } from "./Versions";
+
+const longestTitle = 300;
+
+export function ArticlePage({ base: id, article }: { base: string; article: string }) {
+  const loaded = useLoad(
+    (signal) =>
+      Promise.all([
+        api.get("/knowledge-bases/{id}", { path: { id }, signal }),
+        article === newId
+          ? undefined
+          : api.get("/knowledge-bases/{id}/articles/{article}", { path: { id, article }, signal }),
+      ]),
+    [id, article],
+  );
+  if (hasStatus(loaded.error, 404)) return <NotFoundPage />;
+  return (
+    <WhenLoaded result={loaded}>{([base, initial]) => <ArticleEditor base={base} initial={initial} />}</WhenLoaded>
+  );
+}
+
+function ArticleEditor({ base, initial }: { base: KnowledgeBase; initial?: Article }) {
+  const [query] = useQueryParameter("title");
+  const [tab, setTab] = useQueryParameter("tab");
+  const title = (query.charAt(0).toUpperCase() + query.slice(1)).slice(0, longestTitle) || undefined;
+  const article = useArticle(base.id, initial, { title, language: base.language });
+  const { stored, document, error, isChanged } = article;
+  const readOnly = !mayEdit(bases, base, useSession());
+  if (readOnly && !stored) return <NoAccessPage />;
+  const isConflict = hasStatus(error, 412);
+  const tabs = (stored ? (["preview", "versions"] as const) : (["preview"] as const)).map((id) => ({
+    id,
+    label: t(id),
+  }));
+  const showsVersions = stored && tab === "versions";
+  const actions = (
+    <>
+      <span className="editing-status muted">{isChanged ? t("unsaved") : stored && <ArticleState {...stored} />}</span>
+      {readOnly ? <Badge>{t("viewOnly")}</Badge> : <Actions article={article} />}
+    </>
+  );
+  return (
+    <Page
+      title={stored?.title ?? t("newArticle")}
+      parent={{ label: base.name, to: `${bases.path}/${base.id}` }}
+      actions={actions}
+    >
+      {isConflict && <ConflictBanner onReload={article.reload} onOverwrite={article.overwrite} />}
+      <div className="knowledge-editor editing-split">
+        <FormContext.Provider value={{ ...article, readOnly }}>
+          <Form error={isConflict ? undefined : error} onSubmit={() => {}}>
+            <TextField at="/title" label={t("title")} />
+            <TextField at="/text" label={t("text")} hint={t("textHint")} multiline />
+            <PhrasesField at="/phrasings" label={t("phrasings")} noun={t("phrasing")} hint={t("phrasingsHint")} />
+            <div className="editing-row">
+              <LanguageField at="/language" />
+              {!stored && <TextField at="/id" label={t("id")} placeholder={article.id} />}
+            </div>
+            <TextField at="/url" label={t("url")} hint={t("urlHint")} optional />
+          </Form>
+        </FormContext.Provider>
+        <div className="knowledge-aside editing-aside">
+          <Tabs label={t("views")} tabs={tabs} selected={showsVersions ? "versions" : "preview"} onSelect={setTab}>
+            {showsVersions ? (
+              <Versions
+                base={base.id}
+                article={stored}
+                onRestore={readOnly ? undefined : (content) => article.set("", content)}
+              />
+            ) : (
+              <ArticlePreview {...document} />
+            )}
+          </Tabs>
+        </div>
+      </div>
+      <LeaveGuard active={isChanged} />
+    </Page>
+  );
+}
+
+function Actions({ article }: { article: ReturnType<typeof useArticle> }) {
+  const { stored, isChanged, busy, save } = article;
+  const [isDeleting, setDeleting] = useState(false);
+  return (
+    <>
+      {stored && (
+        <Menu
+          label={t("more")}
+          trigger={(attributes) => <IconButton icon={moreIcon} label={t("more")} {...attributes} />}
+        >
+          <MenuItem icon={withdrawIcon} disabled={!stored.publishedVersion} onSelect={() => save("withdrawn")}>
+            {t("withdraw")}
+          </MenuItem>
+          <MenuItem icon={deleteIcon} danger onSelect={() => setDeleting(true)}>
+            {t("delete")}
+          </MenuItem>
+        </Menu>
+      )}
+      <Button disabled={busy || (stored && !isChanged)} onClick={() => save("draft")}>
+        {t("saveDraft")}
+      </Button>
+      <Button
+        variant="primary"
+        disabled={busy || (stored?.state === "published" && !isChanged)}
+        onClick={() => save("published")}
+      >
+        {t("publish")}
+      </Button>
+      {isDeleting && (
+        <ConfirmDialog
+          title={t("deleteTitle", { title: stored?.title ?? "" })}
+          description={t("deleteHint")}
+          confirmLabel={t("delete")}
+          danger
+          onConfirm={article.remove}
+          onClose={() => setDeleting(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+import { useSession } from "../../../shared/api";
+import {
+  EditorForm,
+  EditorPage,
+  type EditorProps,
+  LanguageField,
+  ReferenceField,
+  useEditor,
+} from "../../../shared/editing";
+import { currentPath, navigate, useQueryParameter } from "../../../shared/router";
+import { Tabs } from "../../../shared/ui";
+import { ArticleList } from "./ArticleList";
+import { bases, type Draft, type References } from "./documents";
+import { QueryReport } from "./QueryReport";
+import { TestSearch } from "./TestSearch";
+import { t } from "./texts";
+
+export function BasePage({ initial, references }: EditorProps<Draft, References>) {
+  const editor = useEditor(bases, initial);
+  const [given] = useQueryParameter("tab");
+  const mayReport = useSession().permissions.includes("knowledge.reports");
+  const tabs = (["articles", "testSearch", "report", "settings"] as const)
+    .filter((id) => id !== "report" || mayReport)
+    .map((id) => ({ id, label: t(id) }));
+  const tab = tabs.find(({ id }) => id === given)?.id ?? "articles";
+  const general = (
+    <div className="editing-row">
+      <LanguageField at="/language" hint={t("baseLanguageHint")} />
+      <ReferenceField
+        at="/provider"
+        label={t("provider")}
+        hint={t("providerHint")}
+        among={references["model-providers"]}
+        none={t("none")}
+      />
+    </div>
+  );
+  const settings = (
+    <div className="editing-narrow">
+      <EditorForm editor={editor} general={general} />
+    </div>
+  );
+  if (editor.isNew) return <EditorPage editor={editor}>{settings}</EditorPage>;
+  const props = { base: editor.id, readOnly: editor.readOnly };
+  return (
+    <EditorPage editor={editor} showsForm={tab === "settings"}>
+      <Tabs
+        label={t("views")}
+        tabs={tabs}
+        selected={tab}
+        onSelect={(id) => navigate(`${currentPath()}?tab=${id}`, { replace: true })}
+      >
+        {tab === "articles" && <ArticleList {...props} />}
+        {tab === "testSearch" && <TestSearch {...props} />}
+        {tab === "report" && <QueryReport {...props} />}
+        {tab === "settings" && settings}
+      </Tabs>
+    </EditorPage>
+  );
+}

@@ -1,0 +1,11 @@
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { bases } from "./documents";
+
+export const knowledgeSection: AreaSection = {
+  path: bases.path,
+  title: bases.title,
+  icon: bases.icon,
+  allows: ({ permissions }) => permissions.includes("knowledge.read"),
+  Page: lazy(async () => ({ default: (await import("./KnowledgePage")).KnowledgePage })),
+};

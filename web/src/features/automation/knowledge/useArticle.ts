@@ -1,0 +1,73 @@
+import { useState } from "react";
+import { hasStatus, randomId, request, useAction } from "../../../shared/api";
+import type { Article, ArticleInput } from "../../../shared/api/generated";
+import { idProblem, standingErrors, suggestId, withValue } from "../../../shared/editing";
+import { navigate } from "../../../shared/router";
+import { rejectFields, toast } from "../../../shared/ui";
+import { articlePath, bases } from "./documents";
+import { t } from "./texts";
+
+export type Content = Partial<Omit<ArticleInput, "state">> & { id?: string };
+
+export function contentOf({ content }: Article): Content {
+  const { title, text, phrasings, language, url } = content ?? ({} as Content);
+  return { title, text, phrasings, language, url: url ?? undefined };
+}
+
+/** Edits an article, and saves it as a new version. `initial` is absent for a new article, which starts as `blank`. */
+export function useArticle(base: string, initial: Article | undefined, blank: Content) {
+  const [stored, setStored] = useState(initial);
+  const saved = stored ? contentOf(stored) : blank;
+  const [document, setDocument] = useState(saved);
+  const [{ error, sent, state }, setFailure] = useState<{ error?: unknown; sent?: Content; state?: Article["state"] }>(
+    {},
+  );
+  // A title in another script has no readable ID.
+  const [fallbackId] = useState(() => `article-${randomId().slice(0, 8)}`);
+  const id = stored?.id ?? document.id ?? (suggestId(document.title ?? "") || fallbackId);
+  const ifMatch = stored && `"${stored.version}"`;
+  const send = async (method: string, options = {}) =>
+    (await request<Article>(method, "/knowledge-bases/{base}/articles/{id}", { path: { base, id }, ...options })).data;
+
+  const adopt = (article: Article) => {
+    setStored(article);
+    // Edits that were made during the request stay.
+    setDocument((latest) => (latest === document ? contentOf(article) : latest));
+    setFailure({});
+  };
+  const create = async (body: object) => {
+    rejectFields({ "/id": idProblem(id) });
+    await send("PUT", { body, createOnly: true }).catch((failure) => {
+      rejectFields({ "/id": hasStatus(failure, 412) && t("idTaken") });
+      throw failure;
+    });
+    navigate(articlePath(base, id), { replace: true, force: true });
+  };
+  const save = useAction(async (state: Article["state"], overwrite: boolean) => {
+    const body = { ...document, id: undefined, state };
+    try {
+      if (stored) adopt(await send("PUT", { body, ifMatch: overwrite ? undefined : ifMatch }));
+      else await create(body);
+      toast(t(`saved.${state}`));
+    } catch (error) {
+      setFailure({ error, sent: document, state });
+    }
+  });
+  return {
+    id,
+    stored,
+    document,
+    error,
+    errors: standingErrors(error, sent, document),
+    isChanged: JSON.stringify(document) !== JSON.stringify(saved),
+    busy: save.busy,
+    set: (pointer: string, value: unknown) => setDocument((last) => withValue(last, pointer, value) as Content),
+    save: (state: Article["state"]) => save.run(state, false),
+    overwrite: () => save.run(state ?? "draft", true),
+    reload: () => send("GET").then(adopt, (error) => setFailure({ error })),
+    remove: async () => {
+      await send("DELETE");
+      navigate(`${bases.path}/${base}`, { force: true });
+    },
+  };
+}

@@ -1,0 +1,11 @@
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { schemaPlace, tablePlace } from "./places";
+
+const Page = lazy(async () => ({ default: (await import("./RulesPage")).RulesPage }));
+
+export const rulesSections: AreaSection[] = [tablePlace, schemaPlace].map((place) => ({
+  ...place,
+  Page,
+  allows: ({ clusterRoles }) => clusterRoles.some((role) => ["admin", "rulesAuthor", "supervisor"].includes(role)),
+}));

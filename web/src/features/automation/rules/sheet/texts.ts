@@ -1,0 +1,31 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  rules: "Rules",
+  keyboardHint: "Arrow keys move, and typing or Enter edits. Press Escape and then Tab to leave the cells.",
+  row: "Row",
+  note: "Note",
+  newRow: "New row",
+  newRowHint: "Type or paste…",
+  hits: "Hits",
+  hitsHint: "How often the live version has chosen the row",
+  matched: "Matched",
+  error: "Error",
+  warning: "Warning",
+  choices: "Choices",
+  rowActions: "Row actions",
+  insertAbove: "Insert row above",
+  insertBelow: "Insert row below",
+  duplicate: { one: "Duplicate row", other: "Duplicate rows" },
+  delete: { one: "Delete row", other: "Delete rows" },
+  moveUp: "Move up",
+  moveDown: "Move down",
+  fillDown: "Fill down",
+  find: "Find in table",
+  found: "{number} of {total}",
+  tooManyRows: "Nothing was changed: a table has at most {limit} rows.",
+  tooWide: {
+    one: "Nothing was pasted: the cells need one more column. Start further left, or add a column.",
+    other: "Nothing was pasted: the cells need {count} more columns. Start further left, or add columns.",
+  },
+} as const);

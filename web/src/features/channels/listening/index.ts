@@ -1,0 +1,16 @@
+import listeningIcon from "icons/megaphone.svg";
+import type { Area } from "../../../app/shell";
+import type { ChannelExtension } from "../../../shared/channels";
+import { ListeningPage } from "./ListeningPage";
+import { SubscriptionList } from "./SubscriptionList";
+import { t } from "./texts";
+
+export const listeningArea: Area = {
+  path: "/listening",
+  label: t("area"),
+  icon: listeningIcon,
+  allows: ({ permissions }) => permissions.includes("social.read"),
+  Page: ListeningPage,
+};
+
+export const socialExtension: ChannelExtension = { mediaType: "social", WorkPaneSection: SubscriptionList };

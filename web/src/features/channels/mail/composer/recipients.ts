@@ -1,0 +1,20 @@
+import type { ReplyDraft } from "../../../../shared/channels";
+import { t } from "../texts";
+
+export const maxAddresses = 50;
+
+/** Splits typed or pasted addresses at commas and semicolons outside quoted names. */
+export function splitAddresses(text: string): string[] {
+  return (text.match(/(?:"[^"]*"|[^,;])+/g) ?? []).map((entry) => entry.trim()).filter(Boolean);
+}
+
+/** Catches the usual slips while the draft is still in the composer. The server checks every address fully. */
+export function mailRefusal({ reply, attachments, options }: ReplyDraft): string | undefined {
+  const { action, to, cc, bcc } = options?.mail ?? {};
+  const lists = [to ?? [], cc ?? [], bcc ?? []];
+  if (to ? to.length === 0 : action === "forward") return t("recipientMissing");
+  if (lists.some((list) => list.length > maxAddresses)) return t("tooManyAddresses", { limit: maxAddresses });
+  const entry = lists.flat().find((each) => !/^[^\s@]+@[^\s@]+$/.test(/<([^<>]*)>$/.exec(each)?.[1] ?? each));
+  if (entry) return t("notAnAddress", { entry });
+  return action === "forward" && !reply.trim() && attachments.length === 0 ? t("forwardNeedsText") : undefined;
+}

@@ -1,0 +1,29 @@
+import icon from "icons/envelope-check.svg";
+import type { Area } from "../../../app/shell";
+import type { ChannelExtension } from "../../../shared/channels";
+import { MailFields } from "./composer/MailFields";
+import { MailFooter } from "./composer/MailFooter";
+import { mailRefusal } from "./composer/recipients";
+import { clearServerDraft } from "./composer/useServerDraft";
+import { MailMessage, MailStatus } from "./reading/MailMessage";
+import { ReviewPages } from "./review/ReviewPages";
+import { t } from "./texts";
+
+export const mailExtension: ChannelExtension = {
+  mediaType: "email",
+  MessageBody: MailMessage,
+  MessageStatus: MailStatus,
+  ComposerFields: MailFields,
+  ComposerFooter: MailFooter,
+  refusal: mailRefusal,
+  clearDraft: clearServerDraft,
+};
+
+export const mailReviewArea: Area = {
+  path: "/mail-review",
+  label: t("mailReview"),
+  shortLabel: t("review"),
+  icon,
+  allows: ({ permissions }) => permissions.includes("mail.review"),
+  Page: ReviewPages,
+};

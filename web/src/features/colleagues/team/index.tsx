@@ -1,0 +1,27 @@
+import icon from "icons/chat-left-dots.svg";
+import { Suspense } from "react";
+import type { Area } from "../../../app/shell";
+import { Skeleton } from "../../../shared/ui";
+import { TeamScreen } from "./lazy";
+import { teamPath } from "./paths";
+import { TeamProvider } from "./TeamProvider";
+import { t } from "./texts";
+import { UnreadTotal } from "./Unread";
+
+export { AskColleagueButton, AskColleaguePane, useIsAsking } from "./AskColleague";
+export { TeamProvider, UnreadTotal as TeamUnread };
+
+export const teamArea: Area = {
+  path: teamPath,
+  label: t("area"),
+  shortLabel: t("short"),
+  icon,
+  allows: ({ permissions }) => permissions.includes("teamChat.use"),
+  Page: () => (
+    <Suspense fallback={<Skeleton />}>
+      <TeamScreen />
+    </Suspense>
+  ),
+  Provider: TeamProvider,
+  RailBadge: UnreadTotal,
+};

@@ -1,0 +1,82 @@
+import trashIcon from "icons/trash3.svg";
+import { Fragment, type ReactNode, useId, useState } from "react";
+import { NoAccessPage, NotFoundPage } from "../../../app/shell";
+import { type Action, hasStatus, useAction, useLoad } from "../../../shared/api";
+import { ConflictBanner, LeaveGuard } from "../../../shared/editing";
+import { navigate } from "../../../shared/router";
+import { Banner, Button, Form, IconButton, Page, toast, toastError, WhenLoaded } from "../../../shared/ui";
+import { t } from "./texts";
+import "./Editor.css";
+
+interface EditorLoaderProps<T> {
+  load: (signal: AbortSignal) => Promise<T>;
+  /** `restart` discards the editor's state and loads the document again. */
+  children: (data: T, restart: () => void) => ReactNode;
+}
+
+/** Loads what an editor starts from. */
+export function EditorLoader<T>({ load, children }: EditorLoaderProps<T>) {
+  const [round, setRound] = useState(0);
+  const result = useLoad(load, [round]);
+  if (hasStatus(result.error, 404)) return <NotFoundPage />;
+  if (hasStatus(result.error, 403)) return <NoAccessPage />;
+  return (
+    <div className="admin-loader">
+      <WhenLoaded result={result}>
+        {(data) => <Fragment key={round}>{children(data, () => setRound(round + 1))}</Fragment>}
+      </WhenLoaded>
+    </div>
+  );
+}
+
+interface EditorProps {
+  title: string;
+  parent?: { label: string; to: string };
+  isNew: boolean;
+  isDirty: boolean;
+  canWrite: boolean;
+  save: Action<[overwrite: boolean]>;
+  restart: () => void;
+  /** Absent if the document cannot be deleted. Resolves to false if the user cancels. */
+  remove?: () => Promise<boolean>;
+  /** Shown above the form, and usable without the right to write. */
+  preface?: ReactNode;
+  children: ReactNode;
+}
+
+/** The page around a form: saving, deleting, conflicts and the question about unsaved changes. */
+export function Editor(props: EditorProps) {
+  const { title, parent, isNew, isDirty, canWrite, save } = props;
+  const formId = useId();
+  const hasConflict = hasStatus(save.error, 412);
+
+  const remove = useAction(async () => {
+    if (!(await props.remove?.().catch(toastError))) return;
+    toast(t("deleted", { name: title }));
+    if (parent) navigate(parent.to, { replace: true, force: true });
+  });
+  const actions = canWrite && (
+    <>
+      {isDirty && !isNew && <span className="admin-unsaved muted">{t("unsaved")}</span>}
+      {!isNew && props.remove && (
+        <IconButton icon={trashIcon} label={t("delete")} busy={remove.busy} onClick={() => remove.run()} />
+      )}
+      <Button type="submit" form={formId} variant="primary" busy={save.busy}>
+        {t(isNew ? "saveNew" : "save")}
+      </Button>
+    </>
+  );
+  return (
+    <Page title={title} parent={parent} actions={actions}>
+      {hasConflict && <ConflictBanner onReload={props.restart} onOverwrite={() => save.run(true)} />}
+      <div className="admin-editor stack">
+        {!canWrite && <Banner tone="neutral">{t("readOnly")}</Banner>}
+        {props.preface}
+        <Form id={formId} onSubmit={() => save.run(false)} error={hasConflict ? undefined : save.error}>
+          {props.children}
+        </Form>
+      </div>
+      <LeaveGuard active={isDirty} />
+    </Page>
+  );
+}

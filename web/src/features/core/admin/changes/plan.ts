@@ -1,0 +1,106 @@
+import { ApiError, api } from "../../../../shared/api";
+import type { ApplyEntry, ApplyFinding, ApplyReport, ApplyResult } from "../../../../shared/api/generated";
+import { conflictMessage } from "../../../../shared/editing";
+import { type Fields, isSame, nameIn, type Snapshot } from "../documents";
+import type { Kind } from "../kinds/kind";
+import { readDocuments, readSnapshot } from "../readDocuments";
+import { t as adminText } from "../texts";
+import { coverageKinds, gapsToReport } from "./coverage";
+import { type Edit, EditConflict } from "./edits";
+import { t } from "./texts";
+
+/** A batch that has passed its dry run. */
+export interface Plan {
+  edits: Edit[];
+  entries: ApplyEntry[];
+  before: Snapshot;
+  after: Snapshot;
+  changes: ApplyResult[];
+  isAtomic: boolean;
+  /** Sentences about work that no agent could take afterwards. */
+  gaps: string[];
+}
+
+const maxErrorsInMessage = 5;
+
+const conflict = () => new ApiError(412, { detail: conflictMessage });
+
+/** Applies the edits to the current documents in a dry run. Throws 412 for a conflict and 422 for a refusal. */
+export async function planEdits(kinds: Kind[], edits: Edit[]): Promise<Plan> {
+  const before = await readCurrent(kinds, edits);
+  const entries = edits.flatMap((edit) => toEntry(edit, before));
+  const report = await send({ edits, entries, before }, true);
+  const changes = report.items.filter(({ outcome }) => outcome !== "unchanged");
+  const after: Snapshot = Object.fromEntries(Object.entries(before).map(([kind, all]) => [kind, new Map(all)]));
+  for (const { kind, id, document } of changes) {
+    if (document) after[kind]?.set(id, { id, ...(document as Fields) });
+    else after[kind]?.delete(id);
+  }
+  return {
+    edits,
+    entries,
+    before,
+    after,
+    changes,
+    isAtomic: report.atomic,
+    gaps: gapsToReport(before, after, changes),
+  };
+}
+
+/** Writes the plan, unless one of its documents has changed since the dry run. */
+export async function commit(plan: Plan): Promise<void> {
+  await send(plan, false);
+}
+
+async function readCurrent(kinds: Kind[], edits: Edit[]): Promise<Snapshot> {
+  const affectsRouting = edits.some(
+    ({ kind }) => coverageKinds.includes(kind) || kinds.some(({ id, channel }) => id === kind && channel),
+  );
+  const snapshot = await readSnapshot(kinds, affectsRouting ? coverageKinds : []);
+  for (const edit of edits.filter(({ kind }) => !snapshot[kind])) {
+    const kind = kinds.find(({ id }) => id === edit.kind);
+    const found = kind ? await readDocuments(kind, undefined, edit.id) : [];
+    snapshot[edit.kind] = new Map([...(snapshot[edit.kind] ?? []), ...found.map((each) => [each.id, each] as const)]);
+  }
+  return snapshot;
+}
+
+function toEntry({ kind, id, change, isNew }: Edit, snapshot: Snapshot): ApplyEntry[] {
+  const expected = snapshot[kind]?.get(id);
+  try {
+    const document = change(expected);
+    if (isSame(document, expected)) return [];
+    const precondition = isNew || !expected ? { createOnly: true } : { expected };
+    return [
+      { kind, id, ...precondition, ...(document ? { document: { ...document, id: undefined } } : { delete: true }) },
+    ];
+  } catch (error) {
+    throw error instanceof EditConflict ? conflict() : error;
+  }
+}
+
+async function send(
+  { edits, entries, before }: Pick<Plan, "edits" | "entries" | "before">,
+  dryRun: boolean,
+): Promise<ApplyReport> {
+  const body = { entries, dryRun, replace: true, includeDocuments: dryRun };
+  const report = await api.post("/app-configuration/apply", { body });
+  const errors: ApplyFinding[] = [];
+  const sentences: string[] = [];
+  for (const item of report.items) {
+    for (const { pointer, detail } of item.errors ?? []) {
+      if (pointer === "/expected") throw conflict();
+      const inForm = edits.find(({ kind, id }) => kind === item.kind && id === item.id)?.pointer;
+      if (inForm && pointer)
+        errors.push({
+          pointer: inForm(pointer),
+          detail: detail === "is already in use" && pointer === "/id" ? adminText("idTaken") : detail,
+        });
+      const name = `${nameIn(before, item.kind, item.id)} ${pointer}`.trim();
+      sentences.push(detail.startsWith("is ") ? `${name} ${detail}` : t("about", { name, detail }));
+    }
+  }
+  if (sentences.length > 0)
+    throw new ApiError(422, { detail: sentences.slice(0, maxErrorsInMessage).join("; "), errors });
+  return report;
+}

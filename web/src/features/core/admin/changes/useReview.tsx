@@ -1,0 +1,95 @@
+import { useContext, useState } from "react";
+import { errorMessage, hasStatus, useAction } from "../../../../shared/api";
+import { Banner, Button, Dialog, toast } from "../../../../shared/ui";
+import { KindsContext } from "../kinds/kind";
+import { t as adminText } from "../texts";
+import { deletion, type Edit } from "./edits";
+import { PlanView } from "./PlanView";
+import { commit, type Plan, planEdits } from "./plan";
+import { t } from "./texts";
+
+interface Review {
+  title: string;
+  description: string;
+  isDeletion?: boolean;
+  plan: Plan;
+  resolve: (isCommitted: boolean) => void;
+  reject: (error: unknown) => void;
+}
+
+/** Writes configuration after the user has reviewed its dry run. Render `dialog`. */
+export function useReview() {
+  const kinds = useContext(KindsContext);
+  const [review, setReview] = useState<Review>();
+  const [refusal, setRefusal] = useState<{ name: string; reason: string }>();
+  const confirm = (shown: Omit<Review, "resolve" | "reject">) =>
+    new Promise<boolean>((resolve, reject) => setReview({ ...shown, resolve, reject })).finally(() =>
+      setReview(undefined),
+    );
+
+  /** Returns the plan once it is stored, or undefined if the user cancels. */
+  const save = async (edits: Edit[], confirmation: string): Promise<Plan | undefined> => {
+    const plan = await planEdits(kinds, edits);
+    const hasChanges = plan.changes.length > 0;
+    if (hasChanges && !(await confirm({ plan, title: t("title"), description: t("description") }))) return undefined;
+    toast(hasChanges ? confirmation : t("nothingChanged"));
+    return plan;
+  };
+
+  /** Returns whether the document was deleted. */
+  const remove = async (kind: string, id: string, name: string, description = adminText("deleteDescription")) => {
+    try {
+      const plan = await planEdits(kinds, [deletion(kind, id)]);
+      return await confirm({ plan, title: adminText("deleteTitle", { name }), description, isDeletion: true });
+    } catch (error) {
+      if (!hasStatus(error, 422)) throw error;
+      setRefusal({ name, reason: error.message });
+      return false;
+    }
+  };
+
+  const dialog = refusal ? (
+    <Dialog title={t("refusedTitle", refusal)} closeOnOutsideClick onClose={() => setRefusal(undefined)}>
+      <Banner tone="danger">{refusal.reason}</Banner>
+    </Dialog>
+  ) : (
+    review && <ReviewDialog {...review} />
+  );
+  return { save, remove, dialog };
+}
+
+function ReviewDialog({ title, description, isDeletion, plan, resolve, reject }: Review) {
+  const confirm = useAction(async () => {
+    try {
+      await commit(plan);
+      resolve(true);
+    } catch (error) {
+      // The form shows conflicts and refusals. After any other failure, the user can try again here.
+      if (!hasStatus(error, 412, 422)) throw error;
+      reject(error);
+    }
+  });
+  const cancel = () => confirm.busy || resolve(false);
+  const hasGaps = plan.gaps.length > 0;
+  const footer = (
+    <>
+      {confirm.error !== undefined && <Banner tone="danger">{errorMessage(confirm.error)}</Banner>}
+      <Button data-autofocus={isDeletion || hasGaps || undefined} onClick={cancel}>
+        {adminText("cancel")}
+      </Button>
+      <Button
+        variant={isDeletion ? "danger" : "primary"}
+        data-autofocus
+        busy={confirm.busy}
+        onClick={() => confirm.run()}
+      >
+        {isDeletion ? adminText("delete") : t(hasGaps ? "confirmDespite" : "confirm")}
+      </Button>
+    </>
+  );
+  return (
+    <Dialog title={title} description={description} size="large" footer={footer} onClose={cancel}>
+      <PlanView plan={plan} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,48 @@
+import { colleagueDesigns } from "../../phone/telephony/colleagueDesigns";
+import { telephonyDesigns } from "../../phone/telephony/designs";
+import { ClientSecrets } from "./access/ClientSecrets";
+import { EmbedAddress } from "./access/EmbedAddress";
+import { ProviderSetup } from "./access/ProviderSetup";
+import { ProvisionedGroups } from "./access/ProvisionedGroups";
+import { agentDesign } from "./agents/agentDesign";
+import { skillDesign } from "./agents/skillDesign";
+import { caseSystemDesign } from "./caseSystems/caseSystemDesign";
+import { DomainRecord } from "./channels/DomainRecord";
+import { scheduleDesign } from "./hours/scheduleDesign";
+import type { Design } from "./kinds/design";
+import { WidgetSnippet } from "./kinds/WidgetSnippet";
+import { ModelTest } from "./ModelTest";
+import { memberListDesign, queueDesign } from "./queues/queueDesign";
+import { roleDesign } from "./roles/roleDesign";
+import { Deliveries } from "./webhooks/Deliveries";
+
+/** A kind that is not listed gets the default list and form. */
+export const designs: Record<string, Design> = {
+  queues: queueDesign,
+  members: memberListDesign,
+  agents: agentDesign,
+  skills: skillDesign,
+  schedules: scheduleDesign,
+  roles: roleDesign,
+  ...telephonyDesigns,
+  ...colleagueDesigns,
+  "case-systems": caseSystemDesign,
+  "embedded-desktops": { Preface: ({ form: { id, stored } }) => (stored ? <EmbedAddress id={id} /> : null) },
+  "group-mappings": { ListFooter: ProvisionedGroups },
+  "identity-providers": { Preface: ({ form: { id, stored } }) => <ProviderSetup id={id} isSaved={!!stored} /> },
+  "model-providers": { Preface: ({ form: { id, stored } }) => (stored ? <ModelTest id={id} /> : null) },
+  "oauth-clients": {
+    Preface: ({ form: { id, stored } }) =>
+      stored ? <ClientSecrets id={id} provisions={stored.provisioning === true} /> : null,
+  },
+  "sending-domains": {
+    Preface: ({ form: { id, stored } }) => (stored ? <DomainRecord id={id} domain={stored} /> : null),
+  },
+  "web-deployments": {
+    hints: { coBrowse: { switchable: true } },
+    Preface: ({ form: { id, stored } }) => (stored ? <WidgetSnippet id={id} origins={stored.allowedOrigins} /> : null),
+  },
+  webhooks: {
+    Preface: ({ form: { id, stored } }) => (stored ? <Deliveries id={id} isPaused={stored.paused === true} /> : null),
+  },
+};

@@ -1,0 +1,48 @@
+import type * as Api from "../../../shared/api/generated";
+
+export type Fields = Record<string, unknown>;
+
+/** A stored document of any kind. */
+export type StoredDocument = { id: string } & Fields;
+
+interface DocumentTypes {
+  agents: Api.AgentInput;
+  groups: Api.Group;
+  members: { items: Api.QueueMemberInput[] };
+  queues: Api.Queue;
+  "service-lines": Api.ServiceLine;
+  skills: Api.Skill;
+  treatments: Api.Treatment;
+  users: Api.UserInput;
+  utilization: Api.Utilization;
+  "web-deployments": Api.WebDeployment;
+  worktypes: Api.Worktype;
+}
+
+/** Documents by kind and ID. A kind is absent if it was not requested or the user may not read it. */
+export type Snapshot = Record<string, Map<string, StoredDocument> | undefined>;
+
+export function documentsOf<Id extends keyof DocumentTypes>(snapshot: Snapshot, kind: Id) {
+  return (snapshot[kind] ?? new Map()) as Map<string, DocumentTypes[Id] & { id: string }>;
+}
+
+export function listOf<Id extends keyof DocumentTypes>(snapshot: Snapshot, kind: Id) {
+  return [...documentsOf(snapshot, kind).values()];
+}
+
+export function displayName(document: StoredDocument): string {
+  return typeof document.name === "string" ? document.name : document.id;
+}
+
+/** A member list has the name of its queue. */
+export function nameIn(snapshot: Snapshot, kind: string, id: string): string {
+  return displayName(snapshot[kind === "members" ? "queues" : kind]?.get(id) ?? { id });
+}
+
+export function isSame(a: unknown, b: unknown): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}
+
+export function queuesOf(snapshot: Snapshot, agent: string): string[] {
+  return listOf(snapshot, "members").flatMap(({ id, items }) => (items.some((item) => item.agent === agent) ? id : []));
+}

@@ -1,0 +1,26 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  hours: "Hours",
+  hoursAbout: "A closing time at or before the opening time is on the next day.",
+  closed: "Closed",
+  timeZone: "Time zone",
+  opening: "Opening {number}",
+  opens: "Opens",
+  closes: "Closes",
+  since: "Valid from",
+  addWeekly: "Add weekly hours",
+  addOther: "Add a date or another rule",
+  others: { one: "1 other opening", other: "{count} other openings" },
+  notDrawn: "Single dates and other rules are not drawn.",
+  lines: "Service lines and holidays",
+  linesAbout: "Holidays are the special days of a service line. Open a line to change them.",
+  noLines: "No service line uses these hours yet.",
+  specialDays: "Special days",
+  now: "Now",
+  "state.open": "Open",
+  "state.closed": "Closed",
+  "state.specialDay": "Special day",
+  "state.emergency": "Emergency",
+  until: "{state} until {time}",
+} as const);

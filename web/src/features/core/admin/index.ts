@@ -1,0 +1,16 @@
+import icon from "icons/sliders.svg";
+import type { Area } from "../../../app/shell";
+import { AdminPage } from "./AdminPage";
+import { t } from "./texts";
+
+export const adminArea: Area = {
+  path: "/admin",
+  label: t("area"),
+  shortLabel: t("areaShort"),
+  icon,
+  allows: ({ permissions, clusterRoles }) =>
+    clusterRoles.some((role) => ["admin", "supervisor", "rulesAuthor"].includes(role)) ||
+    permissions.some((permission) => permission.endsWith(".manage") || permission === "audit.read"),
+  startsFor: "admin",
+  Page: AdminPage,
+};

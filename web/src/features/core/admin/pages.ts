@@ -1,0 +1,98 @@
+import channelsIcon from "icons/broadcast.svg";
+import auditIcon from "icons/clock-history.svg";
+import clusterIcon from "icons/hdd-stack.svg";
+import startIcon from "icons/list-check.svg";
+import consentsIcon from "icons/person-check.svg";
+import telephonyIcon from "icons/telephone.svg";
+import type { ComponentType } from "react";
+import type { Session } from "../../../shared/api/generated";
+import { TelephonyPage } from "../../phone/telephony/TelephonyPage";
+import { t as telephonyText } from "../../phone/telephony/texts";
+import { AuditPage } from "./audit/AuditPage";
+import { t as auditText } from "./audit/texts";
+import { ChannelPages } from "./channels/ChannelPages";
+import { ConsentsPage } from "./channels/ConsentsPage";
+import { t as channelText } from "./channels/texts";
+import { ChecklistPage } from "./checklist/ChecklistPage";
+import { t as checklistText } from "./checklist/texts";
+import { ClusterPage } from "./cluster/ClusterPage";
+import { t as clusterText } from "./cluster/texts";
+import type { Kind } from "./kinds/kind";
+
+/** The groups of the navigation, in order. The first has no heading. */
+export const groups = [
+  "start",
+  "routing",
+  "people",
+  "channels",
+  "telephony",
+  "colleagues",
+  "access",
+  "system",
+] as const;
+export type Group = (typeof groups)[number];
+
+/** A page at `/admin/{id}` that is not the list of a configuration kind. */
+export interface OtherPage {
+  id: string;
+  group: Group;
+  title: string;
+  icon: string;
+  allows: (session: Session) => boolean;
+  /** It leads its group, and also draws the paths below its own. */
+  isOverview?: boolean;
+  Page: ComponentType<{ kinds: Kind[] }>;
+}
+
+export const otherPages: OtherPage[] = [
+  {
+    id: "channels",
+    group: "channels",
+    title: channelText("channels"),
+    icon: channelsIcon,
+    allows: ({ permissions }) => permissions.includes("channels.manage"),
+    isOverview: true,
+    Page: ChannelPages,
+  },
+  {
+    id: "consents",
+    group: "channels",
+    title: channelText("consents"),
+    icon: consentsIcon,
+    allows: ({ permissions }) => permissions.includes("consents.manage"),
+    Page: ConsentsPage,
+  },
+  {
+    id: "telephony",
+    group: "telephony",
+    title: telephonyText("title"),
+    icon: telephonyIcon,
+    allows: ({ permissions }) => permissions.includes("telephony.read"),
+    isOverview: true,
+    Page: TelephonyPage,
+  },
+  {
+    id: "audit",
+    group: "system",
+    title: auditText("title"),
+    icon: auditIcon,
+    allows: ({ permissions }) => permissions.includes("audit.read"),
+    Page: AuditPage,
+  },
+  {
+    id: "cluster",
+    group: "system",
+    title: clusterText("title"),
+    icon: clusterIcon,
+    allows: ({ clusterRoles }) => clusterRoles.includes("admin"),
+    Page: ClusterPage,
+  },
+  {
+    id: "start",
+    group: "start",
+    title: checklistText("title"),
+    icon: startIcon,
+    allows: ({ permissions }) => permissions.includes("users.manage") && permissions.includes("deployments.manage"),
+    Page: ChecklistPage,
+  },
+];

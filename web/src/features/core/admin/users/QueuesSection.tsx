@@ -1,0 +1,54 @@
+import { useState } from "react";
+import type { Queue } from "../../../../shared/api/generated";
+import { Banner, Checkbox, LinkButton, SearchInput, Section } from "../../../../shared/ui";
+import { covers } from "../divisions";
+import { toggled } from "../lists";
+import { adminPath } from "../paths";
+import { t } from "../texts";
+
+/** With more queues than this, the section has a search box. */
+const searchThreshold = 12;
+
+interface QueuesSectionProps {
+  queues: Queue[];
+  /** The ID of the agent, if it exists. */
+  agent?: string;
+  divisions: string[];
+  value: string[];
+  onChange: (queues: string[]) => void;
+}
+
+/** The queues that an agent is a member of: those of the user's divisions, and any others that are already ticked. */
+export function QueuesSection({ queues, agent, divisions, value, onChange }: QueuesSectionProps) {
+  const [query, setQuery] = useState("");
+  const offered = queues.filter(({ id, division }) => covers(divisions, division) || value.includes(id));
+  const hasSearch = offered.length > searchThreshold;
+  const shown = offered.filter(({ name }) => !hasSearch || name.toLowerCase().includes(query.trim().toLowerCase()));
+  const spansDivisions = new Set(offered.map((queue) => queue.division)).size > 1;
+  return (
+    <Section title={t("queues")} description={t("queuesDescription")}>
+      {offered.length === 0 && <Banner tone="neutral">{t("noQueues")}</Banner>}
+      {hasSearch && (
+        <SearchInput label={t("searchQueues")} value={query} onChange={(event) => setQuery(event.target.value)} />
+      )}
+      <div className="admin-choices">
+        {shown.map(({ id, name, division }) => (
+          <Checkbox
+            key={id}
+            label={name}
+            hint={spansDivisions && division ? division : undefined}
+            checked={value.includes(id)}
+            onChange={(checked) => onChange(toggled(value, id, checked))}
+          />
+        ))}
+      </div>
+      {agent && (
+        <div>
+          <LinkButton size="small" to={adminPath("agents", agent)}>
+            {t("openAgent")}
+          </LinkButton>
+        </div>
+      )}
+    </Section>
+  );
+}

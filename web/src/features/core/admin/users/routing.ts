@@ -1,0 +1,54 @@
+import { api, hasStatus, largestPage, readPages } from "../../../../shared/api";
+import type { Queue } from "../../../../shared/api/generated";
+import { type Edit, membershipEdits } from "../changes/edits";
+import { covers, everyDivision } from "../divisions";
+import type { Fields } from "../documents";
+
+export async function loadQueues(signal: AbortSignal): Promise<Queue[]> {
+  const { items } = await readPages<Queue>((cursor) =>
+    api.get("/queues", { query: { limit: largestPage, cursor }, signal }),
+  );
+  return items.sort((a, b) => a.name.localeCompare(b.name));
+}
+
+/** Returns the agent with a user's ID, or undefined if there is none. */
+export async function loadAgent(id: string, signal?: AbortSignal) {
+  try {
+    return await api.get("/agents/{id}", { path: { id }, signal });
+  } catch (error) {
+    if (hasStatus(error, 404)) return undefined;
+    throw error;
+  }
+}
+
+interface AgentChange {
+  id: string;
+  name: string;
+  /** The user's name before this change. An agent that had it is renamed too. */
+  formerName: string;
+  /** The user's divisions. An agent outside them is moved into one of them. */
+  divisions: string[];
+  join: Queue[];
+  leave: string[];
+}
+
+/** Creates the user's agent or brings it up to date. Its other settings and memberships stay as they are. */
+export function agentEdits({ id, name, formerName, divisions, join, leave }: AgentChange): Edit[] {
+  const fallback = [...join.map((queue) => queue.division), ...divisions].find(
+    (each) => each && each !== everyDivision && covers(divisions, each),
+  );
+  const change = (agent: Fields | undefined) => ({
+    ...agent,
+    name: !agent || agent.name === formerName ? name : agent.name,
+    division: agent && covers(divisions, agent.division as string | undefined) ? agent.division : fallback,
+  });
+  return [
+    { kind: "agents", id, change },
+    ...membershipEdits(
+      "queues",
+      id,
+      leave,
+      join.map((queue) => queue.id),
+    ),
+  ];
+}

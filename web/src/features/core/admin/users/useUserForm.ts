@@ -1,0 +1,83 @@
+import { useState } from "react";
+import { passwordProblem } from "../../../../app/shell";
+import { refreshSession, useAction, useSession } from "../../../../shared/api";
+import type { Agent, Queue, User } from "../../../../shared/api/generated";
+import { idProblem, suggestId } from "../../../../shared/editing";
+import { navigate } from "../../../../shared/router";
+import { useFields } from "../../../../shared/state";
+import { rejectFields } from "../../../../shared/ui";
+import { formEdit } from "../changes/edits";
+import { useReview } from "../changes/useReview";
+import { isSame, queuesOf } from "../documents";
+import { adminPath } from "../paths";
+import { t } from "../texts";
+import { type RoleChoice, withGrants } from "./roles";
+import { agentEdits } from "./routing";
+
+export interface UserFormData {
+  /** Undefined for a new user. */
+  user: User | undefined;
+  roles: RoleChoice[];
+  queues: Queue[];
+  /** The user's agent, or the agent for whom a user is to be created. */
+  agent: Agent | undefined;
+}
+
+function initialValues({ user, agent }: UserFormData, ownDivisions: string[]) {
+  return {
+    name: user?.name ?? agent?.name ?? "",
+    username: user?.username ?? agent?.id ?? "",
+    password: "",
+    disabled: user?.disabled ?? false,
+    roles: user?.roles ?? ["agent"],
+    divisions: user?.divisions ?? (agent?.division ? [agent.division] : ownDivisions),
+    queues: agent?.queues ?? [],
+  };
+}
+
+function toAccount({ name, username, password, disabled, roles, divisions }: ReturnType<typeof initialValues>) {
+  return { name: name.trim(), username: username.trim(), password: password || undefined, disabled, roles, divisions };
+}
+
+/** The values of the user editor, and the action that saves the user and the user's agent in one batch. */
+export function useUserForm(data: UserFormData) {
+  const { user, roles, queues, agent } = data;
+  const session = useSession();
+  const [saved, setSaved] = useState(initialValues(data, session.divisions));
+  const fields = useFields(saved);
+  const { values } = fields;
+  const [typedId, setTypedId] = useState<string>();
+  const fixedId = user?.id ?? agent?.id;
+  const id = fixedId ?? typedId ?? suggestId(values.username);
+  const rights = withGrants(values, user?.grants ?? []);
+  const isAgent = roles.some((role) => role.isAgent && rights.roles.includes(role.id));
+  const review = useReview();
+
+  const save = useAction(async (overwrite: boolean) => {
+    const account = toAccount(values);
+    const { name } = account;
+    rejectFields({
+      "/name": !name && t("required"),
+      "/username": !account.username && t("required"),
+      "/id": idProblem(id),
+      "/password": account.password && passwordProblem(account.password),
+      "/roles": account.roles.length === 0 && !user?.grants.length && t("chooseRole"),
+    });
+    const join = queues.filter((queue) => values.queues.includes(queue.id) && !saved.queues.includes(queue.id));
+    const leave = saved.queues.filter((queue) => !values.queues.includes(queue));
+    const edits = [formEdit("users", id, user && toAccount(saved), account, overwrite)];
+    if (isAgent)
+      edits.push(...agentEdits({ id, name, formerName: saved.name, divisions: rights.divisions, join, leave }));
+    const plan = await review.save(edits, t("saved", { name }));
+    if (!plan) return;
+    const next = { ...values, ...plan.after.users?.get(id), password: "", queues: queuesOf(plan.after, id) };
+    for (const field of Object.keys(next) as (keyof typeof values)[]) fields.set(field, next[field]);
+    setSaved(next);
+    if (!user) navigate(adminPath("users", id), { replace: true, force: true });
+    if (id === session.user.id) await refreshSession();
+  });
+
+  const isDirty = !isSame(values, saved);
+  const setId = fixedId ? undefined : setTypedId;
+  return { ...fields, id, setId, savedName: saved.name, rights, isAgent, isDirty, save, review };
+}

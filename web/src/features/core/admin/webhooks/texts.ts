@@ -1,0 +1,42 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  deliveries: "Deliveries",
+  description: "Open a delivery to see its request or to send it again.",
+  tabAll: "All",
+  tabPending: "Pending",
+  tabDead: "Dead letters",
+  emptyAll: "No deliveries yet",
+  emptyAllHint: "Matching events appear here. Send a test event to check the receiver.",
+  emptyPending: "Nothing is waiting",
+  emptyDead: "No dead letters",
+  emptyDeadHint: "Events that fail until their retries end appear here.",
+
+  event: "Event",
+  state: "State",
+  result: "Last attempt",
+  queued: "Queued",
+  attempts: "Attempts",
+  nextAttempt: "Next attempt",
+  behindOther: "After the earlier events of its subject",
+  messageId: "Message ID",
+  pending: "Pending",
+  retrying: "Retrying",
+  delivered: "Delivered",
+  dead: "Failed",
+  response: "HTTP {status} in {milliseconds} ms",
+
+  paused: "This webhook is paused. Events collect in its backlog.",
+  gone: "The receiver responded with 410 Gone, so nothing is sent. Save the webhook to resume.",
+  dropped: "Events dropped because the backlog was full: {number}",
+
+  test: "Send test event",
+  testDelivered: "The test event was delivered: {result}",
+  testFailed: "The test event failed: {result}",
+  redeliver: "Send again",
+  redeliverAll: "Send all again",
+  redelivered: "Events queued again: {number}",
+  discard: "Discard all",
+  discardTitle: "Discard all dead letters?",
+  discardDescription: "The receiver will never get these events. This cannot be undone.",
+} as const);

@@ -1,0 +1,11 @@
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { copilots } from "./documents";
+
+export const copilotsSection: AreaSection = {
+  path: copilots.path,
+  title: copilots.title,
+  icon: copilots.icon,
+  allows: ({ permissions }) => permissions.includes("copilots.read"),
+  Page: lazy(async () => ({ default: (await import("./CopilotsPage")).CopilotsPage })),
+};

@@ -1,0 +1,64 @@
+import searchIcon from "icons/search.svg";
+import { api, useLoad } from "../../../shared/api";
+import type { FoundCustomer } from "../../../shared/api/generated";
+import { customerName, SearchNotes } from "../../../shared/conversation";
+import { useQueryParameter } from "../../../shared/router";
+import { useDebounced } from "../../../shared/state";
+import { labelOf } from "../../../shared/text";
+import { Avatar, Badge, type Column, EmptyState, SearchInput, Table, WhenLoaded } from "../../../shared/ui";
+import { t } from "./texts";
+
+const columns: Column<FoundCustomer>[] = [
+  {
+    header: t("name"),
+    cell: (customer) => (
+      <span className="row">
+        <Avatar name={customer.name} size="small" />
+        <span className="truncate">{customerName(customer)}</span>
+      </span>
+    ),
+  },
+  { header: t("fact.emails"), cell: ({ emails }) => emails.join(", ") },
+  { header: t("fact.phones"), secondary: true, cell: ({ phones }) => phones.join(", ") },
+  {
+    header: t("segment"),
+    secondary: true,
+    cell: ({ segment }) => segment && <Badge tone="accent">{labelOf(segment)}</Badge>,
+  },
+];
+
+export function CustomerSearch() {
+  const [typed, setTyped] = useQueryParameter("q");
+  const q = useDebounced(typed.trim());
+  const found = useLoad(async (signal) => (q ? api.get("/customer-search", { query: { q }, signal }) : null), [q], {
+    keepPrevious: true,
+  });
+  return (
+    <>
+      <div className="customers-filters">
+        <SearchInput
+          label={t("searchLabel")}
+          autoFocus
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      </div>
+      <WhenLoaded result={found}>
+        {(result) => (
+          <>
+            {result?.items.length ? (
+              <Table label={t("area")} columns={columns} rows={result.items} link={({ id }) => `/customers/${id}`} />
+            ) : (
+              <EmptyState
+                icon={searchIcon}
+                title={t(result ? "noMatches" : "searchTitle")}
+                description={t(result ? "noMatchesHint" : "searchHint")}
+              />
+            )}
+            {result && <SearchNotes result={result} flush />}
+          </>
+        )}
+      </WhenLoaded>
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import searchIcon from "icons/search.svg";
+import callbackIcon from "icons/telephone-outbound.svg";
+import { NotFoundPage } from "../../../app/shell";
+import { matchPath, navigate, usePath } from "../../../shared/router";
+import { Page, Tabs, useCommands } from "../../../shared/ui";
+import { CustomerPage } from "./CustomerPage";
+import { CustomerSearch } from "./CustomerSearch";
+import { CallbackList } from "./callbacks/CallbackList";
+import { ErasurePage } from "./ErasurePage";
+import { NewCustomerButton } from "./ProfileDialog";
+import { useRights } from "./rights";
+import { t } from "./texts";
+import "./Customers.css";
+
+const tabs = [
+  { id: "/customers", label: t("search"), icon: searchIcon, Panel: CustomerSearch },
+  { id: "/customers/callbacks", label: t("callbacks"), icon: callbackIcon, Panel: CallbackList },
+];
+
+export function CustomersPage() {
+  const path = usePath();
+  const { canEdit } = useRights();
+  useCommands(tabs.map(({ id, label, icon }) => ({ id, label, icon, group: t("area"), run: () => navigate(id) })));
+  const tab = tabs.find(({ id }) => matchPath(id, path));
+  if (tab) {
+    return (
+      <Page title={t("area")} actions={canEdit && <NewCustomerButton />}>
+        <div className="customers">
+          <Tabs label={t("area")} tabs={tabs} selected={tab.id} onSelect={navigate}>
+            <tab.Panel />
+          </Tabs>
+        </div>
+      </Page>
+    );
+  }
+  const erasure = matchPath("/customers/erasures/{id}", path);
+  if (erasure) return <ErasurePage id={erasure.id} />;
+  const customer = matchPath("/customers/{id}", path);
+  return customer ? <CustomerPage key={customer.id} id={customer.id} /> : <NotFoundPage />;
+}

@@ -1,0 +1,13 @@
+import { useSession } from "../../../shared/api";
+
+/** The actions to offer. The server checks each of them again. */
+export function useRights() {
+  const { clusterRoles, permissions } = useSession();
+  const has = (...roles: string[]) => clusterRoles.some((role) => roles.includes(role));
+  return {
+    canEdit: has("admin", "supervisor", "integration"),
+    canErase: has("admin", "compliance"),
+    canExport: permissions.includes("customers.export"),
+    canOpenInteractions: permissions.includes("reports.readAll"),
+  };
+}

@@ -1,0 +1,214 @@
+import replyIcon from "icons/chat.svg";
+import publicIcon from "icons/globe2.svg";
+import responsesIcon from "icons/lightning-charge.svg";
+import noteIcon from "icons/lock.svg";
+import attachIcon from "icons/paperclip.svg";
+import consultIcon from "icons/people.svg";
+import sendIcon from "icons/send.svg";
+import { type ClipboardEvent, type KeyboardEvent, type Ref, useImperativeHandle, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { events, useSession } from "../../../../shared/api";
+import { Banner, Button, Icon, IconButton, Tabs, useCommands } from "../../../../shared/ui";
+import { ReplyFields, ReplyFooter } from "../channel/ReplyFields";
+import { planReply } from "../channel/replying";
+import { t as channelText } from "../channel/texts";
+import { composerKinds, type Refusal, tooLong } from "../model/composing";
+import { fileExtensions } from "../model/files";
+import { titleOf } from "../model/identity";
+import type { TextKind } from "../model/outgoing";
+import { fillPlaceholders, firstPlaceholder, placeholderValues } from "../model/placeholders";
+import type { Work } from "../model/work";
+import { shortcuts } from "../shortcuts";
+import { useDesktop, useDraft } from "../state/context";
+import { t } from "../texts";
+import { useMediaQuery } from "../useMediaQuery";
+import { DraftFiles } from "./DraftFiles";
+import { ResponsePicker } from "./ResponsePicker";
+import { useTextField } from "./useTextField";
+import "./Composer.css";
+
+const icons: Record<TextKind, string> = { reply: replyIcon, note: noteIcon, consult: consultIcon };
+const tones: Record<TextKind, string> = { reply: "accent", note: "warning", consult: "success" };
+
+export interface ComposerHandle {
+  /** Puts text at the cursor, apart from the word before it. */
+  insert: (text: string) => void;
+}
+
+/** Where the agent writes replies, notes and consult talk. */
+export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHandle> }) {
+  const { id, data } = work;
+  const { unsent, drafts } = useDesktop();
+  const { user } = useSession();
+  const [draft, updateDraft] = useDraft(id);
+  const { kinds, kind } = composerKinds(work, draft);
+  const text = draft[kind];
+  const isReply = kind === "reply";
+  const plan = isReply && data.channel ? planReply(data.channel, draft.options) : undefined;
+  const extensions = isReply ? fileExtensions(plan?.limits) : [];
+  const isTouch = useMediaQuery("(pointer: coarse)");
+  const entersLines = isTouch || plan?.isPublic || (isReply && data.conversation?.mediaType === "email");
+  const filePicker = useRef<HTMLInputElement>(null);
+  const [picker, setPicker] = useState<"slash" | "button">();
+  const [refusal, setRefusal] = useState<Refusal>();
+  const field = useTextField(text, (length) => setRefusal(tooLong(kind, length)));
+
+  const setText = (next: string) => {
+    setRefusal(undefined);
+    updateDraft({ kind, [kind]: next });
+  };
+  const switchTo = (next: TextKind) => {
+    setRefusal(undefined);
+    updateDraft({ kind: next });
+  };
+  const send = ({ allowPlaceholders = false } = {}) => {
+    const reason = unsent.send(work, kind, allowPlaceholders);
+    field.focus(reason?.placeholder);
+    // Enter in the empty field after a refused paste keeps the explanation.
+    if (reason || text || draft.attachments.length > 0) setRefusal(reason);
+  };
+  /** Puts text at the cursor, and selects the first placeholder so that typing replaces it. */
+  const insert = (added: string) => {
+    const { start, end } = field.selection();
+    const next = text.slice(0, start) + added + text.slice(end);
+    flushSync(() => {
+      setPicker(undefined);
+      setText(next);
+    });
+    field.focus(firstPlaceholder(next) ?? { start: start + added.length, end: start + added.length });
+  };
+  useImperativeHandle(handle, () => ({
+    insert: (added) => insert(/\S/.test(text[field.selection().start - 1] ?? "") ? ` ${added}` : added),
+  }));
+
+  const handleKey = (event: KeyboardEvent) => {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey || !(event.shiftKey || entersLines))) send();
+    else if (event.key === "/" && /(^|\n)$/.test(text.slice(0, field.selection().start))) setPicker("slash");
+    else return;
+    event.preventDefault();
+  };
+  const handlePaste = (event: ClipboardEvent) => {
+    // Spreadsheets and word processors put a picture beside copied text; the text is what the agent means.
+    const { files, types } = event.clipboardData;
+    if (!isReply || files.length === 0 || types.includes("text/rtf")) return;
+    event.preventDefault();
+    drafts.attach(id, [...files]);
+  };
+
+  const group = t("conversation");
+  const chooseFile = () => filePicker.current?.click();
+  useCommands([
+    ...kinds.map((each) => ({
+      id: `desktop.write.${each}`,
+      label: t(`write.${each}`),
+      group,
+      icon: icons[each],
+      shortcut: each === "consult" ? shortcuts.consult : shortcuts[each],
+      run: () => {
+        switchTo(each);
+        field.focus();
+      },
+    })),
+    {
+      id: "desktop.responses",
+      label: t("insertResponse"),
+      group,
+      icon: responsesIcon,
+      shortcut: shortcuts.responses,
+      run: () => setPicker("button"),
+    },
+    ...(extensions.length > 0
+      ? [{ id: "desktop.attach", label: t("attach"), group, icon: attachIcon, run: chooseFile }]
+      : []),
+  ]);
+
+  const values = placeholderValues(data, user.name);
+  const tabs = kinds.map((each) => ({
+    id: each,
+    label: (
+      <>
+        <Icon icon={icons[each]} size={12} />
+        {t(`kind.${each}`)}
+      </>
+    ),
+  }));
+  return (
+    <div
+      className="composer"
+      data-kind={kind}
+      data-public={plan?.isPublic}
+      data-tone={plan?.isPublic ? "danger" : tones[kind]}
+    >
+      {picker && (
+        <ResponsePicker
+          fill={(template) => fillPlaceholders(template, values)}
+          onPick={insert}
+          onCancel={(query) => insert(picker === "slash" ? `/${query}` : "")}
+          onDismiss={() => setPicker(undefined)}
+        />
+      )}
+      <Tabs label={t("messageKind")} tabs={tabs} selected={kind} onSelect={switchTo}>
+        {isReply && <ReplyFields data={data} />}
+        <textarea
+          ref={field.ref}
+          rows={2}
+          dir="auto"
+          aria-label={t(`kind.${kind}`)}
+          placeholder={data.item ? t("placeholder.task") : t(`placeholder.${kind}`, { name: titleOf(data) })}
+          value={text}
+          onKeyDown={handleKey}
+          onPaste={handlePaste}
+          onChange={({ target }) => {
+            setText(target.value);
+            if (isReply && target.value) events.typing(id);
+          }}
+        />
+        {isReply && <ReplyFooter data={data} />}
+        {isReply && <DraftFiles conversation={id} />}
+        {refusal && (
+          <Banner
+            tone="danger"
+            action={
+              refusal.placeholder && (
+                <Button size="small" onClick={() => send({ allowPlaceholders: true })}>
+                  {t("sendAnyway")}
+                </Button>
+              )
+            }
+          >
+            {refusal.message}
+          </Banner>
+        )}
+        <div className="composer-tools">
+          <IconButton
+            icon={responsesIcon}
+            label={t("standardResponses")}
+            shortcut={shortcuts.responses}
+            onClick={() => setPicker("button")}
+          />
+          {extensions.length > 0 && <IconButton icon={attachIcon} label={t("attach")} onClick={chooseFile} />}
+          <span className="composer-hint truncate">{t(entersLines ? "keysForLines" : "keysForSending")}</span>
+          <Button
+            variant={plan?.isPublic ? "danger" : isReply ? "primary" : "secondary"}
+            icon={plan?.isPublic ? publicIcon : isReply ? sendIcon : icons[kind]}
+            onClick={() => send()}
+          >
+            {plan?.isPublic ? channelText("postPublicly") : t(`send.${kind}`)}
+          </Button>
+        </div>
+      </Tabs>
+      <input
+        ref={filePicker}
+        type="file"
+        hidden
+        multiple
+        accept={extensions.map((extension) => `.${extension}`).join(",")}
+        onChange={({ target }) => {
+          drafts.attach(id, [...(target.files ?? [])]);
+          target.value = "";
+          field.focus();
+        }}
+      />
+    </div>
+  );
+}

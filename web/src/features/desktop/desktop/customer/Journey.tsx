@@ -1,0 +1,38 @@
+import { useState } from "react";
+import { api, useLoad } from "../../../../shared/api";
+import { JourneyList, summariseJourney } from "../../../../shared/conversation";
+import { Button, WhenLoaded } from "../../../../shared/ui";
+import { type ConversationData, nameOf } from "../model/conversationData";
+import { t } from "../texts";
+
+const eventsPerStep = 100;
+/** The cluster's largest page. */
+const maxEvents = 500;
+
+/** The customer's conversations and other recorded events, the newest first. */
+export function Journey({ data: { id, conversation } }: { data: ConversationData }) {
+  const [limit, setLimit] = useState(eventsPerStep);
+  const journey = useLoad(
+    (signal) => api.get("/conversations/{id}/journey", { path: { id }, query: { limit }, signal }),
+    [id, conversation?.customerId, limit],
+    { keepPrevious: true },
+  );
+  return (
+    <WhenLoaded result={journey}>
+      {({ items, nextCursor, names }) => {
+        const steps = summariseJourney(items).filter((step) => step.kind !== "contact" || step.conversation !== id);
+        if (steps.length === 0) return <p className="muted">{t("emptyJourney")}</p>;
+        return (
+          <>
+            <JourneyList steps={steps} nameOf={(kind, key) => nameOf(names, kind, key)} />
+            {nextCursor && limit < maxEvents && (
+              <Button size="small" busy={journey.loading} onClick={() => setLimit(limit + eventsPerStep)}>
+                {t("showEarlier")}
+              </Button>
+            )}
+          </>
+        );
+      }}
+    </WhenLoaded>
+  );
+}

@@ -1,0 +1,114 @@
+import { ApiError, api, signOut } from "../../../../shared/api";
+import { commandsFor } from "../conversation/commands";
+import { isInField } from "../focus";
+import { titleOf } from "../model/identity";
+import { presences } from "../model/presence";
+import { closeAndMoveOn, openAtPause, openRequested } from "../navigation";
+import type { Desktop } from "../state/Desktop";
+import { describeDesktop } from "./parentEvents";
+
+const maxTextLength = 4096;
+
+export function refusal(type: string, detail: string): ApiError {
+  return new ApiError(400, { type, detail });
+}
+
+/** Runs one command of the parent page and returns the data of its reply. */
+export async function runCommand(desktop: Desktop | undefined, name: unknown, data: unknown): Promise<object> {
+  if (name === "getState") return describeDesktop(desktop);
+  if (!desktop) throw refusal("signed-out", "The agent is not signed in.");
+  const given = new CommandData(desktop, Object(data));
+  if (name === "getTransferTargets") {
+    return api.get("/conversations/{id}/transfer-targets", {
+      path: { id: given.work.id },
+      query: { q: given.optional("q") },
+    });
+  }
+  if (name === "getWrapUpCodes") return api.get("/conversations/{id}/wrap-up-codes", { path: { id: given.work.id } });
+  await change(desktop, name, given);
+  return {};
+}
+
+async function change(desktop: Desktop, name: unknown, given: CommandData): Promise<unknown> {
+  switch (name) {
+    case "setPresence": {
+      const presence = presences.find((each) => each === given.values.presence);
+      const { onQueue = false } = given.values;
+      if (!presence) throw refusal("invalid-command", `The field presence must be one of ${presences.join(", ")}.`);
+      if (typeof onQueue !== "boolean") throw refusal("invalid-command", "The field onQueue must be true or false.");
+      return desktop.agent.setPresence(presence, onQueue);
+    }
+    case "accept": {
+      const { offer } = given;
+      // The parent may accept by itself while the agent writes to another customer.
+      if (isInField()) return openAtPause(desktop, await desktop.accept(offer));
+      const title = titleOf(desktop.find(offer.conversation)?.data ?? { id: offer.conversation, names: {} });
+      return openRequested(desktop, title, desktop.accept(offer), offer.conversation);
+    }
+    case "decline":
+      return desktop.decline(given.offer);
+    case "show":
+      return openAtPause(desktop, given.work.id);
+    case "hold":
+    case "resume":
+    case "park":
+    case "unpark":
+      return commandsFor(desktop, given.work).handle(name);
+    case "end":
+    case "leave":
+      return commandsFor(desktop, given.work)[name]();
+    case "transfer": {
+      const queue = given.optional("queue");
+      if (!queue === !given.optional("agent")) throw refusal("invalid-command", "Give either queue or agent.");
+      return commandsFor(desktop, given.work).transfer(queue ? { queue } : { agent: given.text("agent") });
+    }
+    case "wrapUp": {
+      const { id, wrapUp } = given.work;
+      if (!wrapUp) throw refusal("conflict", "The agent's part in the conversation has not ended.");
+      await commandsFor(desktop, given.work).wrapUp(
+        wrapUp.segment.id,
+        given.text("code"),
+        given.optional("notes") ?? "",
+      );
+      return given.work.segment ? undefined : closeAndMoveOn(desktop, id);
+    }
+    case "chooseContact":
+      return desktop.chooseContact(given.work.id, given.text("contact"));
+    case "signOut":
+      return signOut();
+    default:
+      throw refusal("unknown-command", "The desktop has no command with this name.");
+  }
+}
+
+/** Reads the fields of a command, and refuses those that are missing or wrong. */
+class CommandData {
+  constructor(
+    private readonly desktop: Desktop,
+    readonly values: Record<string, unknown>,
+  ) {}
+
+  text(name: string): string {
+    const value = this.values[name];
+    if (typeof value === "string" && value.length <= maxTextLength) return value;
+    throw refusal("invalid-command", `The field ${name} must be a text of at most ${maxTextLength} characters.`);
+  }
+
+  optional(name: string): string | undefined {
+    return this.values[name] === undefined ? undefined : this.text(name);
+  }
+
+  get offer() {
+    const id = this.text("offer");
+    const offer = this.desktop.agent.data.get().offers.find(({ offerId }) => offerId === id);
+    if (!offer) throw refusal("not-found", "This offer is not ringing.");
+    return offer;
+  }
+
+  get work() {
+    const id = this.text("conversation");
+    const work = this.desktop.work.get().find((each) => each.id === id);
+    if (!work) throw refusal("not-found", "This conversation is not in the agent's work.");
+    return work;
+  }
+}

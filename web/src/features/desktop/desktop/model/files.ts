@@ -1,0 +1,46 @@
+import type { ContentLimits } from "../../../../shared/api/generated";
+import { t } from "../texts";
+
+const office = "application/vnd.openxmlformats-officedocument";
+/** The server's limits. It also checks that the content matches the extension. */
+const contentTypes = {
+  png: "image/png",
+  jpg: "image/jpeg",
+  jpeg: "image/jpeg",
+  gif: "image/gif",
+  webp: "image/webp",
+  pdf: "application/pdf",
+  txt: "text/plain",
+  csv: "text/csv",
+  docx: `${office}.wordprocessingml.document`,
+  xlsx: `${office}.spreadsheetml.sheet`,
+};
+const megabyte = 2 ** 20;
+
+export type FileLimits = Pick<ContentLimits, "fileTypes" | "fileBytes" | "fileCount">;
+const usual: FileLimits = { fileTypes: ["*/*"], fileBytes: 10 * megabyte, fileCount: 5 };
+
+export function allowsFileType({ fileTypes }: FileLimits, contentType: string): boolean {
+  return [contentType, `${contentType.split("/")[0]}/*`, "*/*"].some((pattern) => fileTypes.includes(pattern));
+}
+
+/** Returns the extensions that both the server and the channel accept. */
+export function fileExtensions(limits = usual): string[] {
+  return Object.entries(contentTypes).flatMap(([extension, type]) => (allowsFileType(limits, type) ? [extension] : []));
+}
+
+/** Returns why a file cannot be attached, which saves the upload. */
+export function fileRefusal(
+  { name, size }: { name: string; size: number },
+  attached: number,
+  limits = usual,
+): string | undefined {
+  const extensions = fileExtensions(limits);
+  if (extensions.length === 0) return t("noFiles", { name });
+  if (attached >= limits.fileCount) return t("tooManyFiles", { count: limits.fileCount });
+  if (!extensions.some((extension) => name.toLowerCase().endsWith(`.${extension}`))) {
+    return t("fileType", { name, types: extensions.join(", ") });
+  }
+  const bytes = Math.min(limits.fileBytes, usual.fileBytes);
+  return size > bytes ? t("fileTooLarge", { name, limit: Math.floor((10 * bytes) / megabyte) / 10 }) : undefined;
+}

@@ -1,0 +1,80 @@
+import { api, errorMessage, randomId } from "../../../../shared/api";
+import type { ConversationChannel } from "../../../../shared/api/generated";
+import { SavedValues, Store } from "../../../../shared/state";
+import { planReply } from "../channel/replying";
+import { type Draft, emptyDraft } from "../model/composing";
+import { fileRefusal } from "../model/files";
+import type { TextKind } from "../model/outgoing";
+import { joinLines } from "../model/unsent";
+import { t } from "../texts";
+
+/** One user's drafts, saved in the browser with every change. */
+export class Drafts {
+  private readonly saved: SavedValues<Draft>;
+  private readonly stores = new Map<string, Store<Draft>>();
+
+  constructor(
+    me: string,
+    private readonly channelOf: (conversation: string) => ConversationChannel | undefined,
+  ) {
+    this.saved = new SavedValues(me, "draft");
+    for (const [id, draft] of this.saved.readAll()) {
+      this.stores.set(id, new Store<Draft>({ ...emptyDraft, ...draft, uploads: [], fileError: undefined }));
+    }
+  }
+
+  of(conversation: string): Store<Draft> {
+    const store = this.stores.get(conversation) ?? new Store(emptyDraft);
+    this.stores.set(conversation, store);
+    return store;
+  }
+
+  update(conversation: string, change: Partial<Draft>): void {
+    const store = this.of(conversation);
+    store.set({ ...store.get(), ...change });
+    this.saved.write(conversation, store.get());
+  }
+
+  /** Adds text on a line of its own, and selects its tab. */
+  append(conversation: string, kind: TextKind, text: string): void {
+    if (text) this.update(conversation, { kind, [kind]: joinLines(this.of(conversation).get()[kind], text) });
+  }
+
+  discard(conversation: string): void {
+    this.stores.get(conversation)?.set(emptyDraft);
+    this.stores.delete(conversation);
+    this.saved.delete(conversation);
+  }
+
+  /** Uploads files for the next reply. It continues when the agent turns to another conversation. */
+  attach(conversation: string, files: readonly File[]): void {
+    this.update(conversation, { fileError: undefined });
+    const channel = this.channelOf(conversation);
+    const limits = channel && planReply(channel, this.of(conversation).get().options).limits;
+    for (const file of files) {
+      const { attachments, uploads } = this.of(conversation).get();
+      const fileError = fileRefusal(file, attachments.length + uploads.length, limits);
+      if (fileError) this.update(conversation, { fileError });
+      else this.upload(conversation, file);
+    }
+  }
+
+  private async upload(conversation: string, file: File): Promise<void> {
+    const store = this.of(conversation);
+    const upload = { id: randomId(), name: file.name };
+    this.update(conversation, { uploads: [...store.get().uploads, upload] });
+    const finish = (change: Partial<Draft>) => {
+      const { uploads } = store.get();
+      // The agent may have removed the file, or closed the conversation, in the meantime.
+      if (!uploads.includes(upload)) return;
+      this.update(conversation, { ...change, uploads: uploads.filter((each) => each !== upload) });
+    };
+    try {
+      const request = { path: { id: conversation }, query: { name: file.name }, body: file };
+      const { name, contentType, url } = await api.post("/conversations/{id}/files", request);
+      finish({ attachments: [...store.get().attachments, { name, contentType, url }] });
+    } catch (error) {
+      finish({ fileError: t("uploadFailed", { name: file.name, reason: errorMessage(error) }) });
+    }
+  }
+}

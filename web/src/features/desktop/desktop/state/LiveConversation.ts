@@ -1,0 +1,273 @@
+import { api, hasStatus } from "../../../../shared/api";
+import type { Conversation, Message, Note } from "../../../../shared/api/generated";
+import { accountChannel } from "../../../../shared/channels";
+import { isSpoken, readSpoken, ScriptSession } from "../../../../shared/conversation";
+import { reloader } from "../../../../shared/state";
+import { readWorktype } from "../../../../shared/workitem";
+import { LiveAssist } from "../assist/LiveAssist";
+import { type ConversationData, isWritten } from "../model/conversationData";
+import { type MessagePage, withDeliveries, withMessages, withNewest, withOlder } from "../model/transcript";
+
+const pageSize = 50;
+const typingMs = 5000;
+const noGuidance = { details: [], matches: [], openOnAccept: false };
+
+/** Loads the parts of one conversation and keeps them current. Events are only hints about which part to reload. */
+export class LiveConversation {
+  data: ConversationData;
+  readonly script = new ScriptSession((body) =>
+    api.post("/conversations/{id}/script", { path: this.path, body, keepalive: true }),
+  );
+  readonly assist: LiveAssist;
+  private readonly path: { id: string };
+  private namesLoadedFor = "";
+  private guidanceLoadedFor = "";
+  private typingTimer: number | undefined;
+  private haveMarksFailed = false;
+  private haveSummariesFailed = false;
+  private hasSpokenFailed = false;
+  /** The delivery states of messages from this number on may have changed. */
+  private staleFrom = Infinity;
+
+  constructor(
+    id: string,
+    private readonly onChange: () => void,
+  ) {
+    this.data = { id, names: {} };
+    this.path = { id };
+    this.assist = new LiveAssist(id);
+  }
+
+  async reloadAll(): Promise<void> {
+    this.guidanceLoadedFor = "";
+    await Promise.all([
+      this.reloadConversation(),
+      this.reloadDeliveries(1),
+      this.reloadNotes(),
+      this.reloadMarks(),
+      this.reloadChannel(),
+      this.reloadSummaries(),
+      this.reloadSpoken(),
+    ]);
+  }
+
+  reloadFailedParts(): void {
+    const { conversationError, customerError, transcriptError, notesError } = this.data;
+    if (conversationError) this.reloadConversation();
+    if (customerError) this.reloadCustomer();
+    if (transcriptError) this.reloadMessages();
+    // No signal follows when an administrator reverses an opt-out.
+    if (this.data.channelError || this.data.channel?.optedOut) this.reloadChannel();
+    if (notesError) this.reloadNotes();
+    const isCalling = this.script.state.get().view?.blocks.some(({ status }) => status === "running");
+    if (isCalling || this.data.guidanceError) this.reloadGuidance();
+    if (this.haveMarksFailed) this.reloadMarks();
+    if (this.haveSummariesFailed) this.reloadSummaries();
+    if (this.hasSpokenFailed) this.reloadSpoken();
+    this.assist.reloadFailedParts();
+  }
+
+  readonly reloadConversation = reloader(
+    async () => {
+      const conversation = await api.get("/conversations/{id}", { path: this.path });
+      const [names, task] = await Promise.all([this.loadNames(conversation), this.loadItem(conversation)]);
+      const hasNewCustomer =
+        conversation.customerId !== this.data.conversation?.customerId ||
+        conversation.customerUnverified !== this.data.conversation?.customerUnverified;
+      this.update({ conversation, names, ...task, conversationError: undefined });
+      if (!this.data.channel) this.reloadChannel();
+      if (!this.data.spoken) this.reloadSpoken();
+      if (hasNewCustomer) this.reloadCustomer();
+      const { queue, owner, customerId, identification, attributes } = conversation;
+      const inputs = JSON.stringify([queue, owner, customerId, identification, attributes]);
+      if (inputs !== this.guidanceLoadedFor) this.reloadGuidance();
+      this.guidanceLoadedFor = inputs;
+    },
+    (conversationError) => this.update({ conversationError }),
+  );
+
+  readonly reloadChannel = reloader(
+    async () => {
+      if (!accountChannel(this.data.conversation)) return;
+      const channel = await api.get("/conversations/{id}/channel", { path: this.path });
+      this.update({ channel, channelError: undefined });
+    },
+    (channelError) => this.update({ channelError }),
+  );
+
+  readonly reloadGuidance = reloader(
+    () =>
+      this.script.load(async () => {
+        const guidance = await api.get("/conversations/{id}/guidance", { path: this.path });
+        this.update({ guidance, guidanceError: undefined });
+        return guidance.script ?? undefined;
+      }),
+    // A server that runs without the part `scripts` has no such route.
+    (error) =>
+      this.update(
+        hasStatus(error, 403, 404) ? { guidance: noGuidance, guidanceError: undefined } : { guidanceError: error },
+      ),
+  );
+
+  readonly reloadSummaries = reloader(
+    async () => {
+      this.update({ summaries: await api.get("/conversations/{id}/summaries", { path: this.path }) });
+      this.haveSummariesFailed = false;
+    },
+    (error) => {
+      this.haveSummariesFailed = !hasStatus(error, 403, 404);
+    },
+  );
+
+  readonly reloadSpoken = reloader(
+    async () => {
+      const { id, conversation, spoken = [] } = this.data;
+      if (!isSpoken(conversation?.mediaType)) return;
+      this.update({ spoken: [...spoken, ...(await readSpoken(id, spoken.at(-1)?.number))] });
+      this.hasSpokenFailed = false;
+    },
+    (error) => {
+      this.hasSpokenFailed = !hasStatus(error, 403, 404);
+    },
+  );
+
+  readonly reloadCustomer = reloader(
+    async () => {
+      const isKnown = this.data.conversation?.customerId;
+      const customer = isKnown ? await api.get("/conversations/{id}/customer", { path: this.path }) : undefined;
+      this.update({ customer, isCustomerHidden: false, customerError: undefined });
+    },
+    (customerError) =>
+      this.update(
+        hasStatus(customerError, 404) && this.data.conversation?.customerUnverified
+          ? { customer: undefined, isCustomerHidden: true, customerError: undefined }
+          : { customerError },
+      ),
+  );
+
+  readonly reloadMessages = reloader(
+    async () => {
+      const { conversation, transcript } = this.data;
+      if (transcript && conversation && !isWritten(conversation.mediaType) && !isSpoken(conversation.mediaType)) return;
+      if (!transcript) this.staleFrom = Infinity;
+      const query = { after: transcript?.completeThrough, limit: pageSize };
+      const page = await api.get("/conversations/{id}/messages", { path: this.path, query });
+      this.update({ transcript: withNewest(this.data.transcript, page), transcriptError: undefined });
+      await this.loadDeliveries();
+    },
+    (transcriptError) => this.update({ transcriptError }),
+  );
+
+  reloadDeliveries(firstNumber: number): Promise<void> {
+    this.staleFrom = Math.min(this.staleFrom, firstNumber);
+    return this.reloadMessages();
+  }
+
+  readonly reloadNotes = reloader(
+    async () => {
+      const { items } = await api.get("/conversations/{id}/notes", { path: this.path });
+      // A note that this tab added during the request is not in the response yet.
+      const added = this.data.notes?.filter((note) => !items.some(({ id }) => id === note.id)) ?? [];
+      const seenNotes = this.data.seenNotes ?? items.length;
+      this.update({ notes: [...items, ...added], seenNotes, notesError: undefined });
+    },
+    (notesError) => this.update({ notesError }),
+  );
+
+  readonly reloadMarks = reloader(
+    async () => {
+      const marks = await api.get("/conversations/{id}/read-marks", { path: this.path });
+      this.haveMarksFailed = false;
+      this.update({ marks: { ...marks, agent: Math.max(marks.agent, this.data.marks?.agent ?? 0) } });
+      if (marks.agent < (this.data.marks?.agent ?? 0)) this.saveReadMark();
+    },
+    () => {
+      this.haveMarksFailed = true;
+    },
+  );
+
+  private readonly saveReadMark = reloader(
+    async () => {
+      const body = { number: this.data.marks?.agent ?? 0 };
+      await api.put("/conversations/{id}/read-marks", { path: this.path, body });
+    },
+    () => {
+      this.haveMarksFailed = true;
+    },
+  );
+
+  async loadOlder(): Promise<void> {
+    const cursor = this.data.transcript?.olderCursor;
+    if (!cursor) return;
+    const page = await api.get("/conversations/{id}/messages", { path: this.path, query: { cursor, limit: pageSize } });
+    if (this.data.transcript) this.update({ transcript: withOlder(this.data.transcript, cursor, page) });
+  }
+
+  addMessage(message: Message): void {
+    if (this.data.transcript) this.update({ transcript: withMessages(this.data.transcript, [message]) });
+    if (this.data.transcript?.completeThrough !== message.number) this.reloadMessages();
+  }
+
+  addNote(note: Note): void {
+    const { notes } = this.data;
+    if (!notes) this.reloadNotes();
+    else if (!notes.some(({ id }) => id === note.id)) this.update({ notes: [...notes, note] });
+  }
+
+  /** Records that the agent has seen the thread. `tellCustomer` also moves the read mark that the customer sees. */
+  markSeen(tellCustomer: boolean): void {
+    const { notes, seenNotes, marks, transcript } = this.data;
+    if (notes && notes.length !== seenNotes) this.update({ seenNotes: notes.length });
+    const newest = transcript?.messages.filter(({ from }) => from === "customer").at(-1)?.number ?? 0;
+    if (!tellCustomer || newest <= (marks?.agent ?? 0)) return;
+    this.update({ marks: { customer: marks?.customer ?? 0, agent: newest } });
+    this.saveReadMark();
+  }
+
+  setCustomerTyping(isCustomerTyping: boolean): void {
+    clearTimeout(this.typingTimer);
+    if (isCustomerTyping) this.typingTimer = window.setTimeout(() => this.setCustomerTyping(false), typingMs);
+    if (isCustomerTyping !== !!this.data.isCustomerTyping) this.update({ isCustomerTyping });
+  }
+
+  private async loadDeliveries(): Promise<void> {
+    const oldest = this.data.transcript?.messages.find(
+      ({ number, delivery }) => number >= this.staleFrom && delivery && delivery.state !== "read",
+    );
+    this.staleFrom = Infinity;
+    if (!oldest) return;
+    try {
+      let cursor: string | undefined;
+      do {
+        const query = { after: oldest.number - 1, cursor, limit: pageSize };
+        const page: MessagePage = await api.get("/conversations/{id}/messages", { path: this.path, query });
+        if (this.data.transcript) this.update({ transcript: withDeliveries(this.data.transcript, page.items) });
+        cursor = page.nextCursor ?? undefined;
+      } while (cursor);
+    } catch (error) {
+      this.staleFrom = Math.min(this.staleFrom, oldest.number);
+      throw error;
+    }
+  }
+
+  /** Names change only when the conversation meets another queue, agent or customer. Ids stand in after a failure. */
+  private async loadNames({ queue, segments, participants, customerId }: Conversation) {
+    const mentioned = JSON.stringify([queue, segments.map(({ id }) => id), participants, customerId]);
+    if (mentioned === this.namesLoadedFor) return this.data.names;
+    const names = await api.get("/conversations/{id}/names", { path: this.path }).catch(() => undefined);
+    if (names) this.namesLoadedFor = mentioned;
+    return names ?? this.data.names;
+  }
+
+  private async loadItem({ mediaType }: Conversation): Promise<Pick<ConversationData, "item" | "worktype">> {
+    if (mediaType !== "workitem") return {};
+    const item = await api.get("/workitems/{id}", { path: this.path });
+    const isUnchanged = item.version === this.data.item?.version;
+    return { item, worktype: isUnchanged ? this.data.worktype : await readWorktype(item.worktype) };
+  }
+
+  private update(change: Partial<ConversationData>): void {
+    this.data = { ...this.data, ...change };
+    this.onChange();
+  }
+}

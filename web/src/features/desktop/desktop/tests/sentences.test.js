@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { fillPlaceholders, firstPlaceholder, placeholderValues } from "../model/placeholders";
+import { explainReceipt } from "../model/receipt";
+
+const names = { queues: { sales: "Sales", billing: "Billing" }, skills: { de: "German", tents: "Tents" } };
+
+test("placeholders without a value stay, and values are not expanded again", () => {
+  const conversation = { queue: "sales", attributes: { visitorName: "Zoe {{agent.name}} Park", order: "$& 17" } };
+  const values = placeholderValues({ conversation, names, customer: { name: "Someone Else" } }, "Ann Lee");
+  const template =
+    "{{ customer.firstName }}/{{customer.name}}/{{attributes.order}}/{{attributes.constructor}}/{{queue.name}}";
+  assert.equal(
+    fillPlaceholders(template, values),
+    "Zoe/Zoe {{agent.name}} Park/$& 17/{{attributes.constructor}}/Sales",
+  );
+});
+
+test("a text changes only at its placeholders, and an unfilled one is always found", () => {
+  const pieces = ["word ", "}", "\n", "😀", "$1", "{{known}}", "{{unknown}}"];
+  forSeeds(500, (below) => {
+    const parts = Array.from({ length: below(12) }, () => pieces[below(pieces.length)]);
+    const filled = fillPlaceholders(parts.join(""), new Map([["known", "value"]]));
+    assert.equal(filled, parts.map((part) => (part === "{{known}}" ? "value" : part)).join(""));
+    const found = firstPlaceholder(filled);
+    assert.equal(
+      found && filled.slice(found.start, found.end),
+      parts.find((part) => part === "{{unknown}}"),
+    );
+  });
+});
+
+const at = (seconds) => new Date(seconds * 1000).toISOString();
+const explain = (fields) =>
+  explainReceipt(
+    {
+      ...{ agent: "ann", queue: "sales", role: "owner", soughtFor: "interaction", stage: "queue", skills: [] },
+      ...{ evaluation: "allSkills", priority: 0, waitingSince: at(600), offeredAt: at(600), candidates: [] },
+      ...fields,
+    },
+    names,
+  );
+const rivals = (mine, theirs) => ({
+  candidates: [
+    { agent: "ann", idleSince: at(300), ...mine },
+    { agent: "bob", idleSince: at(500), ...theirs },
+  ],
+});
+
+test("the receipt names the criterion that decided between agents", () => {
+  assert.match(explain(rivals())[1], /idle the longest: 5 minutes/);
+  assert.match(explain(rivals({ proficiency: 4.5 }, { proficiency: 3 }))[1], /skill level .*: 4.5, against 3/);
+  assert.match(explain(rivals({ proficiency: 3 }, { proficiency: 3 }))[1], /idle the longest/);
+  assert.match(explain(rivals({ load: 0 }, { load: 0.5 }))[1], /0% of your capacity in use, against 50%/);
+  assert.match(explain(rivals({}, { idleSince: at(300) }))[1], /tie-break/);
+  assert.match(explain(rivals({}, { assigned: 2 }))[1], /fewest conversations: 0, against 2/);
+  assert.match(explain({ ...rivals({ score: 90 }, { score: 40 }), stage: "preferred" })[1], /highest score/);
+});
+
+test("the receipt of a long wait tells the ring, the skills, the position and the other queues", () => {
+  const receipt = {
+    ...rivals(),
+    ...{ soughtFor: "agent", ring: 2, position: 3, waiting: 7, priority: 5, waitingSince: at(555) },
+    skills: [{ skill: "tents", minimumProficiency: 2, maximumProficiency: 4 }],
+    droppedSkills: ["de"],
+    beaten: [{ queue: "billing" }],
+  };
+  assert.deepEqual(explain(receipt), [
+    "It waited in Sales until the search was widened to ring 2, which includes you.",
+    "It needs the skill Tents (level 2 to 4), which you have.",
+    "Because of the wait, it no longer needed German.",
+    "You became free, and it ranked highest among the waiting work that you can take.",
+    "It was number 3 in the queue after 45 seconds. Those ahead of it could not go to you.",
+    "Its priority is 5.",
+    "It ranked above the work waiting for you in Billing.",
+  ]);
+});
+
+test("work that was meant for one agent claims no competition", () => {
+  assert.deepEqual(explain({ soughtFor: "forced" }), ["A supervisor gave this work directly to you."]);
+  assert.doesNotMatch(explain({ ...rivals(), stage: "lastAgent" }).join(" "), /idle/);
+});

@@ -1,0 +1,58 @@
+import clockIcon from "icons/clock.svg";
+import { connectionState } from "../../../../shared/api";
+import { Bubble } from "../../../../shared/conversation";
+import { useStore } from "../../../../shared/state";
+import { Button, Icon } from "../../../../shared/ui";
+import { restoredOptions } from "../channel/replying";
+import type { Outgoing } from "../model/outgoing";
+import { joinLines } from "../model/unsent";
+import { useDesktop } from "../state/context";
+import { t } from "../texts";
+
+/** A reply or note that is being sent, or that failed. */
+export function OutgoingMessage({ entry, isGrouped }: { entry: Outgoing; isGrouped: boolean }) {
+  const { conversation, kind, text, attachments, createdAt, state, reason } = entry;
+  const isDelayed = useStore(connectionState) !== "live" || reason !== undefined;
+  const progress = (
+    <>
+      <Icon icon={clockIcon} size={11} /> {t(isDelayed ? "waitingToSend" : "sending")}
+    </>
+  );
+  return (
+    <Bubble
+      from={kind === "reply" ? "agent" : kind}
+      author={t("you")}
+      isMine
+      time={createdAt}
+      isGrouped={isGrouped}
+      text={text}
+      files={{ conversation, attachments }}
+      delivery={state === "sending" ? "sending" : "failed"}
+      footer={state === "sending" ? progress : <Failure entry={entry} />}
+    />
+  );
+}
+
+/** A stalled entry may have arrived, so it is repeated under its key. A refused one goes back to the composer. */
+function Failure({ entry }: { entry: Outgoing }) {
+  const { outbox, drafts } = useDesktop();
+  const { conversation, key, kind, text, state, reason = "" } = entry;
+  const edit = () => {
+    const draft = drafts.of(conversation).get();
+    const attachments = [...entry.attachments, ...draft.attachments];
+    drafts.update(conversation, { kind, [kind]: joinLines(text, draft[kind]), attachments });
+    if (entry.options) drafts.update(conversation, { options: restoredOptions(entry.options, draft) });
+    outbox.remove(key);
+  };
+  return (
+    <>
+      <span role="alert">{t(state === "stalled" ? "notConfirmed" : "refused", { reason })}</span>
+      <Button size="small" onClick={state === "stalled" ? () => outbox.retry(entry) : edit}>
+        {t(state === "stalled" ? "retry" : "edit")}
+      </Button>
+      <Button size="small" variant="ghost" onClick={() => outbox.remove(key)}>
+        {t("discard")}
+      </Button>
+    </>
+  );
+}

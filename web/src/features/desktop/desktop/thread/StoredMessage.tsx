@@ -1,0 +1,47 @@
+import type { Message, MessageDelivery } from "../../../../shared/api/generated";
+import { TranscriptMessage } from "../../../../shared/channels";
+import { DeliveryStatus } from "../../../../shared/ui";
+import { type ConversationData, nameOf } from "../model/conversationData";
+import { titleOf } from "../model/identity";
+import { useDesktop } from "../state/context";
+import { t } from "../texts";
+
+interface StoredMessageProps {
+  message: Message;
+  data: ConversationData;
+  isGrouped: boolean;
+  isLastReply: boolean;
+}
+
+/** A message of the transcript: from the customer, from an agent, or automatic. */
+export function StoredMessage({ message, data, isGrouped, isLastReply }: StoredMessageProps) {
+  const { from, agent, choice } = message;
+  const isMine = agent === useDesktop().me;
+  const agentName = isMine ? t("you") : agent && nameOf(data.names, "agents", agent);
+  const delivery = deliveryOf(message, data);
+  const showsDelivery =
+    isLastReply || delivery?.state === "failed" || (!!data.channel && delivery?.state === "pending");
+  return (
+    <TranscriptMessage
+      conversation={data.id}
+      channel={data.channel}
+      message={message}
+      messages={data.transcript?.messages ?? []}
+      author={from === "customer" ? titleOf(data) : agentName || t("automaticMessage")}
+      isMine={isMine}
+      isGrouped={isGrouped}
+      delivery={delivery?.state}
+      footer={
+        choice
+          ? t("choice", { payload: choice.payload })
+          : showsDelivery && delivery && <DeliveryStatus {...delivery} />
+      }
+    />
+  );
+}
+
+/** A message from before version floor 2 has no delivery state, only the customer's read mark. */
+function deliveryOf({ from, number, delivery }: Message, { marks }: ConversationData): MessageDelivery | undefined {
+  if (from === "customer") return undefined;
+  return delivery ?? { state: number <= (marks?.customer ?? 0) ? "read" : "sent" };
+}

@@ -1,0 +1,72 @@
+import scriptIcon from "icons/card-checklist.svg";
+import plusIcon from "icons/plus-lg.svg";
+import { useState } from "react";
+import { NotFoundPage } from "../../../app/shell";
+import { api, hasStatus, largestPage, readPages, useLoad } from "../../../shared/api";
+import type { AgentScript } from "../../../shared/api/generated";
+import { matchPath, usePath, useQueryParameter } from "../../../shared/router";
+import { useDebounced } from "../../../shared/state";
+import { Button, type Column, EmptyState, Page, SearchInput, Table, WhenLoaded } from "../../../shared/ui";
+import { scriptsPath } from "./document";
+import { NewScriptDialog } from "./NewScriptDialog";
+import { ScriptEditor } from "./ScriptEditor";
+import { t } from "./texts";
+import "./Scripts.css";
+
+const columns: Column<AgentScript>[] = [
+  { header: t("name"), cell: ({ name }) => name, sortBy: ({ name }) => name, wide: true },
+  { header: t("queues"), cell: ({ queues }) => queues?.join(", "), wide: true },
+  { header: t("division"), cell: ({ division }) => division, secondary: true },
+  { header: t("pages"), cell: ({ pages }) => pages.length, numeric: true, secondary: true },
+];
+
+export function ScriptsPage() {
+  const id = matchPath("/automation/scripts/{id}", usePath())?.id;
+  return id ? <StoredScript key={id} id={id} /> : <ScriptList />;
+}
+
+function StoredScript({ id }: { id: string }) {
+  const stored = useLoad((signal) => api.getVersioned("/agent-scripts/{id}", { path: { id }, signal }), [id]);
+  if (hasStatus(stored.error, 404)) return <NotFoundPage />;
+  return (
+    <WhenLoaded result={stored}>
+      {(loaded) => <ScriptEditor key={loaded.etag} stored={loaded} onReload={stored.reload} />}
+    </WhenLoaded>
+  );
+}
+
+function ScriptList() {
+  const [search, setSearch] = useQueryParameter("q");
+  const q = useDebounced(search);
+  const [isCreating, setCreating] = useState(false);
+  const scripts = useLoad(
+    (signal) =>
+      readPages<AgentScript>((cursor) =>
+        api.get("/agent-scripts", { query: { q, cursor, limit: largestPage }, signal }),
+      ),
+    [q],
+    { keepPrevious: true },
+  );
+  const create = (
+    <Button variant="primary" icon={plusIcon} onClick={() => setCreating(true)}>
+      {t("newScript")}
+    </Button>
+  );
+  return (
+    <Page title={t("scripts")} actions={create}>
+      <div className="scripts-search">
+        <SearchInput label={t("search")} value={search} onChange={(event) => setSearch(event.target.value)} />
+      </div>
+      <WhenLoaded result={scripts}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <EmptyState icon={scriptIcon} title={t(q ? "noMatch" : "none")} description={t("noneHint")} />
+          ) : (
+            <Table label={t("scripts")} columns={columns} rows={items} link={({ id }) => `${scriptsPath}/${id}`} />
+          )
+        }
+      </WhenLoaded>
+      {isCreating && <NewScriptDialog onClose={() => setCreating(false)} />}
+    </Page>
+  );
+}

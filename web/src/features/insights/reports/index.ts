@@ -1,0 +1,13 @@
+import reportsIcon from "icons/bar-chart.svg";
+import type { Area } from "../../../app/shell";
+import { ReportsPage } from "./ReportsPage";
+import { t } from "./texts";
+
+export const reportsArea: Area = {
+  path: "/reports",
+  label: t("area"),
+  icon: reportsIcon,
+  allows: ({ permissions }) => permissions.includes("reports.read"),
+  startsFor: "reporting",
+  Page: ReportsPage,
+};

@@ -1,0 +1,31 @@
+import type { ReportColumn, ReportPage } from "../../../../shared/api/generated";
+import { formatDateTime, labelOf } from "../../../../shared/text";
+import { type Unit, unitFormats } from "../../../../shared/ui";
+import type { Dimension } from "../context";
+import { t } from "../texts";
+
+export type Row = ReportPage["rows"][number];
+type Typed = Pick<ReportColumn, "type">;
+
+export const isMetric = ({ type }: Typed) => type !== "text" && type !== "time";
+
+export const unitOf = ({ type }: Typed): Unit => (type === "ratio" ? "percent" : type === "seconds" ? type : "count");
+
+/** The API has ratios from 0 to 1, and people read percentages. */
+export const scaleOf = ({ type }: Typed) => (type === "ratio" ? 100 : 1);
+
+export function formatMetric(column: Typed, value: number | null | undefined): string {
+  return typeof value === "number" ? unitFormats[unitOf(column)](value * scaleOf(column)) : "–";
+}
+
+export function definitionOf({ description, formula }: ReportColumn): string | undefined {
+  return [description, formula && t("formula", { formula })].filter(Boolean).join(" ") || undefined;
+}
+
+export function cellText(row: Row, column: ReportColumn, dimensions: readonly Dimension[], timeZone: string): string {
+  if (isMetric(column)) return formatMetric(column, row.numbers[column.id]);
+  const text = row.texts[column.id];
+  if (!text) return row.key[column.id] === "" ? t("none") : "–";
+  if (column.type === "time") return formatDateTime(text, timeZone);
+  return dimensions.some(({ id, choices }) => id === column.id && choices) ? labelOf(text) : text;
+}

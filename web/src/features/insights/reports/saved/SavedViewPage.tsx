@@ -1,0 +1,28 @@
+import { useState } from "react";
+import { NoAccessPage, NotFoundPage } from "../../../../app/shell";
+import { api, hasStatus, useLoad } from "../../../../shared/api";
+import type { SavedViewEntry } from "../../../../shared/api/generated";
+import { useSearch } from "../../../../shared/router";
+import { WhenLoaded } from "../../../../shared/ui";
+import { useReports } from "../context";
+import { decodeQuery, encodeQuery } from "../model/address";
+import { ReportScreen } from "../view/ReportScreen";
+
+export function SavedViewPage({ id }: { id: string }) {
+  const entry = useLoad((signal) => api.get("/saved-views/{id}", { path: { id }, signal }), [id]);
+  if (hasStatus(entry.error, 404)) return <NotFoundPage />;
+  return <WhenLoaded result={entry}>{(initial) => <SavedReport initial={initial} />}</WhenLoaded>;
+}
+
+/** A query in the URL is an unsaved change, and replaces the stored one. */
+function SavedReport({ initial }: { initial: SavedViewEntry }) {
+  const [entry, onSaved] = useState(initial);
+  const stored = entry.document.query;
+  const search = useSearch() || encodeQuery({ timeZone: "UTC", ...stored });
+  const view = useReports().views.find(({ id }) => id === stored.view);
+  return view ? (
+    <ReportScreen view={view} query={decodeQuery(view, search)} saved={{ entry, onSaved }} />
+  ) : (
+    <NoAccessPage />
+  );
+}

@@ -1,0 +1,174 @@
+import peopleIcon from "icons/people.svg";
+import moreIcon from "icons/three-dots.svg";
+import { api, usePolled } from "../../../shared/api";
+import type { LiveAgent, LiveWork, PresenceInput, StatisticsRow, Wallboard } from "../../../shared/api/generated";
+import { Link, useQueryParameter } from "../../../shared/router";
+import { formatNumber } from "../../../shared/text";
+import {
+  Avatar,
+  Badge,
+  Button,
+  type Column,
+  EmptyState,
+  Menu,
+  MenuItem,
+  mediumOf,
+  sortRows,
+  Table,
+  toastError,
+} from "../../../shared/ui";
+import { Elapsed } from "./Elapsed";
+import { periodStart, useFilters, viewPath } from "./filters";
+import {
+  byName,
+  hasText,
+  percent,
+  seconds,
+  statuses,
+  statusOf,
+  statusTone,
+  takesOffers,
+  useCanSupervise,
+} from "./model";
+import { t } from "./texts";
+
+type Row = LiveAgent & { statistics?: StatisticsRow };
+
+const rowLimit = 200;
+
+function figure(
+  id: "handled" | "averageHandle" | "averageWrapUp" | "occupancy",
+  value: (row: StatisticsRow) => number | null | undefined,
+  format: (value: number) => string,
+): Column<Row> {
+  const sortBy = (row: Row) => value(row.statistics ?? {}) ?? null;
+  const cell = (row: Row) => {
+    const number = sortBy(row);
+    return number === null ? t("none") : format(number);
+  };
+  return { id, header: t(id), numeric: true, secondary: true, sortBy, cell };
+}
+
+const columns: Column<Row>[] = [
+  {
+    id: "name",
+    header: t("agent"),
+    sortBy: ({ name }) => name,
+    cell: ({ name }) => (
+      <span className="row">
+        <Avatar name={name} size="small" />
+        <span className="truncate">{name}</span>
+      </span>
+    ),
+  },
+  {
+    id: "status",
+    header: t("status"),
+    sortBy: (agent) => statuses.indexOf(statusOf(agent)),
+    cell: (agent) => <Badge tone={statusTone(statusOf(agent))}>{t(`status.${statusOf(agent)}`)}</Badge>,
+  },
+  {
+    id: "time",
+    header: t("timeInStatus"),
+    numeric: true,
+    sortBy: ({ statusSince }) => (statusSince ? -Date.parse(statusSince) : null),
+    cell: ({ statusSince }) => <Elapsed since={statusSince} />,
+  },
+  {
+    id: "work",
+    header: t("work"),
+    sortBy: ({ inHand }) => inHand.length,
+    cell: ({ inHand }) => (
+      <span className="row">
+        {inHand.map((work) => (
+          <Work key={work.conversation + work.state} work={work} />
+        ))}
+      </span>
+    ),
+  },
+  figure("handled", (row) => row.handled, formatNumber),
+  figure("averageHandle", (row) => row.averageHandleSeconds, seconds),
+  figure("averageWrapUp", (row) => (row.handled ? (row.afterContactWorkSeconds ?? 0) / row.handled : null), seconds),
+  { ...figure("occupancy", (row) => row.occupancy, percent), hint: t("occupancyHint") },
+];
+
+export function AgentsView({ board, onChange }: { board: Wallboard; onChange: () => void }) {
+  const { queue, period } = useFilters();
+  const [search] = useQueryParameter("q");
+  const [status] = useQueryParameter("status");
+  const [chosenSort, setSort] = useQueryParameter("sort");
+  const sort = chosenSort || "status";
+  const canSupervise = useCanSupervise();
+  const { data } = usePolled(
+    (signal) => api.get("/statistics", { query: { groupBy: "agent", queue, from: periodStart(period) }, signal }),
+    [queue, period],
+    15_000,
+  );
+  const statistics = new Map(data?.items.map((row) => [row.agent, row]));
+  const rows: Row[] = board.agents
+    .filter((agent) => hasText(agent.name, search) && (!status || statusOf(agent) === status))
+    .sort(byName)
+    .map((agent) => ({ ...agent, statistics: statistics.get(agent.id) }));
+  if (rows.length === 0) return <EmptyState icon={peopleIcon} title={t("noAgents")} description={t("noAgentsHint")} />;
+  const shown = sortRows(rows, columns, sort).slice(0, rowLimit);
+  const total = rows.length + board.agentCount - board.agents.length;
+  const actions: Column<Row> = {
+    header: t("actions"),
+    numeric: true,
+    cell: (agent) => <StatusMenu agent={agent} onChange={onChange} />,
+  };
+  return (
+    <>
+      <Table
+        label={t("view.agents")}
+        columns={canSupervise ? [...columns, actions] : columns}
+        rows={shown}
+        sort={sort}
+        onSort={setSort}
+        scrolls
+      />
+      {total > shown.length && <p className="live-note">{t("partial", { shown: shown.length, total })}</p>}
+    </>
+  );
+}
+
+const workStates: Record<string, string> = {
+  alerting: t("state.alerting"),
+  held: t("state.held"),
+  parked: t("state.parked"),
+  wrapUp: t("wrapUp"),
+};
+
+function Work({ work: { conversation, mediaType, state } }: { work: LiveWork }) {
+  const { icon, label } = mediumOf(mediaType);
+  return (
+    <Link className="live-work" to={viewPath("agents", { conversation })}>
+      <Badge icon={icon}>{workStates[state] ?? label}</Badge>
+    </Link>
+  );
+}
+
+function StatusMenu({ agent, onChange }: { agent: LiveAgent; onChange: () => void }) {
+  if (statusOf(agent) === "offline") return null;
+  const label = t("changeStatus", { name: agent.name });
+  const set = (presence: PresenceInput["presence"], onQueue: boolean) => () =>
+    api
+      .put("/agents/{id}/presence", { path: { id: agent.id }, body: { presence, onQueue } })
+      .then(onChange, toastError);
+  return (
+    <Menu
+      label={label}
+      trigger={(attributes) => (
+        <Button variant="ghost" size="small" icon={moreIcon} aria-label={label} data-square {...attributes} />
+      )}
+    >
+      <MenuItem disabled={takesOffers(agent)} onSelect={set("available", true)}>
+        {t("putOnQueue")}
+      </MenuItem>
+      <MenuItem disabled={agent.routingStatus === "offQueue"} onSelect={set("available", false)}>
+        {t("takeOffQueue")}
+      </MenuItem>
+      <MenuItem onSelect={set("offline", false)}>{t("setOffline")}</MenuItem>
+    </Menu>
+  );
+}

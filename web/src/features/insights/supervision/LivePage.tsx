@@ -1,0 +1,101 @@
+import fullScreenIcon from "icons/arrows-fullscreen.svg";
+import emergencyIcon from "icons/exclamation-octagon.svg";
+import { useState } from "react";
+import { NotFoundPage } from "../../../app/shell";
+import { api, usePolled, useSession } from "../../../shared/api";
+import type { Wallboard } from "../../../shared/api/generated";
+import { navigate, usePath, useQueryParameter } from "../../../shared/router";
+import { Banner, Button, IconButton, LinkButton, Page, Tabs, WhenLoaded } from "../../../shared/ui";
+import { AgentsView } from "./AgentsView";
+import { ContinuityView } from "./ContinuityView";
+import { ConversationPanel } from "./conversation/ConversationPanel";
+import { EmergencyBanner, EmergencyDialog, useServiceLines } from "./Emergency";
+import { FilterBar } from "./FilterBar";
+import { Freshness } from "./Freshness";
+import { periodStart, useFilters, type View, viewPath, views } from "./filters";
+import { InteractionsView } from "./InteractionsView";
+import { useCanSupervise } from "./model";
+import { t } from "./texts";
+import { enterFullScreen, FullScreen } from "./wallboard/FullScreen";
+import { WallboardView } from "./wallboard/WallboardView";
+import "./LivePage.css";
+
+const tabs = views.map((id) => ({ id, label: t(`view.${id}`) }));
+
+export function LivePage() {
+  const name = usePath().split("/")[2] || "wallboard";
+  const view = views.find((each) => each === name);
+  return view ? <Live view={view} /> : <NotFoundPage />;
+}
+
+function Live({ view }: { view: View }) {
+  const { queue, mediaType, period } = useFilters();
+  const [conversation, setConversation] = useQueryParameter("conversation");
+  const [screen] = useQueryParameter("screen");
+  const [isEmergencyOpen, setEmergencyOpen] = useState(false);
+  const openEmergency = useCanSupervise() ? () => setEmergencyOpen(true) : undefined;
+  const canConfigure = useSession().permissions.includes("thresholds.manage");
+  const lines = useServiceLines();
+  const query = { queue, mediaType: view === "agents" || view === "continuity" ? undefined : mediaType };
+  const board = usePolled(
+    (signal) => api.get("/wallboard", { query: { ...query, from: periodStart(period) }, signal }),
+    [query, period],
+  );
+  const content = (
+    <WhenLoaded result={board}>{(data) => <Content view={view} board={data} reload={board.reload} />}</WhenLoaded>
+  );
+  if (screen === "full")
+    return (
+      <FullScreen>
+        <EmergencyBanner lines={lines} />
+        {content}
+      </FullScreen>
+    );
+  const actions = (
+    <>
+      {canConfigure && (
+        <LinkButton variant="ghost" to="/admin/queue-thresholds">
+          {t("thresholds")}
+        </LinkButton>
+      )}
+      {openEmergency && (
+        <Button icon={emergencyIcon} onClick={openEmergency}>
+          {t("emergency")}
+        </Button>
+      )}
+      <IconButton icon={fullScreenIcon} label={t("fullScreen")} onClick={enterFullScreen} />
+    </>
+  );
+  return (
+    <Page title={t("live")} actions={actions}>
+      <EmergencyBanner lines={lines} onManage={openEmergency} />
+      <div className="live-split">
+        <div className="live-main">
+          <Tabs label={t("live")} tabs={tabs} selected={view} onSelect={(id) => navigate(viewPath(id))}>
+            <FilterBar view={view} />
+            {content}
+          </Tabs>
+        </div>
+        {conversation && <ConversationPanel key={conversation} id={conversation} onClose={() => setConversation("")} />}
+      </div>
+      {isEmergencyOpen && <EmergencyDialog lines={lines} onClose={() => setEmergencyOpen(false)} />}
+    </Page>
+  );
+}
+
+function Content({ view, board, reload }: { view: View; board: Wallboard; reload: () => void }) {
+  return (
+    <>
+      <Freshness asOf={board.asOf} />
+      {board.degraded && (
+        <Banner tone="warning" flush>
+          {t("degraded")}
+        </Banner>
+      )}
+      {view === "wallboard" && <WallboardView board={board} />}
+      {(view === "waiting" || view === "connected") && <InteractionsView state={view} board={board} />}
+      {view === "agents" && <AgentsView board={board} onChange={reload} />}
+      {view === "continuity" && <ContinuityView />}
+    </>
+  );
+}

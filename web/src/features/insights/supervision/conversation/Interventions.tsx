@@ -1,0 +1,159 @@
+import { useState } from "react";
+import { api, useLoad } from "../../../../shared/api";
+import type { Conversation } from "../../../../shared/api/generated";
+import { Button, Checkbox, Field, Input, rejectFields, Select, WhenLoaded } from "../../../../shared/ui";
+import { statusOf } from "../model";
+import { t } from "../texts";
+import { InterventionDialog } from "./InterventionDialog";
+
+interface DialogProps {
+  conversation: Conversation;
+  onClose: () => void;
+}
+
+const dialogs = { assign: Assign, reprioritise: Reprioritise, move: Move, takeBack: TakeBack };
+
+export const isUnanswered = ({ state }: Conversation) => ["waiting", "alerting", "scheduled"].includes(state);
+
+/** The buttons that suit the interaction's state. An open dialog stays when the state changes, and shows the refusal. */
+export function Interventions({ conversation, onChange }: { conversation: Conversation; onChange: () => void }) {
+  const [open, setOpen] = useState<keyof typeof dialogs>();
+  const OpenDialog = open && dialogs[open];
+  const button = (id: keyof typeof dialogs) => (
+    <Button key={id} onClick={() => setOpen(id)}>
+      {t(id)}
+    </Button>
+  );
+  const close = () => {
+    setOpen(undefined);
+    onChange();
+  };
+  return (
+    <>
+      {isUnanswered(conversation)
+        ? [button("assign"), button("reprioritise"), button("move")]
+        : conversation.owner && button("takeBack")}
+      {OpenDialog && <OpenDialog conversation={conversation} onClose={close} />}
+    </>
+  );
+}
+
+function useTargets(id: string) {
+  return useLoad(
+    (signal) => api.get("/conversations/{id}/transfer-targets", { path: { id }, query: { limit: 500 }, signal }),
+    [id],
+  );
+}
+
+function Reprioritise({ conversation: { id, priority }, onClose }: DialogProps) {
+  const [text, setText] = useState(String(priority));
+  const perform = (reason?: string) => {
+    rejectFields({ "/priority": !/^-?\d+$/.test(text) && t("wholeNumber") });
+    return api.patch("/conversations/{id}", { path: { id }, body: { priority: Number(text), reason } });
+  };
+  return (
+    <InterventionDialog title={t("reprioritise")} done={t("reprioritised")} perform={perform} onClose={onClose}>
+      {(errors) => (
+        <Field label={t("priority")} hint={t("priorityHint")} error={errors["/priority"]}>
+          <Input type="number" value={text} onChange={(event) => setText(event.target.value)} />
+        </Field>
+      )}
+    </InterventionDialog>
+  );
+}
+
+function Assign({ conversation: { id }, onClose }: DialogProps) {
+  const [agent, setAgent] = useState("");
+  const [force, setForce] = useState(false);
+  const targets = useTargets(id);
+  const online = targets.data?.agents.filter((each) => statusOf(each) !== "offline") ?? [];
+  const perform = (reason?: string) => {
+    rejectFields({ "/agent": !agent && t("chooseAgent") });
+    return api.post("/conversations/{id}/assign", { path: { id }, body: { agent, force, reason } });
+  };
+  return (
+    <InterventionDialog title={t("assign")} done={t("assigned")} perform={perform} onClose={onClose}>
+      {(errors) => (
+        <>
+          <WhenLoaded result={targets}>
+            {() => (
+              <Field
+                label={t("agent")}
+                hint={online.length === 0 ? t("noAgentOnline") : undefined}
+                error={errors["/agent"]}
+              >
+                <Select autoFocus value={agent} onChange={(event) => setAgent(event.target.value)}>
+                  <option value="">{t("chooseAgent")}</option>
+                  {online.map((each) => (
+                    <option key={each.id} value={each.id}>
+                      {each.name} · {t(`status.${statusOf(each)}`)}
+                    </option>
+                  ))}
+                </Select>
+              </Field>
+            )}
+          </WhenLoaded>
+          <Checkbox label={t("force")} hint={t("forceHint")} checked={force} onChange={setForce} />
+        </>
+      )}
+    </InterventionDialog>
+  );
+}
+
+function Move({ conversation: { id, queue: present }, onClose }: DialogProps) {
+  const [queue, setQueue] = useState(present);
+  const perform = (reason?: string) => {
+    rejectFields({ "/queue": queue === present && t("chooseOtherQueue") });
+    return api.patch("/conversations/{id}", { path: { id }, body: { queue, reason } });
+  };
+  return (
+    <InterventionDialog title={t("move")} done={t("moved")} perform={perform} onClose={onClose}>
+      {(errors) => <QueueField conversation={id} value={queue} onChange={setQueue} error={errors["/queue"]} />}
+    </InterventionDialog>
+  );
+}
+
+function TakeBack({ conversation: { id, queue: present }, onClose }: DialogProps) {
+  const [queue, setQueue] = useState(present);
+  const perform = (reason?: string) =>
+    api.post("/conversations/{id}/transfer", { path: { id }, body: { queue, keepAge: true, reason } });
+  return (
+    <InterventionDialog title={t("takeBack")} done={t("takenBack")} perform={perform} onClose={onClose}>
+      {(errors) => (
+        <QueueField
+          conversation={id}
+          value={queue}
+          onChange={setQueue}
+          hint={t("takeBackHint")}
+          error={errors["/queue"]}
+        />
+      )}
+    </InterventionDialog>
+  );
+}
+
+interface QueueFieldProps {
+  conversation: string;
+  value: string;
+  onChange: (queue: string) => void;
+  hint?: string;
+  error?: string;
+}
+
+function QueueField({ conversation, value, onChange, ...notes }: QueueFieldProps) {
+  return (
+    <WhenLoaded result={useTargets(conversation)}>
+      {({ queues }) => (
+        <Field label={t("queue")} {...notes}>
+          <Select autoFocus value={value} onChange={(event) => onChange(event.target.value)}>
+            {queues.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </Select>
+        </Field>
+      )}
+    </WhenLoaded>
+  );
+}

@@ -1,0 +1,92 @@
+import type { ContactList } from "../../../../shared/api/generated";
+import {
+  FlagField,
+  MomentField,
+  ReferenceField,
+  ReferencesField,
+  Rows,
+  SelectField,
+  TextField,
+  TimeZoneField,
+  useValue,
+} from "../../../../shared/editing";
+import { Section } from "../../../../shared/ui";
+import type { References } from "../documents";
+import { ColumnField, columnsHint, NumberField } from "./controls";
+import { t } from "./texts";
+
+export function ComplianceFields({ isVoice, references }: { isVoice: boolean; references: References }) {
+  const lists = references["do-not-contact-lists"];
+  return (
+    <Section title={t("compliance")} description={t("complianceAbout")}>
+      <ReferencesField at="/doNotContactLists" label={t("doNotContactLists")} among={lists} />
+      <div className="editing-row">
+        <ReferenceField
+          at="/optOutList"
+          label={t("optOutList")}
+          hint={t("optOutListHint")}
+          among={lists}
+          none={t("suppressionList")}
+        />
+        <ReferenceField
+          at="/callableTimes"
+          label={t("callableTimes")}
+          hint={t("callableTimesHint")}
+          among={references["callable-times"]}
+          none={t("anyTime")}
+        />
+      </div>
+      <div className="editing-row">
+        {isVoice && <NumberField at="/limits/perContact" label={t("perContact")} />}
+        {isVoice && <NumberField at="/limits/perNumber" label={t("perNumber")} optional />}
+        <NumberField at="/limits/perDay" label={t("perDay")} hint={t("perDayHint")} optional />
+      </div>
+    </Section>
+  );
+}
+
+export function SelectionFields({ list, references }: { list?: ContactList; references: References }) {
+  const { value: sort = [] } = useValue<unknown[]>("/sort");
+  const directions = [
+    [false, t("ascending")],
+    [true, t("descending")],
+  ] as const;
+  return (
+    <Section title={t("selection")}>
+      <TextField at="/filter" label={t("filter")} hint={[t("filterHint"), columnsHint(list)].join(" ")} code optional />
+      <Rows at="/sort" title={t("order")} noun={t("sortColumn")} blank={{ column: "" }} ordered>
+        {(at) => (
+          <>
+            <ColumnField at={`${at}/column`} label={t("column")} list={list} hideLabel />
+            <SelectField at={`${at}/descending`} label={t("direction")} options={directions} hideLabel />
+          </>
+        )}
+      </Rows>
+      {sort.length > 0 && (
+        <FlagField at="/sortsDynamically" label={t("sortsDynamically")} hint={t("sortsDynamicallyHint")} />
+      )}
+      <ReferenceField at="/ruleSet" label={t("ruleSet")} among={references["campaign-rule-sets"]} none={t("none")} />
+    </Section>
+  );
+}
+
+export function ScheduleFields({ references }: { references: References }) {
+  return (
+    <Section title={t("schedule")} description={t("scheduleAbout")}>
+      <div className="editing-row campaigns-moments">
+        <MomentField at="/schedule/startsAt" label={t("startsAt")} hint={t("ownZone")} optional />
+        <MomentField at="/schedule/endsAt" label={t("endsAt")} optional />
+      </div>
+      <div className="editing-row">
+        <ReferenceField
+          at="/schedule/times"
+          label={t("runningHours")}
+          among={references["callable-times"]}
+          none={t("anyTime")}
+        />
+        <TimeZoneField at="/schedule/timeZone" label={t("timeZone")} hint={t("timeZoneHint")} />
+      </div>
+      <FlagField at="/alwaysRunning" label={t("alwaysRunning")} hint={t("alwaysRunningHint")} />
+    </Section>
+  );
+}

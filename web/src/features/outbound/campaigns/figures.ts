@@ -1,0 +1,32 @@
+import type { CampaignStatus } from "../../../shared/api/generated";
+import { percentOf, type Thresholds } from "../../../shared/ui";
+
+export const connectRate = ({ today }: CampaignStatus) => percentOf(today.liveAnswers, today.attempts);
+
+/** Previews cannot be abandoned, so their answers do not count. */
+export const abandonRate = ({ today }: CampaignStatus) =>
+  percentOf(today.abandoned, today.liveAnswers - today.previewAnswers);
+
+/** Returns the cap of a campaign whose calls can be abandoned. */
+export function abandonCap({ mode, abandonPercent }: CampaignStatus): number | undefined {
+  return mode === "preview" || mode === "agentless" ? undefined : (abandonPercent ?? undefined);
+}
+
+export const abandonThresholds = (status: CampaignStatus): Thresholds => ({
+  direction: "above",
+  critical: abandonCap(status),
+});
+
+/** These results are counted as the report Notifications counts them. */
+const messageResults = {
+  accepted: ["sent", "delivered", "undelivered"],
+  delivered: ["delivered"],
+  undelivered: ["undelivered"],
+  rejected: ["rejected", "optedOut"],
+};
+
+export const messageFigures = ["accepted", "delivered", "undelivered", "rejected"] as const;
+
+export function countMessages({ today }: CampaignStatus, figure: (typeof messageFigures)[number]): number {
+  return messageResults[figure].reduce((sum, result) => sum + (today.results[result] ?? 0), 0);
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from "react";
+import { ownDivisions, useSession } from "../../../shared/api";
+import type { Session } from "../../../shared/api/generated";
+import { type Editor, EditorPage } from "../../../shared/editing";
+import { useQueryParameter } from "../../../shared/router";
+import { Tabs } from "../../../shared/ui";
+import { t } from "./texts";
+
+/** A user who is limited to some divisions may not change the rows of a shared list. */
+export function ownsList({ division }: { division?: string | null }, session: Session): boolean {
+  return ownDivisions(session)?.includes(division ?? "") ?? true;
+}
+
+interface ListEditorPageProps {
+  editor: Editor;
+  rowsLabel: string;
+  rows: ReactNode;
+  /** The form of the list's settings. */
+  children: ReactNode;
+}
+
+/** A list's rows and its settings in two tabs. Only the settings show for a new list, or without the right to the rows. */
+export function ListEditorPage({ editor, rowsLabel, rows, children }: ListEditorPageProps) {
+  const [tab, setTab] = useQueryParameter("tab");
+  const seesRows = useSession().permissions.includes("contacts.read");
+  const form = <div className="editing-narrow">{children}</div>;
+  if (editor.isNew || !seesRows) return <EditorPage editor={editor}>{form}</EditorPage>;
+  const showsForm = tab === "settings";
+  const tabs = [
+    { id: "rows", label: rowsLabel },
+    { id: "settings", label: t("settings") },
+  ];
+  return (
+    <EditorPage editor={editor} showsForm={showsForm}>
+      <Tabs label={t("views")} tabs={tabs} selected={showsForm ? tab : "rows"} onSelect={setTab}>
+        {showsForm ? form : rows}
+      </Tabs>
+    </EditorPage>
+  );
+}

@@ -1,0 +1,50 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  checks: "Checks",
+  own: "Its entries",
+  withProvider: "Its entries and {host}",
+  suppression: "Suppression list",
+  provider: "Provider",
+  providerAbout:
+    "A service to ask before each attempt, besides the entries. While it does not respond, nobody is contacted.",
+  providerUrl: "Provider's URL",
+  providerToken: "Provider's token",
+  tokenHint: "Sent as a bearer token. Enter it again if you change the URL's host.",
+  tokenKept: "Leave empty to keep the saved one",
+  providerNote: "{host} is asked too. The numbers that it blocks are not listed here.",
+  entries: "Entries",
+  search: "Search entries",
+  noEntries: "No entries yet",
+  noEntriesHint: "Add numbers and email addresses, or upload a file. Campaigns can add opt-outs too.",
+  address: "Number or address",
+  erased: "Erased, still blocked",
+  erasedEntry: "an erased entry",
+  expires: "Expires",
+  never: "Never",
+  expired: "Expired",
+  source: "Recorded by",
+  time: "Recorded",
+  deleteHint: "Campaigns can contact this person again. The deletion is recorded in the audit.",
+  addEntries: "Add entries",
+  addresses: "Numbers and email addresses",
+  addressesHint: "One on each line, up to 1,000.",
+  addressesMissing: "Enter a number or an email address.",
+  lastDay: "Last blocked day",
+  lastDayHint: "Without one, the entries never expire. An existing entry is never shortened.",
+  added: { one: "Added 1 entry.", other: "Added {count} entries." },
+  fileHint:
+    "Phone numbers and email addresses are added from all columns, except those such as “Postcode” or “Account”. A column “Expires” can hold dates such as 2027-12-31.",
+  namedColumn: "“{heading}”",
+  unnamedColumn: "no. {position}",
+  ignoredColumns: "Columns left out, with no phone number or email address: {columns}.",
+  ignoredNumbers: {
+    one: "The column {column} was left out because of its heading, but 1 value could be a phone number. To block it, rename the column to “Phone” and upload again.",
+    other:
+      "The column {column} was left out because of its heading, but {count} values could be phone numbers. To block them, rename the column to “Phone” and upload again.",
+  },
+  checkRefused:
+    "People in refused rows may still be contacted. Correct the rows, or the country in the settings, and upload again.",
+  import: "Import",
+  done: "Done",
+} as const);

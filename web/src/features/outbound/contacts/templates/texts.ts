@@ -1,0 +1,30 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  message: "Message",
+  text: "Text",
+  textHint: "{required} needs a value, or the message is not sent to that contact. {optional} may be empty.",
+  forEmail: "For email",
+  forEmailAbout: "An SMS uses only the text. Campaigns append an unsubscribe link, unless you place {link} yourself.",
+  subject: "Subject",
+  subjectHint: "An email needs one.",
+  html: "HTML",
+  htmlHint: "Sent besides the text. Values are escaped. The preview loads no images from other sites.",
+  usableFor: "For",
+  sms: "SMS",
+  email: "Email",
+  smsAndEmail: "SMS and email",
+  preview: "Preview",
+  channel: "Channel",
+  noText: "Write a text to see it here.",
+  noSubject: "Add a subject to send this as an email.",
+  samples: "Sample values",
+  samplesAbout: "Try the longest values of your list. They are not saved.",
+  notSent: "This message would not be sent. {reason}",
+  characters: { one: "1 character", other: "{count} characters" },
+  parts: { one: "1 SMS part", other: "{count} SMS parts" },
+  tooLong: "The text is too long for an SMS.",
+  unicode: "Because of {characters}, the SMS is sent as Unicode. One part then holds 70 characters, not 160.",
+  longLink:
+    "This text has a link and does not fit one SMS. Some phones show the parts separately, which can break the link.",
+} as const);

@@ -1,0 +1,6 @@
+import icon from "icons/send.svg";
+import { sectionedArea } from "../../../app/shell";
+import { sections } from "./sections";
+import { t } from "./texts";
+
+export const outboundArea = sectionedArea({ path: "/outbound", label: t("area"), icon }, sections);

@@ -1,0 +1,3 @@
+import { defineTexts } from "../../../shared/text";
+
+export const t = defineTexts({ area: "Outbound" } as const);

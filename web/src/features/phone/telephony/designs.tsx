@@ -1,0 +1,215 @@
+import { api } from "../../../shared/api";
+import type { AssignedNumber } from "../../../shared/api/generated";
+import { Badge } from "../../../shared/ui";
+import { displayName } from "../../core/admin/documents";
+import type { Design } from "../../core/admin/kinds/design";
+import { t as adminText } from "../../core/admin/texts";
+import { byId, namesIn, namesOf, readPeers, stateColumn, transportColumn, transportLabels } from "./cells";
+import { PromptAudio, PromptPlayer } from "./PromptAudio";
+import { t } from "./texts";
+
+const trunks: Design = {
+  readForList: (signal) => readPeers("trunks", signal),
+  columns: (snapshot) => [
+    { header: t("peer"), secondary: true, cell: ({ host, port }) => [host, port].filter(Boolean).join(":") },
+    transportColumn,
+    { header: t("maximumChannels"), secondary: true, cell: ({ maximumChannels }) => String(maximumChannels ?? "–") },
+    stateColumn(snapshot),
+  ],
+  hints: {
+    transport: { labels: transportLabels },
+    authentication: { labels: { digest: t("authentication.digest"), address: t("authentication.address") } },
+    password: { description: t("trunkPasswordHint") },
+    addresses: { title: t("addresses"), items: { title: t("address") } },
+    maximumChannels: { title: t("maximumChannels") },
+    codecs: { items: { labels: { ulaw: "G.711 µ-law", alaw: "G.711 A-law", g722: "G.722" } } },
+  },
+  sections: [
+    { title: t("peer"), description: t("peerAbout"), fields: ["name", "host", "port", "enabled", "checksHealth"] },
+    {
+      title: t("security"),
+      fields: ["transport", "srtp", "authentication", "username", "password", "registers", "addresses"],
+    },
+    { title: t("trunkCalls"), fields: ["maximumChannels", "codecs", "callerId", "passesCallerId", "plusPrefix"] },
+  ],
+};
+
+const deskPhones: Design = {
+  readForList: async (signal) =>
+    Object.assign({}, ...(await Promise.all([namesOf("users")(signal), readPeers("phones", signal)]))),
+  columns: (snapshot) => [
+    { header: t("user"), secondary: true, cell: ({ user }) => namesIn(snapshot, "users", user) },
+    { header: adminText("id"), secondary: true, cell: ({ id }) => <code>{id}</code> },
+    transportColumn,
+    stateColumn(snapshot),
+  ],
+  hints: { transport: { labels: transportLabels }, password: { description: t("passwordHint") } },
+  sections: [
+    { title: t("phone"), description: t("phoneAbout"), fields: ["name", "password", "user", "transport", "srtp"] },
+  ],
+};
+
+const recordingLabels = { off: t("recording.off"), announce: t("recording.announce"), ask: t("recording.ask") };
+
+const phoneNumbers: Design = {
+  readForList: namesOf("users", "ring-groups", "attendants", "queues", "service-lines", "flows"),
+  columns: (snapshot) => [
+    { header: t("number"), cell: ({ number }) => String(number) },
+    {
+      header: t("destination"),
+      secondary: true,
+      cell: ({ user, ringGroup, attendant, queue, serviceLine }) =>
+        namesIn(snapshot, "users", user)[0] ??
+        namesIn(snapshot, "ring-groups", ringGroup)[0] ??
+        namesIn(snapshot, "attendants", attendant)[0] ??
+        namesIn(snapshot, "queues", queue)[0] ??
+        namesIn(snapshot, "service-lines", serviceLine)[0] ?? <Badge tone="warning">{t("unassigned")}</Badge>,
+    },
+    { header: t("flow"), secondary: true, cell: ({ flow }) => namesIn(snapshot, "flows", flow)[0] ?? "–" },
+    {
+      header: t("recording"),
+      secondary: true,
+      cell: ({ user, ringGroup, recording }) =>
+        user || ringGroup ? "–" : recordingLabels[(recording as AssignedNumber["recording"]) ?? "off"],
+    },
+  ],
+  hints: { recording: { labels: recordingLabels, description: t("recordingHint") } },
+  sections: [
+    { title: adminText("general"), fields: ["name", "number", "division"] },
+    {
+      title: t("destination"),
+      description: t("destinationAbout"),
+      fields: ["queue", "serviceLine", "flow", "user", "ringGroup", "attendant"],
+    },
+    { title: t("whileUnassigned"), fields: ["unassignedForward", "unassignedMessage"] },
+    {
+      title: t("callers"),
+      fields: ["greeting", "closedGreeting", "emergencyGreeting", "recording", "language", "provider"],
+    },
+  ],
+};
+
+const numberPlans: Design = {
+  columns: () => [
+    { header: t("pattern"), wide: true, cell: ({ pattern }) => <code>{String(pattern)}</code> },
+    { header: t("order"), numeric: true, cell: ({ order }) => String(order), sortBy: ({ order }) => Number(order) },
+  ],
+};
+
+const outboundRoutes: Design = {
+  readForList: namesOf("number-plans", "trunks"),
+  columns: (snapshot) => [
+    { header: t("plans"), cell: ({ plans }) => namesIn(snapshot, "number-plans", plans).join(", ") },
+    {
+      header: t("trunks"),
+      secondary: true,
+      wide: true,
+      cell: ({ trunks, distribution }) =>
+        namesIn(snapshot, "trunks", trunks).join(distribution === "random" ? ", " : t("thenSeparator")),
+    },
+    { header: t("divisions"), secondary: true, cell: ({ divisions }) => [divisions].flat().join(", ") || t("all") },
+  ],
+  hints: {
+    trunks: { "x-widget": "rows", items: { title: t("trunk") } },
+    distribution: {
+      title: t("distribution"),
+      labels: { sequential: t("distribution.sequential"), random: t("distribution.random") },
+    },
+  },
+};
+
+const voiceQueues: Design = {
+  readForList: namesOf("queues", "voice-prompts"),
+  columns: (snapshot) => [
+    { header: t("queue"), cell: ({ queue }) => namesIn(snapshot, "queues", queue) },
+    {
+      header: t("music"),
+      secondary: true,
+      cell: ({ music }) => namesIn(snapshot, "voice-prompts", music)[0] ?? t("builtIn"),
+    },
+    {
+      header: t("offers"),
+      secondary: true,
+      cell: ({ offersCallback, offersVoicemail }) =>
+        [offersCallback && t("callback"), offersVoicemail && t("voicemail")].filter(Boolean).join(", ") || "–",
+    },
+  ],
+  hints: { secureFlows: { "x-widget": "rows" } },
+  sections: [
+    { title: adminText("general"), fields: ["name", "queue", "division"] },
+    { title: t("waiting"), fields: ["music", "message", "announcesPosition", "announcesWait", "intervalSeconds"] },
+    {
+      title: t("offers"),
+      description: t("offersAbout"),
+      fields: ["offersCallback", "offersVoicemail", "offerFromSeconds"],
+    },
+    {
+      title: t("agents"),
+      fields: ["callerId", "recordsOutbound", "agentsMayPause", "transcriptionProvider", "secureFlows"],
+    },
+  ],
+};
+
+const prompts: Design = {
+  readForList: async (signal) => {
+    const { items } = await api.get("/voice-prompt-audio", { signal });
+    return { audio: byId(items.map(({ prompt, seconds }) => ({ id: prompt, seconds }))) };
+  },
+  columns: ({ audio }) => [
+    { header: t("text"), wide: true, secondary: true, cell: ({ text }) => String(text ?? "–") },
+    {
+      header: t("audio"),
+      cell: (prompt) => {
+        const seconds = audio?.get(prompt.id)?.seconds;
+        if (typeof seconds !== "number") return audio && <Badge tone="warning">{t("noAudio")}</Badge>;
+        return <PromptPlayer id={prompt.id} name={displayName(prompt)} seconds={seconds} />;
+      },
+    },
+  ],
+  Preface: PromptAudio,
+};
+
+const brands: Record<string, string> = {
+  visa: "Visa",
+  mastercard: "Mastercard",
+  amex: "American Express",
+  discover: "Discover",
+  diners: "Diners Club",
+  jcb: "JCB",
+  unionpay: "UnionPay",
+};
+
+const paymentApplications: Design = {
+  columns: () => [
+    { header: t("currency"), cell: ({ currency }) => String(currency) },
+    {
+      header: t("cards"),
+      wide: true,
+      secondary: true,
+      cell: ({ cards }) => (cards as string[]).map((card) => brands[card] ?? card).join(", "),
+    },
+    { header: t("gateway"), secondary: true, cell: ({ url }) => String(url).replace("https://", "") },
+  ],
+  hints: {
+    secretKey: { description: t("secretKeyHint") },
+    cards: { items: { labels: brands } },
+    cardsWithoutCode: { items: { labels: brands } },
+  },
+  sections: [
+    { title: adminText("general"), fields: ["name", "currency", "division"] },
+    { title: t("gateway"), fields: ["url", "secretKey", "timeoutSeconds"] },
+    { title: t("cards"), fields: ["cards", "cardsWithoutCode"] },
+    { title: t("rules"), fields: ["needsVerification", "allowsPartPayment", "minimumAmount", "maximumDeclines"] },
+  ],
+};
+
+export const telephonyDesigns: Record<string, Design> = {
+  trunks,
+  "desk-phones": deskPhones,
+  "phone-numbers": phoneNumbers,
+  "number-plans": numberPlans,
+  "outbound-routes": outboundRoutes,
+  "voice-queues": voiceQueues,
+  "voice-prompts": prompts,
+  "payment-applications": paymentApplications,
+};

@@ -1,0 +1,12 @@
+import icon from "icons/lightning-charge.svg";
+import { lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import { triggers } from "./documents";
+
+export const triggersSection: AreaSection = {
+  path: triggers.path,
+  title: triggers.title,
+  icon,
+  allows: ({ permissions }) => permissions.includes("triggers.read"),
+  Page: lazy(async () => ({ default: (await import("./TriggersPage")).TriggersPage })),
+};

@@ -1,0 +1,66 @@
+import { useContext } from "react";
+import type { VisitCondition, VisitEventFilter } from "../../../../shared/api/generated";
+import { Rows, SelectField, TextField, useValue } from "../../../../shared/editing";
+import { t } from "./texts";
+import { type Fields, VocabularyContext } from "./vocabulary";
+
+const comparisons = (["equals", "differs", "contains", "startsWith", "atLeast", "atMost", "exists"] as const).map(
+  (id) => [id, t(`is.${id}`)] as const,
+);
+
+export function describeCondition({ field, comparison, value }: VisitCondition): string {
+  return [field, t(`is.${comparison ?? "equals"}`), comparison === "exists" ? "" : value].join(" ").trim();
+}
+
+export function describeFilter({ event, conditions }: VisitEventFilter): string {
+  return conditions?.length ? `${event} (${conditions.map(describeCondition).join(", ")})` : event;
+}
+
+interface ConditionsProps {
+  at: string;
+  title?: string;
+  /** The fields to suggest. The default is those of the visit. */
+  fields?: Fields;
+}
+
+export function Conditions({ at, title, fields }: ConditionsProps) {
+  const { visit } = useContext(VocabularyContext);
+  return (
+    <Rows at={at} title={title} noun={t("condition")}>
+      {(row) => <Condition at={row} fields={fields ?? visit} />}
+    </Rows>
+  );
+}
+
+function Condition({ at, fields }: { at: string; fields: Fields }) {
+  const { field = "", comparison } = useValue<Partial<VisitCondition>>(at).value ?? {};
+  return (
+    <>
+      <TextField at={`${at}/field`} label={t("field")} hideLabel suggestions={[...fields.keys()]} />
+      <SelectField at={`${at}/comparison`} label={t("comparison")} hideLabel options={comparisons} />
+      {comparison !== "exists" && (
+        <TextField at={`${at}/value`} label={t("value")} hideLabel suggestions={[...(fields.get(field) ?? [])]} />
+      )}
+    </>
+  );
+}
+
+/** Edits a list of events, each with conditions on its attributes. */
+export function EventFilters({ at, title, ordered }: { at: string; title?: string; ordered?: boolean }) {
+  return (
+    <Rows at={at} title={title} noun={t(ordered ? "step" : "event")} ordered={ordered} divided>
+      {(row) => <EventFilter at={row} />}
+    </Rows>
+  );
+}
+
+function EventFilter({ at }: { at: string }) {
+  const { events } = useContext(VocabularyContext);
+  const { value: type = "" } = useValue<string>(`${at}/event`);
+  return (
+    <div className="engagement-nested">
+      <TextField at={`${at}/event`} label={t("eventName")} hideLabel suggestions={[...events.keys()]} />
+      <Conditions at={`${at}/conditions`} fields={events.get(type) ?? new Map()} />
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+import tradesIcon from "icons/arrow-left-right.svg";
+import scorecardIcon from "icons/bullseye.svg";
+import scheduleIcon from "icons/calendar-week.svg";
+import overviewIcon from "icons/house.svg";
+import modulesIcon from "icons/journal-bookmark.svg";
+import learningIcon from "icons/mortarboard.svg";
+import coachingIcon from "icons/people.svg";
+import profilesIcon from "icons/sliders.svg";
+import timeOffIcon from "icons/sun.svg";
+import teamIcon from "icons/trophy.svg";
+import { type ComponentType, lazy } from "react";
+import type { AreaSection } from "../../../app/shell";
+import type { Session } from "../../../shared/api/generated";
+import * as paths from "./paths";
+import { t } from "./texts";
+
+const page = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
+const has = (permission: string) => (session: Session) => session.permissions.includes(permission);
+
+/** Only agents earn points and are assigned modules. */
+const isParticipant = (session: Session) => has("activity.view")(session) && session.clusterRoles.includes("agent");
+
+/** The pages of the area, in the order of its navigation. Each owns the paths below its own. */
+export const sections: readonly AreaSection[] = [
+  {
+    path: paths.activityPath,
+    title: t("overview"),
+    icon: overviewIcon,
+    allows: has("activity.view"),
+    Page: page(async () => (await import("./OverviewPage")).OverviewPage),
+  },
+  {
+    path: paths.schedulePath,
+    title: t("schedule"),
+    icon: scheduleIcon,
+    allows: has("schedules.own"),
+    Page: page(async () => (await import("./schedule/SchedulePage")).SchedulePage),
+  },
+  {
+    path: paths.timeOffPath,
+    title: t("timeOff"),
+    icon: timeOffIcon,
+    allows: has("timeOff.request"),
+    Page: page(async () => (await import("./timeoff/TimeOffPage")).TimeOffPage),
+  },
+  {
+    path: paths.tradesPath,
+    title: t("trades"),
+    icon: tradesIcon,
+    allows: has("trades.own"),
+    Page: page(async () => (await import("./trades/TradesPage")).TradesPage),
+  },
+  {
+    path: paths.coachingPath,
+    title: t("coaching"),
+    icon: coachingIcon,
+    allows: (session) => has("activity.view")(session) || has("coaching.schedule")(session),
+    Page: page(async () => (await import("./coaching/CoachingPages")).CoachingPages),
+  },
+  {
+    path: paths.learningPath,
+    title: t("learning"),
+    icon: learningIcon,
+    allows: isParticipant,
+    Page: page(async () => (await import("./learning/LearningPages")).LearningPages),
+  },
+  {
+    path: paths.scorecardPath,
+    title: t("scorecard"),
+    icon: scorecardIcon,
+    allows: isParticipant,
+    Page: page(async () => (await import("./points/ScorecardPage")).ScorecardPage),
+  },
+  {
+    path: paths.teamPath,
+    title: t("team"),
+    icon: teamIcon,
+    allows: has("performance.read"),
+    Page: page(async () => (await import("./points/TeamPages")).TeamPages),
+  },
+  {
+    path: paths.modulesPath,
+    title: t("modules"),
+    icon: modulesIcon,
+    allows: has("learning.assign"),
+    Page: page(async () => (await import("./learning/ModulesPage")).ModulesPage),
+  },
+  {
+    path: paths.profilesPath,
+    title: t("profiles"),
+    icon: profilesIcon,
+    allows: has("performance.read"),
+    Page: page(async () => (await import("./points/ProfilesPage")).ProfilesPage),
+  },
+];

@@ -1,0 +1,33 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  calibrations: "Calibrations",
+  empty: "No calibrations yet",
+  emptyHint: "Open an interaction, choose Evaluate, and assign it to several evaluators. A policy can do this too.",
+  agent: "Agent",
+  form: "Form",
+  assignedAt: "Assigned",
+  handedIn: "Handed in",
+  progress: "{completed} of {count}",
+  ownFirst: "Hand in your own evaluation first",
+  ownFirstHint: "The other evaluators’ answers stay hidden until then.",
+  toDo: "Go to my evaluations",
+  interaction: "Interaction",
+  mean: "Mean score",
+  standardDeviation: "Standard deviation",
+  standardDeviationHint:
+    "Of the scores that are handed in, in percentage points. The lower, the more the evaluators agree.",
+  range: "Range",
+  rangeHint: "The highest score less the lowest, in percentage points.",
+  evaluators: "Evaluators",
+  evaluator: "Evaluator",
+  state: "State",
+  score: "Score",
+  deviation: "Deviation",
+  answers: "Answers",
+  answersAbout: "Agreement is the share of evaluators who gave a question’s most frequent answer.",
+  question: "Question",
+  agreement: "Agreement",
+  notApplicable: "N/A",
+  overallComment: "Overall comment",
+} as const);

@@ -1,0 +1,6 @@
+import icon from "icons/patch-check.svg";
+import { sectionedArea } from "../../../app/shell";
+import { sections } from "./sections";
+import { t } from "./texts";
+
+export const qualityArea = sectionedArea({ path: "/quality", label: t("area"), icon }, sections);

@@ -1,0 +1,51 @@
+import type { EvaluationSummary, SurveyResponse } from "../../../../shared/api/generated";
+import { Link } from "../../../../shared/router";
+import { formatDate, formatPercent } from "../../../../shared/text";
+import { Badge, Section } from "../../../../shared/ui";
+import { t } from "./texts";
+
+export function Evaluations({ evaluations }: { evaluations: readonly EvaluationSummary[] }) {
+  return (
+    <Section title={t("evaluations")}>
+      {evaluations.length === 0 ? (
+        <p className="muted">{t("noEvaluations")}</p>
+      ) : (
+        <ul className="quality-interaction-results stack">
+          {evaluations.map(({ id, formName, agentName, evaluatorName, releasedAt, score, isFatal }) => (
+            <li key={id}>
+              <div className="row">
+                <Link to={`/quality/evaluations/${id}`}>{formName}</Link>
+                {!releasedAt && <Badge>{t("notReleased")}</Badge>}
+                {releasedAt && typeof score === "number" && (
+                  <Badge tone={isFatal ? "danger" : "accent"}>{formatPercent(score)}</Badge>
+                )}
+              </div>
+              <p className="muted">{t("evaluatedBy", { agent: agentName, evaluator: evaluatorName })}</p>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Section>
+  );
+}
+
+export function Survey({ survey: { formName, omission, invitedAt, answeredAt, answers } }: { survey: SurveyResponse }) {
+  return (
+    <Section title={t("survey")} description={formName}>
+      {answeredAt ? (
+        <dl className="quality-interaction-results stack">
+          {answers.map(({ question, answer }) => (
+            <div key={question}>
+              <dt className="muted">{question}</dt>
+              <dd>{answer}</dd>
+            </div>
+          ))}
+        </dl>
+      ) : (
+        <p className="muted">
+          {omission ? t("notSent", { reason: omission }) : t("notAnswered", { date: formatDate(invitedAt) })}
+        </p>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,28 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  recording: "Recording",
+  previous: "Previous part",
+  next: "Next part",
+  monitor: "{agent}, monitor {number}",
+  screenFile: "{monitor}, from {time} ({length})",
+  fullScreen: "Full screen",
+  playToSee: "Press Play to see the screen",
+  notRecorded: "Not recorded at this time",
+  unplayable: "The browser cannot play this video.",
+  archived: "The recordings are in the archive.",
+  restore: "Restore for a week",
+  deleted: "A policy has deleted the recordings and the transcript.",
+  mayNotPlay: "Your roles do not allow you to play recordings.",
+  transcript: "Transcript",
+  noTranscript: "This interaction has no transcript.",
+  transcribed: "Transcribed automatically. It can contain mistakes.",
+  "speaker.customer": "Customer",
+  "speaker.agent": "Agent",
+  "speaker.system": "Automatic message",
+  goTo: "Go to {time}",
+  positive: "Positive",
+  negative: "Negative",
+  markers: "Markers",
+  nextMarker: "Go to the next one",
+} as const);

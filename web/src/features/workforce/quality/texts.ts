@@ -1,0 +1,11 @@
+import { defineTexts } from "../../../shared/text";
+
+export const t = defineTexts({
+  area: "Quality",
+  search: "Search",
+  evaluations: "Evaluations",
+  calibrations: "Calibrations",
+  surveys: "Surveys",
+  audit: "Recording audit",
+  coach: "Coach",
+} as const);

@@ -1,0 +1,13 @@
+import type { WorkSchedule } from "../../../../shared/api/generated";
+import { formatTime, formatWeek } from "../../../../shared/text";
+import { hour } from "./clock";
+import { t } from "./texts";
+
+export const formatWeeks = ({ start, weeks }: Pick<WorkSchedule, "start" | "weeks">) => formatWeek(start, weeks);
+
+export const formatTimes = ({ start, end }: { start: number; end: number }, zone: string) =>
+  `${formatTime(start, zone)}–${formatTime(end, zone)}`;
+
+const hourCounts = new Intl.NumberFormat(undefined, { maximumFractionDigits: 2 });
+
+export const formatHours = (milliseconds: number) => t("hours", { hours: hourCounts.format(milliseconds / hour) });

@@ -1,3 +1,0 @@
-import { defineTexts } from "../text";
-
-export const t = defineTexts({ area: "Outbound" } as const);

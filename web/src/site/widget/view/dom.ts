@@ -1,0 +1,81 @@
+import { splitLinks } from "../../../shared/text/links";
+
+type Child = Node | string;
+
+/** Creates an element. String children become text nodes, so they are never parsed as markup. */
+export function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  attributes: Record<string, string> = {},
+  ...children: Child[]
+): HTMLElementTagNameMap[Tag] {
+  const created = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, value);
+  created.append(...children);
+  return created;
+}
+
+export function button(className: string, onClick: () => void, ...children: Child[]): HTMLButtonElement {
+  const created = element("button", { type: "button", class: className }, ...children);
+  created.addEventListener("click", onClick);
+  return created;
+}
+
+/** Line drawings on a 24 by 24 grid. */
+const iconPaths = {
+  chat: "M6 4h12a3 3 0 0 1 3 3v7a3 3 0 0 1-3 3h-6l-5 4v-4H6a3 3 0 0 1-3-3V7a3 3 0 0 1 3-3zM8 9h8M8 12.5h5",
+  down: "M6 9l6 6 6-6",
+  previous: "M15 6l-6 6 6 6",
+  next: "M9 6l6 6-6 6",
+  outside: "M7 17L17 7M9 7h8v8",
+  close: "M6 6l12 12M18 6L6 18",
+  send: "M12 19V5M6 11l6-6 6 6",
+  clip: "M18 8v7a6 6 0 0 1-12 0V7a4 4 0 0 1 8 0v8a2 2 0 0 1-4 0V8",
+  file: "M13 3H7a2 2 0 0 0-2 2v14a2 2 0 0 0 2 2h10a2 2 0 0 0 2-2V9zM13 3v6h6",
+};
+
+export function icon(name: keyof typeof iconPaths): SVGElement {
+  const namespace = "http://www.w3.org/2000/svg";
+  const path = document.createElementNS(namespace, "path");
+  path.setAttribute("d", iconPaths[name]);
+  const svg = document.createElementNS(namespace, "svg");
+  svg.setAttribute("viewBox", "0 0 24 24");
+  svg.setAttribute("aria-hidden", "true");
+  svg.append(path);
+  return svg;
+}
+
+export function iconButton(name: keyof typeof iconPaths, label: string, onClick: () => void): HTMLButtonElement {
+  const created = button(`icon-button icon-${name}`, onClick, icon(name));
+  created.setAttribute("aria-label", label);
+  created.title = label;
+  return created;
+}
+
+/** Sets the text only if it differs, so that screen readers do not repeat a live region. */
+export function setText(target: HTMLElement, text: string): void {
+  if (target.textContent !== text) target.textContent = text;
+}
+
+export function outsideLink(href: string, ...children: Child[]): HTMLAnchorElement {
+  return element("a", { href, target: "_blank", rel: "noopener noreferrer nofollow" }, ...children);
+}
+
+export function textWithLinks(text: string): Child[] {
+  return splitLinks(text).map((part) => (part.href ? outsideLink(part.href, part.text) : part.text));
+}
+
+/** Makes `children` the children of `parent` and leaves those in place that already are, with focus and selection. */
+export function setChildren(parent: HTMLElement, children: HTMLElement[]): void {
+  const wanted = new Set<Element>(children);
+  for (const child of Array.from(parent.children)) if (!wanted.has(child)) child.remove();
+  let next = parent.firstElementChild;
+  for (const child of children) {
+    if (child === next) next = child.nextElementSibling;
+    else parent.insertBefore(child, next);
+  }
+}
+
+/** Returns the first letter of a name, for an avatar. */
+export function initial(name: string): string {
+  return /[\p{L}\p{N}]/u.exec(name)?.[0]?.toUpperCase() ?? "";
+}

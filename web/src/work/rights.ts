@@ -1,8 +1,0 @@
-import type { Session } from "../api/generated";
-
-export const supervises = ({ clusterRoles }: Session) =>
-  clusterRoles.some((role) => role === "supervisor" || role === "admin");
-
-export const takesWork = ({ permissions }: Session) => permissions.includes("desktop.use");
-
-export const seesTasks = (session: Session) => supervises(session) || takesWork(session);

@@ -1,9 +1,0 @@
-import icon from "icons/calendar3-week.svg";
-import { sectionedArea } from "../shell";
-import { sections } from "./sections";
-import { t } from "./texts";
-
-export const workforceArea = sectionedArea(
-  { path: "/workforce", label: t("area"), icon, startsFor: "planner" },
-  sections,
-);
