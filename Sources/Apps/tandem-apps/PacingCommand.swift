@@ -42,10 +42,11 @@ struct PacingCommand: ParsableCommand {
         let pacer = Pacer(
             Pacer.Mode(rawValue: mode) ?? .predictive, abandonCap: abandonPercent / 100, minimumAgents: minimumAgents)
         var (day, random) = (SimulatedDay(), SeededRandom(seed: seed))
-        (day.agents, day.answerRate, day.laterAnswerRate) = (
-            agents, answerPercent / 100, laterAnswerPercent.map { $0 / 100 }
-        )
-        (day.meanTalkSeconds, day.wrapUpSeconds) = (talkSeconds, wrapUpSeconds)
+        day.agents = agents
+        day.answerRate = answerPercent / 100
+        day.laterAnswerRate = laterAnswerPercent.map { $0 / 100 }
+        day.meanTalkSeconds = talkSeconds
+        day.wrapUpSeconds = wrapUpSeconds
         let results = (0..<days).map { _ in
             let result = day.run(pacer, using: &random)
             return Day(

@@ -13,7 +13,9 @@ package struct BotCaller: Sendable {
 
     /// - Parameter turn: the same when the run repeats a turn after a crash.
     package init(_ conversation: Conversation, lease: Int, turn: Int) {
-        (self.conversation, self.lease, self.turn) = (conversation, lease, turn)
+        self.conversation = conversation
+        self.lease = lease
+        self.turn = turn
     }
 
     package var origin: QueryLog.Origin {
@@ -29,8 +31,10 @@ package struct BotRunner: Sendable {
     let services: Services
 
     package init(_ services: Services) {
-        (bots, knowledge) = (ConfigurationStore(services), KnowledgeLibrary(services))
-        (sessions, self.services) = (SessionStore(services: services), services)
+        bots = ConfigurationStore(services)
+        knowledge = KnowledgeLibrary(services)
+        sessions = SessionStore(services: services)
+        self.services = services
     }
 
     /// Takes one turn. It is safe to repeat.
@@ -50,7 +54,8 @@ package struct BotRunner: Sendable {
             value: slots.setting("intent", to: intent.map { .text($0.id) }).setting(
                 "reason", to: turn.reason.map { .text($0.rawValue) }))
         result.sensitiveFields = bot.slots.filter(\.sensitive).map(\.name)
-        (result.bot, result.detail) = (turn.reply, failure)
+        result.bot = turn.reply
+        result.detail = failure
         result.bot?.dialog = String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self)
         return result
     }

@@ -16,7 +16,9 @@ package struct DataActionContract: Sendable {
     package let timeoutSeconds: Double
 
     init(_ action: DataAction) {
-        (name, isSafeToRepeat, timeoutSeconds) = (action.name, action.isSafeToRepeat, action.timeoutSeconds)
+        name = action.name
+        isSafeToRepeat = action.isSafeToRepeat
+        timeoutSeconds = action.timeoutSeconds
         inputs = action.inputs.map {
             Field(name: $0.name, type: $0.type, isRequired: $0.required, isSensitive: $0.sensitive)
         }

@@ -17,7 +17,9 @@ package struct DataActionFailure: Error, Sendable {
     package internal(set) var retryAfter: Int?
 
     init(_ kind: Kind, _ message: String, mayHaveRun: Bool = false) {
-        (self.kind, self.message, self.mayHaveRun) = (kind, message, mayHaveRun)
+        self.kind = kind
+        self.message = message
+        self.mayHaveRun = mayHaveRun
         isOutage = kind == .timeout || kind == .unreachable || kind == .credentials
         retryAfter = kind == .unreachable ? 0 : nil
     }

@@ -9,7 +9,8 @@ package struct DataActionRunner: Sendable {
 
     package init(_ services: Services) {
         self.services = services
-        (actions, integrations) = (ConfigurationStore(services), ConfigurationStore(services))
+        actions = ConfigurationStore(services)
+        integrations = ConfigurationStore(services)
     }
 
     /// Returns nil if there is no such action for this division.

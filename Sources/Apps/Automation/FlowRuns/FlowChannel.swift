@@ -30,7 +30,9 @@ package struct FlowChannel: Sendable {
     private let lookups: FlowLookups
 
     package init(_ services: Services) {
-        (self.services, library, store) = (services, FlowLibrary(services), RunStore(services: services))
+        self.services = services
+        library = FlowLibrary(services)
+        store = RunStore(services: services)
         lookups = FlowLookups(services)
     }
 
@@ -67,7 +69,8 @@ package struct FlowChannel: Sendable {
         if let formats, awaitsMessage { inputs = inputs.mapValues { Masking.masked($0, formats: formats) } }
         var progress = RunProgress(
             program, context: try await context(of: conversation), inputs: JSONValue(texts: inputs), now: services.now)
-        (progress.formats, progress.consumed) = (formats, conversation.messageCount ?? 0)
+        progress.formats = formats
+        progress.consumed = conversation.messageCount ?? 0
         progress.isOnCall = isOnCall
         if awaitsMessage {
             let number: Int = (conversation.messageCount ?? 0) + 1

@@ -15,7 +15,9 @@ package struct RouteReferences {
     private var references: [(pointer: String, kind: String, id: String?)] = []
 
     package init(division: String?, mediaType: String, _ services: Services) {
-        (self.division, self.mediaType, self.services) = (division, mediaType, services)
+        self.division = division
+        self.mediaType = mediaType
+        self.services = services
     }
 
     package mutating func add(_ pointer: String, kind: String, id: String?) { references.append((pointer, kind, id)) }

@@ -16,7 +16,10 @@ package struct FlowLookups: Sendable {
     let actions: DataActionRunner
     package let bots: BotRunner
 
-    package init(_ services: Services) { (actions, bots) = (DataActionRunner(services), BotRunner(services)) }
+    package init(_ services: Services) {
+        actions = DataActionRunner(services)
+        bots = BotRunner(services)
+    }
 
     /// Returns whether the request may be sent again after an interruption.
     package func isRepeatable(_ lookup: FlowLookup, division: String?) async throws -> Bool {
@@ -56,7 +59,8 @@ package struct FlowLookups: Sendable {
 
     private func search(_ request: KnowledgeRequest, division: String?, caller: BotCaller?) async throws -> FlowResult {
         var search = KnowledgeLibrary.Search(request.query, in: [request.base], division: division)
-        (search.threshold, search.limit) = (request.threshold, 1)
+        search.threshold = request.threshold
+        search.limit = 1
         let match = try await bots.knowledge.search(search).first
         if let caller { try await bots.knowledge.log.record(search, answer: match, by: .flow, origin: caller.origin) }
         return try match.map { FlowResult(value: try $0.json().picking(Self.articleFields)) }

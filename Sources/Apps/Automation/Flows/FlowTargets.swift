@@ -19,7 +19,9 @@ struct FlowTargets {
     private let planned: [String: EntryResult]
 
     init(_ review: FlowReview, for user: Principal) {
-        (self.review, self.user, cluster) = (review, user, review.services.cluster.client(for: user))
+        self.review = review
+        self.user = user
+        cluster = review.services.cluster.client(for: user)
         planned = Dictionary(cluster.plannedChanges.map { ($0.name, $0) }) { first, _ in first }
     }
 

@@ -18,9 +18,9 @@ package struct KnowledgeLibrary: Sendable {
 
         /// - Parameter division: bases of other divisions are left out.
         package init(_ text: String, in bases: [String], division: String?) {
-            (self.text, self.bases, self.division) = (
-                Masking.masked(Words.cleaned(text, limit: 2_000)), bases, division
-            )
+            self.text = Masking.masked(Words.cleaned(text, limit: 2_000))
+            self.bases = bases
+            self.division = division
         }
     }
 
@@ -40,8 +40,10 @@ package struct KnowledgeLibrary: Sendable {
     let services: Services
 
     package init(_ services: Services) {
-        (bases, providers) = (ConfigurationStore(services), ConfigurationStore(services))
-        (log, self.services) = (QueryLog(services: services), services)
+        bases = ConfigurationStore(services)
+        providers = ConfigurationStore(services)
+        log = QueryLog(services: services)
+        self.services = services
     }
 
     /// Returns the best matches first.

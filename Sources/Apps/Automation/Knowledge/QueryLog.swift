@@ -16,7 +16,9 @@ package struct QueryLog: PersonalData {
 
         /// - Parameter cause: distinguishes the conversation's queries, so that a repeated one is recorded once.
         package init(conversation: String, division: String, cause: String) {
-            (self.conversation, self.division, self.cause) = (conversation, division, cause)
+            self.conversation = conversation
+            self.division = division
+            self.cause = cause
         }
     }
 

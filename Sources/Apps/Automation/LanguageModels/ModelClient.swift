@@ -20,7 +20,9 @@ package struct ModelClient: Sendable {
     private var failures: FailureLog?
 
     package init(_ provider: ModelProvider, outbound: OutboundClient, seconds: Int) {
-        (self.provider, self.outbound, deadline) = (provider, outbound, .now + .seconds(seconds))
+        self.provider = provider
+        self.outbound = outbound
+        deadline = .now + .seconds(seconds)
     }
 
     /// - Parameters:
@@ -31,7 +33,8 @@ package struct ModelClient: Sendable {
         notAfter limit: ContinuousClock.Instant? = nil
     ) {
         self.init(provider, outbound: services.outbound, seconds: seconds ?? provider.timeoutSeconds)
-        (failures, deadline) = (services.failures, min(deadline, limit ?? deadline))
+        failures = services.failures
+        deadline = min(deadline, limit ?? deadline)
     }
 
     private var timeLeft: Duration { deadline - .now }

@@ -37,8 +37,16 @@ package struct ModelProvider: ConfigurationKind {
     package let division: String?
 
     package init(url: String, embeddingModel: String) {
-        (name, self.url, self.embeddingModel, timeoutSeconds) = (url, url, embeddingModel, 0)
-        (apiKey, chatModel, transcriptionModel, speechModel, voice, division) = (nil, nil, nil, nil, nil, nil)
+        name = url
+        self.url = url
+        self.embeddingModel = embeddingModel
+        timeoutSeconds = 0
+        apiKey = nil
+        chatModel = nil
+        transcriptionModel = nil
+        speechModel = nil
+        voice = nil
+        division = nil
     }
 
     package var secretDestination: [String] { [OutboundClient.origin(of: url)] }

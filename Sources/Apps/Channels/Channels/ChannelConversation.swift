@@ -39,7 +39,9 @@ package struct ChannelConversation: Sendable {
         let current = try await context.cluster.conversation(thread.conversation ?? id)
         guard current.state == "ended" else { return current.id }
         var request = thread.conversationRequest(context)
-        (request.queue, request.threadKey, request.routing) = (current.queue, thread.id, .init())
+        request.queue = current.queue
+        request.threadKey = thread.id
+        request.routing = .init()
         request.routing?.direct = agent
         return try await ConversationOpener(thread: thread, context: context).create(request).id
     }

@@ -18,9 +18,13 @@ package struct ChannelThread: Sendable {
     let receivedAt: Date?
 
     init(_ row: Row) throws {
-        (id, account, key) = (try row.get("id"), try row.get("account"), try row.get("key"))
-        (address, name) = (try row.get("address"), try row.optional("name"))
-        (conversation, receivedAt) = (try row.optional("conversation"), try row.optional("received_at"))
+        id = try row.get("id")
+        account = try row.get("account")
+        key = try row.get("key")
+        address = try row.get("address")
+        name = try row.optional("name")
+        conversation = try row.optional("conversation")
+        receivedAt = try row.optional("received_at")
     }
 
     static func read(_ id: String, in database: some SQLExecutor) async throws -> ChannelThread? {

@@ -25,8 +25,10 @@ struct MailConnection: Sendable {
             return try await body(connection(service == .imap ? mailbox.imapPassword : mailbox.smtpPassword))
         }
         var grant = ["grant_type": mailbox.refreshToken == nil ? "client_credentials" : "refresh_token"]
-        (grant["client_id"], grant["scope"]) = (client.clientId, client.scope)
-        (grant["client_secret"], grant["refresh_token"]) = (mailbox.clientSecret, mailbox.refreshToken)
+        grant["client_id"] = client.clientId
+        grant["scope"] = client.scope
+        grant["client_secret"] = mailbox.clientSecret
+        grant["refresh_token"] = mailbox.refreshToken
         let token = try await context.accessToken(from: client.tokenUrl, grant: grant)
         do {
             return try await body(connection(token))

@@ -15,7 +15,8 @@ struct SocialConsumer: FeedConsumer {
     private let data: SocialData
 
     init(_ directory: ChannelDirectory, _ services: Services) {
-        (self.directory, data) = (directory, SocialData(services))
+        self.directory = directory
+        data = SocialData(services)
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {

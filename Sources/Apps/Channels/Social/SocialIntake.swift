@@ -17,7 +17,8 @@ package struct SocialIntake: Sendable {
         var post = received
         post.time = min(post.time, now)
         if let thread = try await continuedThread(of: post) {
-            (post.message.threadKey, post.isAddressed) = (thread, true)
+            post.message.threadKey = thread
+            post.isAddressed = true
         }
         let verdict = try await rules().verdict(on: post, now: now)
         let files = post.message.files.compactMap { if case .stored(let file) = $0 { file.id } else { nil } }

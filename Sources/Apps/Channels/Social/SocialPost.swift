@@ -22,7 +22,9 @@ package struct SocialPost: Sendable {
     var statedSentiment: Sentiment?
 
     package init(_ message: IncomingMessage, isAddressed: Bool, time: Date) {
-        (self.message, self.isAddressed, self.time) = (message, isAddressed, time)
+        self.message = message
+        self.isAddressed = isAddressed
+        self.time = time
     }
 
     var rating: Int? { message.details["rating"].flatMap { Int($0) } }

@@ -40,9 +40,8 @@ struct PlatformClient: Sendable {
 
     func send(_ url: String, token: String?, posting body: JSONValue? = nil) async throws -> JSONValue {
         var headers = ["Accept": "application/json, application/scim+json"]
-        (headers["Authorization"], headers["Content-Type"]) = (
-            token.map { "Bearer \($0)" }, body.map { _ in "application/json" }
-        )
+        headers["Authorization"] = token.map { "Bearer \($0)" }
+        headers["Content-Type"] = body.map { _ in "application/json" }
         return try await json(
             OutboundClient.Request(body == nil ? "GET" : "POST", url, headers: headers, body: body?.encoded))
     }

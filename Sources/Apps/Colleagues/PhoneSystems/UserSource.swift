@@ -17,7 +17,10 @@ struct UserSource: Sendable {
     private let client: PlatformClient
     private let scim: String?
 
-    init(_ client: PlatformClient) { (self.client, scim) = (client, client.system.scimUrl.map(PlatformClient.trimmed)) }
+    init(_ client: PlatformClient) {
+        self.client = client
+        scim = client.system.scimUrl.map(PlatformClient.trimmed)
+    }
 
     func user(_ item: JSONValue, of system: String, country: String?) throws(ExternalUser.Malformed) -> ExternalUser? {
         if scim != nil {
@@ -40,7 +43,8 @@ struct UserSource: Sendable {
             page.items.forEach(take)
             guard page.next != nil else { return }
             ids.formUnion(own)
-            (last, count) = (page, count + page.items.count)
+            last = page
+            count = count + page.items.count
         }
         throw Failure(description: "There are more than \(Self.userLimit) users.")
     }

@@ -37,7 +37,10 @@ package struct UserSync: Sendable {
     private let services: Services
     private let running = SharedWork<String, PhoneSystemSync>()
 
-    init(_ services: Services) { (self.services, systems) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        systems = ConfigurationStore(services)
+    }
 
     var routes: [Route] {
         let (path, access) = ("/phone-systems/{id}/sync", Access.permission(.managePhoneSystems))

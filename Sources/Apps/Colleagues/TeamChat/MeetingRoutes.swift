@@ -102,7 +102,10 @@ struct MeetingRoutes: Sendable {
     let relays: ConfigurationStore<RelayServer>
     private let services: Services
 
-    init(_ services: Services) { (self.services, relays) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        relays = ConfigurationStore(services)
+    }
 
     var routes: [Route] {
         let path = "/team-chats/{id}/meeting/{peer}"

@@ -26,8 +26,11 @@ struct Session: APIModel {
     init(_ principal: Principal, cookie: SessionCookie?, now: Date) {
         user = SessionUser(id: principal.id, name: principal.name, username: cookie?.username ?? principal.id)
         roles = cookie?.roles ?? principal.clusterRoles.map(\.rawValue)
-        (clusterRoles, divisions, permissions) = (principal.clusterRoles, principal.divisions, principal.permissions)
-        (provider, self.now) = (cookie?.provider, now)
+        clusterRoles = principal.clusterRoles
+        divisions = principal.divisions
+        permissions = principal.permissions
+        provider = cookie?.provider
+        self.now = now
     }
 }
 
@@ -54,7 +57,9 @@ struct SessionRoutes: Sendable {
     private let failuresByUser = RateLimiter(100, per: 600, of: "failed sign-ins for this user")
 
     init(users: Users, sessions: Sessions, providers: ConfigurationStore<IdentityProvider>) {
-        (self.users, self.sessions, self.providers) = (users, sessions, providers)
+        self.users = users
+        self.sessions = sessions
+        self.providers = providers
     }
 
     var routes: [Route] {

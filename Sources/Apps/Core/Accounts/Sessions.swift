@@ -42,7 +42,9 @@ final class Sessions: SessionAuthenticator {
     private let subscriptions: [Hub.Subscription]
 
     init(_ services: Services, roles: ConfigurationStore<Role>, accessTokens: AccessTokens) {
-        (self.services, self.roles, self.accessTokens) = (services, roles, accessTokens)
+        self.services = services
+        self.roles = roles
+        self.accessTokens = accessTokens
         desktops = ConfigurationStore(services)
         let topics: [String] = [
             Self.topic, ConfigurationStore<Role>.topic, ConfigurationStore<IdentityProvider>.topic,

@@ -15,7 +15,10 @@ package struct StaffMember: Sendable {
     package var department: String?
 
     package init(id: String, name: String, roles: [String] = [], divisions: [String]) {
-        (self.id, self.name, self.roles, self.divisions) = (id, name, roles, divisions)
+        self.id = id
+        self.name = name
+        self.roles = roles
+        self.divisions = divisions
     }
 
     /// Returns those of the ids that are users, also disabled ones.

@@ -27,8 +27,11 @@ package struct Alert: Sendable {
     package init(
         key: String, severity: Severity, title: String, detail: String, link: String? = nil, audience: Audience
     ) {
-        (self.key, self.severity, self.link) = (key, severity, link)
-        (self.title, self.detail) = (String(title.prefix(200)), String(detail.prefix(1_000)))
+        self.key = key
+        self.severity = severity
+        self.link = link
+        self.title = String(title.prefix(200))
+        self.detail = String(detail.prefix(1_000))
         switch audience {
         case .user(let id): self.audience = TabAudience(user: id)
         case .permission(let right, let division): self.audience = TabAudience(permission: right.id, division: division)

@@ -23,10 +23,14 @@ enum AlertRoutes {
         let resolvedAt: Date?
 
         init(_ row: Row) throws {
-            (id, key, link) = (try row.get("id"), try row.get("key"), try row.optional("link"))
-            (title, detail) = (try row.get("title"), try row.get("detail"))
+            id = try row.get("id")
+            key = try row.get("key")
+            link = try row.optional("link")
+            title = try row.get("title")
+            detail = try row.get("detail")
             severity = Alert.Severity(rawValue: try row.get("severity")) ?? .warning
-            (raisedAt, resolvedAt) = (try row.get("raised_at"), try row.optional("resolved_at"))
+            raisedAt = try row.get("raised_at")
+            resolvedAt = try row.optional("resolved_at")
             acknowledgedAt = try row.optional("acknowledged_at")
             acknowledgedBy = try row.optional("acknowledged_by")
         }

@@ -48,8 +48,11 @@ extension Date: SQLResult {
         let whole = parts.prefix(5).compactMap { Int32($0) }
         guard parts.count == 7, parts[6] == "00", whole.count == 5, let seconds = Double(parts[5]) else { return nil }
         var time = tm()
-        (time.tm_year, time.tm_mon, time.tm_mday) = (whole[0] - 1900, whole[1] - 1, whole[2])
-        (time.tm_hour, time.tm_min) = (whole[3], whole[4])
+        time.tm_year = whole[0] - 1900
+        time.tm_mon = whole[1] - 1
+        time.tm_mday = whole[2]
+        time.tm_hour = whole[3]
+        time.tm_min = whole[4]
         self.init(timeIntervalSince1970: Double(timegm(&time)) + seconds)
     }
 }

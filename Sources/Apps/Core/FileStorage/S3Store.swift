@@ -26,7 +26,9 @@ package struct S3Store: FileStore {
 
     package init(endpoint: String, region: String, bucket: String, accessKey: String, secretKey: String) {
         bucketURL = (endpoint.hasSuffix("/") ? endpoint : endpoint + "/") + bucket
-        (self.region, self.accessKey, self.secretKey) = (region, accessKey, secretKey)
+        self.region = region
+        self.accessKey = accessKey
+        self.secretKey = secretKey
     }
 
     package func put(_ content: [UInt8], key: String) async throws { _ = try await request("PUT", key, content) }

@@ -11,10 +11,16 @@ package struct SCIMError: Error {
     package let detail: String
 
     package init(_ kind: Kind, _ detail: String) {
-        (status, self.kind, self.detail) = (kind == .uniqueness ? 409 : 400, kind, detail)
+        status = kind == .uniqueness ? 409 : 400
+        self.kind = kind
+        self.detail = detail
     }
 
-    package init(status: Int, _ detail: String) { (self.status, kind, self.detail) = (status, nil, detail) }
+    package init(status: Int, _ detail: String) {
+        self.status = status
+        kind = nil
+        self.detail = detail
+    }
 
     package var json: JSONValue {
         .fields([

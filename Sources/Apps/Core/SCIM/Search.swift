@@ -24,7 +24,8 @@ package struct Search: Sendable {
         offset = max(try number("startIndex") ?? 1, 1) - 1
         count = min(max(try number("count") ?? Self.pageLimit, 0), Self.pageLimit)
         guard let filter = parameters[anyCase: "filter"], filter != .null else {
-            (self.types, filters) = (types, [:])
+            self.types = types
+            filters = [:]
             return
         }
         guard let text = filter.text else { throw SCIMError(.invalidFilter, "The filter must be a string.") }
@@ -34,7 +35,8 @@ package struct Search: Sendable {
             do { parsed[type] = try Filter(text, for: type) } catch { failure = failure ?? error }
         }
         if parsed.isEmpty, let failure { throw failure }
-        (self.types, filters) = (types.filter { parsed[$0] != nil }, parsed)
+        self.types = types.filter { parsed[$0] != nil }
+        filters = parsed
     }
 
     package static func listResponse(_ resources: [JSONValue], total: Int, offset: Int = 0) -> JSONValue {

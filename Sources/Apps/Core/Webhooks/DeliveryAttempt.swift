@@ -26,7 +26,10 @@ package struct DeliveryAttempt: APIModel {
     let retryAfterSeconds: Int?
 
     package init(time: Date, milliseconds: Int, status: Int? = nil, error: String? = nil, retryAfter: Int = 0) {
-        (self.time, self.milliseconds, self.status, self.error) = (time, milliseconds, status, error)
+        self.time = time
+        self.milliseconds = milliseconds
+        self.status = status
+        self.error = error
         retryAfterSeconds = retryAfter > 0 ? min(retryAfter, Self.longestRetryAfter) : nil
     }
 

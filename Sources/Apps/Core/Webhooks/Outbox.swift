@@ -26,7 +26,9 @@ struct Outbox {
         guard try await !transaction.query("SELECT FROM webhooks WHERE id = \(webhook) FOR UPDATE").isEmpty else {
             return nil
         }
-        (self.webhook, self.services, self.transaction) = (webhook, services, transaction)
+        self.webhook = webhook
+        self.services = services
+        self.transaction = transaction
     }
 
     /// Adds as many events as the backlog can take, and reports the rest as missed.

@@ -7,7 +7,10 @@ package struct OutgoingEvent {
     let subject: String
     package let json: String
 
-    init(_ event: TandemEvent) { (subject, json) = (event.subject, event.json) }
+    init(_ event: TandemEvent) {
+        subject = event.subject
+        json = event.json
+    }
 
     /// An event of the type `com.tandem.webhook.<name>.v1`.
     init(_ name: String, about webhook: String, data: JSONValue = [:], _ services: Services) {

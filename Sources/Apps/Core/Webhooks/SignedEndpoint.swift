@@ -14,7 +14,10 @@ package struct SignedEndpoint: Sendable {
 
     /// - Parameter secrets: each adds a signature, and nil is one that cannot be decrypted. An empty list sends no signature.
     package init(url: String, secrets: [String?], timeoutSeconds: Int, _ services: Services) {
-        (self.url, self.secrets, self.timeoutSeconds, self.services) = (url, secrets, timeoutSeconds, services)
+        self.url = url
+        self.secrets = secrets
+        self.timeoutSeconds = timeoutSeconds
+        self.services = services
     }
 
     /// Checks the fields of a document that configures an endpoint.

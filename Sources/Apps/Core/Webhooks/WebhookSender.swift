@@ -23,7 +23,9 @@ package struct WebhookSender {
         let previous = try row.optional("previous", as: String.self).flatMap {
             services.openOrReport($0, for: Webhook.previousSecretOwner(id))
         }
-        (self.id, self.webhook, isGone) = (id, webhook, try row.get("is_gone"))
+        self.id = id
+        self.webhook = webhook
+        isGone = try row.get("is_gone")
         endpoint = SignedEndpoint(
             url: webhook.url, secrets: [webhook.secret, previous], timeoutSeconds: webhook.timeoutSeconds, services)
     }

@@ -91,7 +91,8 @@ struct GuidanceRoutes: Sendable {
         let scope = try await scope(of: conversation, for: user).setting(
             "attributes", to: GuidanceScope.object(attributes))
         if let pop {
-            (guidance.recordUrl, guidance.details) = (pop.url.flatMap(scope.url), pop.details(scope))
+            guidance.recordUrl = pop.url.flatMap(scope.url)
+            guidance.details = pop.details(scope)
             guidance.openOnAccept = pop.openOnAccept
         }
         let run = chosen.map {

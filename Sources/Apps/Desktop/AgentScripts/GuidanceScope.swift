@@ -33,7 +33,9 @@ struct GuidanceScope: Sendable {
     }
 
     private init(_ variables: JSONValue, now: Date) {
-        (self.variables, self.now, scope) = (variables, now, ExpressionScope(object: variables, now: now))
+        self.variables = variables
+        self.now = now
+        scope = ExpressionScope(object: variables, now: now)
     }
 
     /// Leaves out empty texts, so that `has()` and links treat them as absent.

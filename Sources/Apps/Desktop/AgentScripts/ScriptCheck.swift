@@ -14,7 +14,8 @@ struct ScriptCheck {
     private var names: Set<String> = []
 
     init(_ script: AgentScript, contracts: [String: DataActionContract]) {
-        (self.script, self.contracts) = (script, contracts)
+        self.script = script
+        self.contracts = contracts
         declareVariables()
         if script.name.allSatisfy(\.isWhitespace) { report("/name", "is required") }
         if script.blocks.count > Self.blockLimit {

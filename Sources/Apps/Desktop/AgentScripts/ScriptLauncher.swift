@@ -6,7 +6,10 @@ package struct ScriptLauncher: Sendable {
     private let services: Services
     private let scripts: ConfigurationStore<AgentScript>
 
-    package init(_ services: Services) { (self.services, scripts) = (services, ConfigurationStore(services)) }
+    package init(_ services: Services) {
+        self.services = services
+        scripts = ConfigurationStore(services)
+    }
 
     /// Returns nil if this division has no such script or page.
     package func title(of id: String, page: String?, in division: String?) async throws -> String? {
@@ -20,7 +23,9 @@ package struct ScriptLauncher: Sendable {
     package func launch(_ id: String, page: String?, in conversation: Conversation, by agent: String) async throws {
         try conversation.requireHandled(by: agent)
         try await ScriptStates(services: services).update(conversation.id) { state in
-            (state.script, state.launchedIn, state.trail) = (id, conversation.queue, page.map { [$0] } ?? [])
+            state.script = id
+            state.launchedIn = conversation.queue
+            state.trail = page.map { [$0] } ?? []
         }
     }
 }

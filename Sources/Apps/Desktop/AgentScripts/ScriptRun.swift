@@ -64,7 +64,8 @@ struct ScriptRun: Sendable {
             state.trail = []
             for field in script.fields { state.fields[field.key] = nil }
             for index in state.calls.indices where state.calls[index].status == .succeeded {
-                (state.calls[index].status, state.calls[index].outputs) = (.cleared, nil)
+                state.calls[index].status = .cleared
+                state.calls[index].outputs = nil
             }
         case nil: if step.button != nil { return try press(step, contract) }
         }
@@ -90,7 +91,8 @@ struct ScriptRun: Sendable {
     /// An unknown outcome stays on its page, where the agent sees the warning.
     mutating func finish(_ pending: PendingCall, failure: String, mayHaveRun: Bool) {
         var call = pending.call
-        (call.status, call.failure) = (mayHaveRun && !call.isSafeToRepeat ? .unknown : .failed, failure)
+        call.status = mayHaveRun && !call.isSafeToRepeat ? .unknown : .failed
+        call.failure = failure
         record(call, of: pending, thenGoTo: call.status == .failed ? pending.button.failurePage : nil)
     }
 

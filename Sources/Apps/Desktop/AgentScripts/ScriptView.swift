@@ -11,7 +11,11 @@ struct ScriptView: APIModel {
 
     init(_ run: ScriptRun) {
         let (shown, (texts, scope)) = (run.page, run.evaluate())
-        (script, name, page, title, canGoBack) = (run.id, run.script.name, shown.id, shown.title, !run.trail.isEmpty)
+        script = run.id
+        name = run.script.name
+        page = shown.id
+        title = shown.title
+        canGoBack = !run.trail.isEmpty
         blocks = shown.blocks.enumerated().compactMap { index, block in
             guard ScriptRun.shows(block, scope) else { return nil }
             var view = ScriptViewBlock(
@@ -31,8 +35,10 @@ struct ScriptView: APIModel {
                 if let text = view.text, !text.isEmpty { view.error = block.error(of: text, scope) }
             case .button:
                 let call = run.call(of: block)
-                (view.calls, view.status) = (call?.number, call?.status(at: run.now))
-                (view.needsConfirmation, view.error) = (call?.needsConfirmation, call?.failure)
+                view.calls = call?.number
+                view.status = call?.status(at: run.now)
+                view.needsConfirmation = call?.needsConfirmation
+                view.error = call?.failure
             }
             return view
         }

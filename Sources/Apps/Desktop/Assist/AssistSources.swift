@@ -105,8 +105,11 @@ struct AssistSources: Sendable {
     private let responses: ConfigurationStore<StandardResponse>
 
     init(_ services: Services) {
-        (self.services, bots, scripts) = (services, BotRunner(services), ScriptLauncher(services))
-        (copilots, responses) = (ConfigurationStore(services), ConfigurationStore(services))
+        self.services = services
+        bots = BotRunner(services)
+        scripts = ScriptLauncher(services)
+        copilots = ConfigurationStore(services)
+        responses = ConfigurationStore(services)
     }
 
     var knowledge: KnowledgeLibrary { bots.knowledge }

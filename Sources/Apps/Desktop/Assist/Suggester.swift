@@ -81,9 +81,10 @@ struct Suggester {
     ) async throws -> [Finding] {
         guard !copilot.knowledgeBases.isEmpty else { return [] }
         var search = KnowledgeLibrary.Search(text, in: copilot.knowledgeBases, division: copilot.division)
-        (search.language, search.threshold, search.limit, search.deadline) = (
-            copilot.language, threshold, limit, deadline
-        )
+        search.language = copilot.language
+        search.threshold = threshold
+        search.limit = limit
+        search.deadline = deadline
         let matches = try await sources.knowledge.search(search)
         // Most messages are details, such as a name or a number, and no gap in the knowledge.
         let isQuery = text.contains("?") || Words.roots(of: text).count { !$0.contains(where: \.isNumber) } > 2

@@ -22,9 +22,14 @@ struct SummaryRoutes: Sendable {
         let createdAt: Date
 
         init(_ row: Row) throws {
-            (segment, agent, createdAt) = (try row.get("segment"), try row.get("agent"), try row.get("started_at"))
-            (text, reason, resolution) = (try row.get("text"), try row.get("reason"), try row.get("resolution"))
-            (isFromModel, isEdited) = (try row.get("is_from_model"), try row.get("is_edited"))
+            segment = try row.get("segment")
+            agent = try row.get("agent")
+            createdAt = try row.get("started_at")
+            text = try row.get("text")
+            reason = try row.get("reason")
+            resolution = try row.get("resolution")
+            isFromModel = try row.get("is_from_model")
+            isEdited = try row.get("is_edited")
         }
     }
 

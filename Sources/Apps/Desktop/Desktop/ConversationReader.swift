@@ -11,7 +11,8 @@ package struct ConversationReader {
     /// Lets the cluster decide, with the user's own token.
     /// - Throws: the cluster's refusal.
     init(_ user: Principal, of conversation: String, _ services: Services) async throws {
-        (self.user, self.conversation) = (user, conversation)
+        self.user = user
+        self.conversation = conversation
         messageCount =
             try await services.cluster.client(for: user).messages(in: conversation, limit: 1).last?.number ?? 0
     }

@@ -24,9 +24,10 @@ enum NoteRoutes {
         let time: Date
 
         init(_ row: Row) throws {
-            (id, clientId, text, time) = (
-                try row.get("id"), try row.get("client_id"), try row.get("text"), try row.get("time")
-            )
+            id = try row.get("id")
+            clientId = try row.get("client_id")
+            text = try row.get("text")
+            time = try row.get("time")
             kind = Kind(rawValue: try row.get("kind")) ?? .note
             author = NoteAuthor(id: try row.get("author"), name: try row.get("author_name"))
         }

@@ -29,7 +29,9 @@ struct TabConnection {
     private var typing = RateLimit(count: 10, seconds: 10)
 
     private init(_ services: Services, _ socket: WebSocket, _ user: Principal) {
-        (self.services, self.socket, self.user) = (services, socket, user)
+        self.services = services
+        self.socket = socket
+        self.user = user
     }
 
     static func serve(_ call: Call, _ socket: WebSocket) async throws {

@@ -28,7 +28,10 @@ package struct InboundMessages: Sendable {
             current: String?, refusalAfterEnd: Problem?, open: @escaping () async throws -> String,
             message: @escaping (String) async throws -> NewMessage
         ) {
-            (self.current, self.refusalAfterEnd, self.open, self.message) = (current, refusalAfterEnd, open, message)
+            self.current = current
+            self.refusalAfterEnd = refusalAfterEnd
+            self.open = open
+            self.message = message
         }
     }
 
@@ -40,7 +43,9 @@ package struct InboundMessages: Sendable {
     private let cluster: TandemClient
 
     package init(channel: String, _ services: Services) {
-        (self.channel, database, cluster) = (channel, services.database, services.cluster.client(forChannel: channel))
+        self.channel = channel
+        database = services.database
+        cluster = services.cluster.client(forChannel: channel)
     }
 
     /// - Parameter outsideID: the sender's id of the message, unique within `thread`.

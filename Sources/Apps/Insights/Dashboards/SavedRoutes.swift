@@ -19,7 +19,9 @@ struct SavedRoutes<Document: SavedDocument>: Sendable {
         var tag: String { "\"\(version)\"" }
 
         init(_ row: Row, for user: Principal) throws {
-            (id, ownerName, version) = (try row.get("id"), try row.get("owner_name"), try row.get("version"))
+            id = try row.get("id")
+            ownerName = try row.get("owner_name")
+            version = try row.get("version")
             canEdit = try row.get("owner", as: String.self) == user.id || user.clusterRoles.contains(.admin)
             document = try row.json("document")
         }

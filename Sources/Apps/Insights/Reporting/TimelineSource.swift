@@ -17,6 +17,9 @@ package struct TimelineEntry: Sendable {
     ///   - sentence: `%` stands for the agent's name.
     ///   - agent: the entry is shown to those who may see this agent's part of the conversation.
     package init(_ type: String, at time: Date, _ sentence: String, agent: String) {
-        (self.time, self.type, self.sentence, self.agent) = (time, type, sentence, agent)
+        self.time = time
+        self.type = type
+        self.sentence = sentence
+        self.agent = agent
     }
 }

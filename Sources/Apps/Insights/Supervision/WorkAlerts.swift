@@ -29,7 +29,8 @@ struct WorkAlerts: FeedConsumer {
             default: return nil
             }
             guard let place = data[cause == .arrived ? "workbin" : "worktype"]?.text else { return nil }
-            (self.place, division) = (place, event.division)
+            self.place = place
+            division = event.division
         }
     }
 

@@ -32,8 +32,12 @@ struct Instant {
         let digits = reader.take(".") ? reader.read(while: \.isDigit) : "0"
         let zone = reader.read { _ in true }
         var time = tm()
-        (time.tm_year, time.tm_mon, time.tm_mday) = (fields[0] - 1900, fields[1] - 1, fields[2])
-        (time.tm_hour, time.tm_min, time.tm_sec) = (fields[3], fields[4], fields[5])
+        time.tm_year = fields[0] - 1900
+        time.tm_mon = fields[1] - 1
+        time.tm_mday = fields[2]
+        time.tm_hour = fields[3]
+        time.tm_min = fields[4]
+        time.tm_sec = fields[5]
         // timegm normalizes its argument, which reveals a date such as 30 February.
         let local = timegm(&time)
         guard Self.fields(of: time) == fields, !digits.isEmpty, let fraction = Int128((digits + "00000000").prefix(9)),

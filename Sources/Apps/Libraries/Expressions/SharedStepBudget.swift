@@ -14,7 +14,9 @@ package final class SharedStepBudget: Sendable {
     ///   - work: the end of the error message, such as "in one turn".
     ///   - outer: a budget that is charged as well.
     package init(_ limit: Int, _ work: String, within outer: SharedStepBudget? = nil) {
-        (self.limit, self.work, self.outer) = (limit, work, outer)
+        self.limit = limit
+        self.work = work
+        self.outer = outer
     }
 
     /// The error message, once the budget is exhausted.

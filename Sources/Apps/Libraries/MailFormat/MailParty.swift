@@ -3,5 +3,8 @@ package struct MailParty: Codable, Sendable, Hashable {
     package let name: String?
     package let address: String
 
-    package init(name: String? = nil, address: String) { (self.name, self.address) = (name, address) }
+    package init(name: String? = nil, address: String) {
+        self.name = name
+        self.address = address
+    }
 }

@@ -57,7 +57,8 @@ package struct UtteranceDetector: Sendable {
         guard isSpeaking else {
             loudness = loudness.suffix(Self.lead - 1) + [isLoud]
             samples = samples.suffix(Self.lead * Self.frame)
-            (isSpeaking, quietFrames) = (loudness.count { $0 } >= Self.onset, 0)
+            isSpeaking = loudness.count { $0 } >= Self.onset
+            quietFrames = 0
             return isSpeaking ? .began : nil
         }
         quietFrames = isLoud ? 0 : quietFrames + 1

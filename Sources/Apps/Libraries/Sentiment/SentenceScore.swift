@@ -36,7 +36,9 @@ struct SentenceScore {
 
     private mutating func read(_ word: String) {
         if word == "but" || word == "however" {
-            (value, emphasis, negatedWords) = (value / 2, 1.5, 0)
+            value = value / 2
+            emphasis = 1.5
+            negatedWords = 0
         } else if word == "although" || word == "despite" {
             emphasis = 0.5
         } else if word == "and" {
@@ -56,6 +58,7 @@ struct SentenceScore {
     private mutating func add(_ weight: Double) {
         let negation = negatedWords == 0 ? 1 : weight > 0 ? -0.8 : -0.4
         value += weight * negation * intensity * emphasis
-        (negatedWords, intensity) = (max(0, negatedWords - 1), 1)
+        negatedWords = max(0, negatedWords - 1)
+        intensity = 1
     }
 }

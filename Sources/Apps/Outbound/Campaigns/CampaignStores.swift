@@ -13,10 +13,12 @@ package struct CampaignStores: Sendable {
     let providers: DoNotContactProviders
 
     package init(_ services: Services) {
-        (self.services, campaigns, lists) = (services, ConfigurationStore(services), ConfigurationStore(services))
-        (doNotContact, times, ruleSets) = (
-            ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
-        )
+        self.services = services
+        campaigns = ConfigurationStore(services)
+        lists = ConfigurationStore(services)
+        doNotContact = ConfigurationStore(services)
+        times = ConfigurationStore(services)
+        ruleSets = ConfigurationStore(services)
         providers = DoNotContactProviders(services: services)
     }
 
@@ -31,7 +33,8 @@ package struct CampaignStores: Sendable {
         var gate = try await gate(
             on: campaign.channel, lists: campaign.doNotContactLists + [campaign.optOutList].compactMap(\.self),
             times: campaign.callableTimes)
-        (gate.filter, gate.limits) = (try campaign.filter.map(CELExpression.init), campaign.limits)
+        gate.filter = try campaign.filter.map(CELExpression.init)
+        gate.limits = campaign.limits
         if let ruleSet = campaign.ruleSet { gate.rules = try await required(ruleSet, in: ruleSets).compiled() }
         var plan = CampaignPlan(id: id, campaign: campaign, list: list, gate: gate)
         if let hours = campaign.schedule.times { plan.runTimes = try await required(hours, in: times) }

@@ -6,11 +6,16 @@ import Foundation
 extension CampaignCall {
     init(attempt: String, to number: String, of plan: CampaignPlan, now: Date) {
         self.init(attempt: attempt, campaign: plan.id, number: number, now: now)
-        (division, queue) = (plan.campaign.division, plan.campaign.queue)
+        division = plan.campaign.division
+        queue = plan.campaign.queue
         guard let dialing = plan.campaign.dialing else { return }
-        (callerId, callerName, ringSeconds) = (dialing.callerId, dialing.callerName, dialing.ringSeconds)
-        (language, speechProvider) = (dialing.language, dialing.speechProvider)
-        (transferNumber, abandonSeconds) = (dialing.transferNumber, Double(dialing.abandonSeconds))
+        callerId = dialing.callerId
+        callerName = dialing.callerName
+        ringSeconds = dialing.ringSeconds
+        language = dialing.language
+        speechProvider = dialing.speechProvider
+        transferNumber = dialing.transferNumber
+        abandonSeconds = Double(dialing.abandonSeconds)
     }
 
     /// Nil while it is open.

@@ -21,9 +21,9 @@ final class CampaignCalls: CallSource {
     private let (failures, abandons) = (Streaks(limit: 5), Streaks(limit: 3))
 
     init(line: OutboundLine, ledger: AttemptLedger) {
-        (self.line, self.ledger, cluster) = (
-            line, ledger, ledger.stores.services.cluster.client(forChannel: Dialer.name)
-        )
+        self.line = line
+        self.ledger = ledger
+        cluster = ledger.stores.services.cluster.client(forChannel: Dialer.name)
     }
 
     var services: Services { ledger.stores.services }

@@ -16,7 +16,8 @@ extension DialLoop {
     func startPreview(of campaign: CampaignPlan, for agent: String) async throws -> Bool {
         guard let dialing = campaign.campaign.dialing else { return false }
         var (plan, model) = (campaign, NewAttempt(dialing, mode: .preview))
-        (plan.gate.maker, model.agent) = (.preview(by: agent), agent)
+        plan.gate.maker = .preview(by: agent)
+        model.agent = agent
         guard let (attempt, candidate) = try await ledger.take(1, of: plan, like: model).first else { return false }
         taken.insert(agent)
         previewedAt[agent] = now
@@ -63,10 +64,11 @@ extension DialLoop {
         _ attempt: String, number: String?, _ candidate: Candidate, of plan: CampaignPlan, to agent: String
     ) async throws {
         var request = NewConversation(mediaType: "voice", queue: plan.campaign.queue)
-        (request.direction, request.agent, request.externalId) = ("outbound", agent, attempt)
-        (request.customer, request.attributes) = (
-            .init(phone: number), plan.attributes(of: candidate, attempt: attempt)
-        )
+        request.direction = "outbound"
+        request.agent = agent
+        request.externalId = attempt
+        request.customer = .init(phone: number)
+        request.attributes = plan.attributes(of: candidate, attempt: attempt)
         // The queue would offer it to others if its agent's desktop closed.
         let others = try await roster(plan.campaign.queue ?? "").members.map(\.id).filter { $0 != agent }
         request.excludedAgents = candidate.owner == nil ? nil : Array(others.prefix(Self.excludedLimit))

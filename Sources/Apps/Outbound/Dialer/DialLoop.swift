@@ -61,7 +61,10 @@ actor DialLoop {
 
     /// Returns whether there is work. Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
     private func round() async throws -> Bool {
-        (current, rosters, taken, roundStart) = (await calls.line.calls(), [:], [], .now)
+        current = await calls.line.calls()
+        rosters = [:]
+        taken = []
+        roundStart = .now
         for call in current where noted[call.attempt] != call.change { try await calls.note(call) }
         noted = Dictionary(current.map { ($0.attempt, $0.change) }) { first, _ in first }
         connections = connections.filter { now < $0.value + Self.longestCall }
@@ -147,7 +150,8 @@ actor DialLoop {
         let (mode, now) = (Pacer.Mode(rawValue: dialing.mode.rawValue) ?? .progressive, now)
         let staff = roster.staff.filter { !taken.contains($0.id) }
         var situation = Pacer.Situation()
-        (situation.freeAgents, situation.staff) = (max(0, free), staff.count)
+        situation.freeAgents = max(0, free)
+        situation.staff = staff.count
         situation.ringingFor = waiting.filter { $0.progress.answeredAt == nil }.map {
             now.timeIntervalSince($0.startedAt)
         }
@@ -158,7 +162,8 @@ actor DialLoop {
                 try await RecentCalls(of: plan, count: CallHistory.length, now: now, in: calls.services.database)
             }
             history = CallHistory(attempts: recent.delays, handleTimes: recent.handleTimes)
-            (situation.liveAnswers, situation.abandoned) = (recent.liveAnswers, recent.abandoned)
+            situation.liveAnswers = recent.liveAnswers
+            situation.abandoned = recent.abandoned
         }
         if mode == .predictive, free >= 0, try await free > 0 ? true : !roster.hasWaitingCallers(calls.cluster) {
             situation.busyFor = staff.flatMap(\.inHand).compactMap {
@@ -182,9 +187,8 @@ actor DialLoop {
         for (attempt, candidate) in started {
             var call = CampaignCall(attempt: attempt.id, to: attempt.address ?? "", of: plan, now: now)
             (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(candidate.values)
-            (call.attributes, call.agentsWithoutPhone) = (
-                plan.attributes(of: candidate, attempt: attempt.id), roster?.withoutPhone ?? []
-            )
+            call.attributes = plan.attributes(of: candidate, attempt: attempt.id)
+            call.agentsWithoutPhone = roster?.withoutPhone ?? []
             try calls.line.place(call)
             current.append(call)
         }
@@ -195,6 +199,7 @@ actor DialLoop {
 extension NewAttempt {
     init(_ dialing: DialingSettings, mode: DialingSettings.Mode) {
         self.init(.voice, mode: mode.rawValue)
-        (sender, senderName) = (dialing.callerId, dialing.callerName)
+        sender = dialing.callerId
+        senderName = dialing.callerName
     }
 }

@@ -62,7 +62,8 @@ struct CampaignSender: CampaignRunner {
                     id: attempt.id, to: attempt.address ?? "",
                     content: try content(for: candidate, at: attempt.address ?? "")
                 )
-                (notice.queue, notice.replySeconds) = (plan.campaign.queue, 3_600 * Double(messaging.replyHours))
+                notice.queue = plan.campaign.queue
+                notice.replySeconds = 3_600 * Double(messaging.replyHours)
                 notice.attributes = plan.attributes(of: candidate, attempt: attempt.id)
                 try await outbox.add(
                     .init(account: context.key, notice: notice, expiresAt: now + Self.lifetime), campaign: plan.id,

@@ -139,17 +139,18 @@ struct NotificationRoutes: Sendable {
             attempt.id = String("\(user.id) \(key)".digest.prefix(32))
         }
         let queueDivision = try await check(input, context, user)
-        (attempt.address, attempt.sender, attempt.tag) = (address, context.account.ownAddress, input.tag)
-        (attempt.queue, attempt.division) = (
-            input.queue ?? context.account.routing.queue, context.account.division ?? queueDivision
-        )
+        attempt.address = address
+        attempt.sender = context.account.ownAddress
+        attempt.tag = input.tag
+        attempt.queue = input.queue ?? context.account.routing.queue
+        attempt.division = context.account.division ?? queueDivision
         var notice = ChannelNotice(id: attempt.id, to: address, content: try await content(of: input, attempt, user))
-        (notice.queue, notice.replySeconds, notice.isSensitive) = (
-            attempt.queue, 3_600 * Double(input.replyHours), input.sensitive
-        )
-        (notice.attributes, notice.attributes["notification"], notice.attributes["tag"]) = (
-            input.attributes, "api", input.tag
-        )
+        notice.queue = attempt.queue
+        notice.replySeconds = 3_600 * Double(input.replyHours)
+        notice.isSensitive = input.sensitive
+        notice.attributes = input.attributes
+        notice.attributes["notification"] = "api"
+        notice.attributes["tag"] = input.tag
         let parcel = Outbox.Parcel(
             account: context.key, notice: notice, expiresAt: services.now + Double(input.expiresInSeconds),
             lists: input.doNotContactLists,
@@ -240,10 +241,12 @@ struct NotificationRoutes: Sendable {
                 unsubscribeURL: names.contains(Composer.unsubscribeName)
                     ? "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/example" : nil)
             let length = Composer.excess(of: content, on: .sms) == nil ? SMSLength(content.text) : nil
-            (preview.text, preview.subject, preview.html) = (content.text, content.subject, content.html)
-            (preview.characters, preview.parts, preview.isUnicode) = (
-                content.text.unicodeScalars.count, length?.parts, length?.isUnicode
-            )
+            preview.text = content.text
+            preview.subject = content.subject
+            preview.html = content.html
+            preview.characters = content.text.unicodeScalars.count
+            preview.parts = length?.parts
+            preview.isUnicode = length?.isUnicode
         } catch {
             preview.problem = "\(error)"
         }

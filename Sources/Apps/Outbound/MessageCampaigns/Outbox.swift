@@ -25,9 +25,9 @@ struct Outbox: Sendable {
     let templates: ConfigurationStore<NotificationTemplate>
 
     init(_ stores: CampaignStores) {
-        (ledger, directory, templates) = (
-            AttemptLedger(stores), ChannelDirectory(stores.services), ConfigurationStore(stores.services)
-        )
+        ledger = AttemptLedger(stores)
+        directory = ChannelDirectory(stores.services)
+        templates = ConfigurationStore(stores.services)
     }
 
     var services: Services { ledger.stores.services }

@@ -74,11 +74,14 @@ package struct SystemMessages: Sendable {
         let content = try Composer(template, for: channel).content(values, unsubscribeURL: link)
         if let excess = Composer.excess(of: content, on: channel) { throw ContactTemplate.Failure(excess) }
         var attempt = NewAttempt(channel, mode: "api")
-        (attempt.address, attempt.sender, attempt.tag, attempt.division, attempt.queue) = (
-            address, context.account.ownAddress, tag, division, context.account.routing.queue
-        )
+        attempt.address = address
+        attempt.sender = context.account.ownAddress
+        attempt.tag = tag
+        attempt.division = division
+        attempt.queue = context.account.routing.queue
         var notice = ChannelNotice(id: attempt.id, to: address, content: content)
-        (notice.isSensitive, notice.attributes) = (true, ["notification": "api", "tag": tag])
+        notice.isSensitive = true
+        notice.attributes = ["notification": "api", "tag": tag]
         return Message(
             attempt: attempt,
             parcel: Outbox.Parcel(account: context.key, notice: notice, expiresAt: services.now + Self.lifetime))

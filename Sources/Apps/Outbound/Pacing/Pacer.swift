@@ -53,7 +53,9 @@ package struct Pacer: Sendable {
     package let minimumAgents: Int
 
     package init(_ mode: Mode, abandonCap: Double, minimumAgents: Int) {
-        (self.mode, self.abandonCap, self.minimumAgents) = (mode, abandonCap, minimumAgents)
+        self.mode = mode
+        self.abandonCap = abandonCap
+        self.minimumAgents = minimumAgents
     }
 
     package func decide(_ now: Situation, _ history: CallHistory) -> Decision {

@@ -61,11 +61,13 @@ package struct SimulatedDay: Sendable {
             }
             if second.isMultiple(of: 2) { history = CallHistory(attempts: attempts, handleTimes: handleTimes) }
             var situation = Pacer.Situation()
-            (situation.freeAgents, situation.staff, situation.busyFor) = (
-                agents - busy.count, agents, busy.map { now - $0.since }
-            )
-            (situation.ringingFor, situation.answered) = (ringing.map { now - $0.began }, waiting.count)
-            (situation.liveAnswers, situation.abandoned) = (result.liveAnswers, result.abandoned)
+            situation.freeAgents = agents - busy.count
+            situation.staff = agents
+            situation.busyFor = busy.map { now - $0.since }
+            situation.ringingFor = ringing.map { now - $0.began }
+            situation.answered = waiting.count
+            situation.liveAnswers = result.liveAnswers
+            situation.abandoned = result.abandoned
             let rate = second < seconds / 2 ? answerRate : laterAnswerRate ?? answerRate
             for _ in 0..<pacer.decide(situation, history).calls {
                 let isAnswered = Double.random(in: 0..<1, using: &random) < rate

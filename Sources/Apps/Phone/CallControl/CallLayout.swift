@@ -46,7 +46,8 @@ package struct CallLayout: Equatable, Sendable {
             arrange(call)
         }
         guard let task = call.task else { return }
-        (activity, main) = (.task(task), [])
+        activity = .task(task)
+        main = []
         switch task {
         case .reception, .screening, .announcement: phase = .ivr
         case .notice: if let owner { sounds[.agent(owner)] = .ringing }
@@ -84,7 +85,8 @@ package struct CallLayout: Equatable, Sendable {
         guard let owner = routing.owner else { return (activity, phase) = (.queue(routing.queue), .queue) }
         // A parked call leaves its agent's phone free for another.
         guard routing.state != "parked" else { return (activity, phase, agents) = (.hold, .hold, [:]) }
-        (self.owner, agents[owner]) = (owner, .join)
+        self.owner = owner
+        agents[owner] = .join
         var (team, aside): (Set<Seat>, Set<Seat>) = ([.agent(owner)], [])
         for (agent, role, _) in routing.present where agent != owner {
             agents[agent] = .join
@@ -101,15 +103,20 @@ package struct CallLayout: Equatable, Sendable {
         }
         let present = team.filter { call.parties[$0]?.isUp == true }
         if !call.customer.isUp {
-            (phase, sounds[.agent(owner)]) = (.ringing, .ringing)
+            phase = .ringing
+            sounds[.agent(owner)] = .ringing
         } else if routing.isHeld {
             let isCalling = routing.consult == "alerting" || call.guest.map { $0.isLive && !$0.isUp } == true
-            (activity, phase, side) = (.hold, aside.isEmpty ? .hold : .consult, team.union(aside))
+            activity = .hold
+            phase = aside.isEmpty ? .hold : .consult
+            side = team.union(aside)
             if isCalling, side.count == 1 { sounds[.agent(owner)] = .ringing }
         } else if present.isEmpty {
-            (activity, phase) = (.hold, .ringing)
+            activity = .hold
+            phase = .ringing
         } else {
-            (main, phase) = (team.union([.customer]), team.count > 1 ? .conference : .talk)
+            main = team.union([.customer])
+            phase = team.count > 1 ? .conference : .talk
             for seat in aside { sounds[seat] = .music }
         }
     }

@@ -72,7 +72,9 @@ package struct Party: Codable, Equatable, Sendable {
     package var dialled: String?
 
     package init(number: String? = nil, user: String? = nil, now: Date) {
-        (self.number, self.user, since) = (number, user, now)
+        self.number = number
+        self.user = user
+        since = now
     }
 
     package var isUp: Bool { phase == .up }
@@ -143,7 +145,9 @@ package struct CallState: Codable, Equatable, Sendable {
     package var recorder: String?
 
     package init(id: String, _ direction: Direction, customer: Party) {
-        (self.id, self.direction, parties) = (id, direction, [.customer: customer])
+        self.id = id
+        self.direction = direction
+        parties = [.customer: customer]
     }
 
     package var customer: Party { parties[.customer] ?? Party(now: .distantPast) }

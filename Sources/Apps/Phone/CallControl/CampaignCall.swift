@@ -59,7 +59,10 @@ package struct CampaignCall: Codable, Equatable, Sendable {
     package var progress = Progress()
 
     package init(attempt: String, campaign: String, number: String, now: Date) {
-        (self.attempt, self.campaign, self.number, startedAt) = (attempt, campaign, number, now)
+        self.attempt = attempt
+        self.campaign = campaign
+        self.number = number
+        startedAt = now
     }
 
     /// Whether the call waits for an agent, or may come to.

@@ -9,7 +9,10 @@ package struct Hunt: Codable, Equatable, Sendable {
         let trunks: [String]
 
         package init(number: String?, user: String?, name: String?, trunks: [String]) {
-            (self.number, self.user, self.name, self.trunks) = (number, user, name, trunks)
+            self.number = number
+            self.user = user
+            self.name = name
+            self.trunks = trunks
         }
     }
 
@@ -17,7 +20,10 @@ package struct Hunt: Codable, Equatable, Sendable {
         package let targets: [Target]
         package let seconds: Int
 
-        package init(targets: [Target], seconds: Int) { (self.targets, self.seconds) = (targets, seconds) }
+        package init(targets: [Target], seconds: Int) {
+            self.targets = targets
+            self.seconds = seconds
+        }
     }
 
     /// Those that have not begun.
@@ -74,7 +80,9 @@ extension CallState {
             let stage = hunt.stages.removeFirst()
             for (index, target) in stage.targets.enumerated() {
                 var party = Party(number: target.number, user: target.user, now: now)
-                (party.name, party.trunks, hunt.seconds) = (target.name, target.trunks, stage.seconds)
+                party.name = target.name
+                party.trunks = target.trunks
+                hunt.seconds = stage.seconds
                 parties[.candidate(index)] = party
             }
         }
@@ -86,7 +94,10 @@ extension CallState {
     /// Adds a party to a call without a conversation. The earlier guest becomes a member.
     package mutating func invite(_ party: Party, as role: GuestRole, by user: String) {
         parties[.member((members.last?.number ?? 0) + 1)] = guest
-        (parties[.guest], guestRole, inviter, holder) = (party, role, user, nil)
+        parties[.guest] = party
+        guestRole = role
+        inviter = user
+        holder = nil
     }
 
     /// Fills the seats of the customer and the guest from the members, so that the call lasts while two parties remain.

@@ -36,7 +36,8 @@ package struct MediaState: Codable, Equatable, Sendable {
             else { continue }
             let id =
                 "\(call.id).\(whispers ? "coach" : "monitor").\(Int(since.timeIntervalSince1970 * 1_000)).\(supervisor).snoop"
-            (listeners[id], bridges[id]) = (Listener(target: target, whispers: whispers), [own, id])
+            listeners[id] = Listener(target: target, whispers: whispers)
+            bridges[id] = [own, id]
         }
         for (seat, sound) in layout.sounds { if let channel = channel(seat) { sounds[channel] = sound } }
         muted = Set(call.parties.filter(\.value.isMuted).keys.compactMap(channel))

@@ -33,7 +33,10 @@ package struct CardEntry: Sendable {
 
     /// - Parameter due: nil lets the caller type an amount.
     package init(_ application: PaymentApplication, due: Money?, now: Date) {
-        (self.application, self.due, self.now, amount) = (application, due, now, due)
+        self.application = application
+        self.due = due
+        self.now = now
+        amount = due
         if due == nil || application.allowsPartPayment { field = .amount }
     }
 
@@ -41,7 +44,9 @@ package struct CardEntry: Sendable {
 
     /// Forgets a declined card, and asks for another.
     package mutating func restart() -> Step {
-        (values, field, failures) = ([:], .number, 0)
+        values = [:]
+        field = .number
+        failures = 0
         return ask(after: "The payment was declined.")
     }
 
@@ -59,7 +64,8 @@ package struct CardEntry: Sendable {
         }
         let needsCode = brand.map { !application.cardsWithoutCode.contains($0) } ?? true
         let order: [Field] = [.amount, .number, .expiry] + (needsCode ? [.code] : [])
-        (isConfirming, failures) = (false, 0)
+        isConfirming = false
+        failures = 0
         guard let next = order.drop(while: { $0 != field }).dropFirst().first else { return .complete }
         field = next
         return ask(after: nil)

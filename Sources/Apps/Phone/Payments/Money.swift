@@ -22,7 +22,8 @@ package struct Money: Equatable, Sendable {
             let minor = Int(match.1 + (fraction + "000").prefix(decimals)), Self.units.contains(minor),
             minor % Self.step(of: currency) == 0
         else { return nil }
-        (self.minor, self.currency) = (minor, currency)
+        self.minor = minor
+        self.currency = currency
     }
 
     /// As in `12.50`.

@@ -24,8 +24,11 @@ package struct PaymentSession: Sendable {
 
     /// - Parameter agent: the agent who started the payment.
     package init(_ services: Services, conversation: String, division: String, agent: String?) {
-        (self.services, store) = (services, PaymentStore(services))
-        (self.conversation, self.division, self.agent) = (conversation, division, agent)
+        self.services = services
+        store = PaymentStore(services)
+        self.conversation = conversation
+        self.division = division
+        self.agent = agent
     }
 
     /// Returns the result for the payment step. A repetition with the same key charges nothing that may have been charged.
@@ -71,7 +74,8 @@ package struct PaymentSession: Sendable {
                     throw error
                 }
             case .exhausted:
-                (payment.state, detail) = (.failed, "The caller did not enter a valid \(entry.field.rawValue).")
+                payment.state = .failed
+                detail = "The caller did not enter a valid \(entry.field.rawValue)."
                 try await save(payment)
             case .complete:
                 await keypad.show(stage: Self.charging)
@@ -93,7 +97,8 @@ package struct PaymentSession: Sendable {
         let (results, continuation) = AsyncThrowingStream.makeStream(of: (Payment, String?).self)
         Task {
             var (payment, detail): (Payment, String?) = (before, nil)
-            (payment.state, payment.amount) = (.charging, card.amount?.text)
+            payment.state = .charging
+            payment.amount = card.amount?.text
             payment.card = card.values[.number].map { String($0.suffix(4)) }
             do { try await save(payment) } catch { return continuation.finish(throwing: error) }
             let gateway = Gateway(application: application, outbound: services.outbound)

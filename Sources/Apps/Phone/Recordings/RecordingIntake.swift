@@ -43,9 +43,11 @@ package enum RecordingOwner: Codable, Equatable, Sendable {
             language: String
         ) {
             self.numbers = numbers
-            (self.user, self.otherNumber, self.otherName, self.division, self.language) = (
-                user, otherNumber, otherName, division, language
-            )
+            self.user = user
+            self.otherNumber = otherNumber
+            self.otherName = otherName
+            self.division = division
+            self.language = language
         }
     }
 
@@ -81,7 +83,9 @@ package struct RecordingIntake: Sendable {
     private let ari: ARIClient
 
     package init(_ services: Services, folder: AsteriskFolder, ari: ARIClient) {
-        (self.services, self.folder, self.ari) = (services, folder, ari)
+        self.services = services
+        self.folder = folder
+        self.ari = ari
     }
 
     package func record(_ channel: String, as track: String) async throws {

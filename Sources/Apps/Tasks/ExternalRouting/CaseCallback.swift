@@ -27,10 +27,15 @@ struct CaseCallback: APIModel {
 
     init(_ row: Row) throws {
         let event = try row.document("event")
-        (messageId, type) = (event["id"]?.text ?? "", event["type"]?.text ?? "")
-        (id, subject, body) = (try row.get("id"), try row.get("subject"), try row.get("event"))
+        messageId = event["id"]?.text ?? ""
+        type = event["type"]?.text ?? ""
+        id = try row.get("id")
+        subject = try row.get("subject")
+        body = try row.get("event")
         state = State(rawValue: try row.get("state")) ?? .pending
-        (queuedAt, attempts, lastAttempt) = (try row.get("queued_at"), try row.get("attempts"), try row.lastAttempt())
+        queuedAt = try row.get("queued_at")
+        attempts = try row.get("attempts")
+        lastAttempt = try row.lastAttempt()
     }
 }
 

@@ -42,7 +42,8 @@ struct PresenceRecord: APIModel, Equatable {
     private var expectedUntil: Date?
 
     mutating func expect(_ presence: String?, now: Date) {
-        (expected, expectedUntil) = (presence, now + Self.expectationLifetime)
+        expected = presence
+        expectedUntil = now + Self.expectationLifetime
     }
 
     mutating func requestPause(now: Date) {

@@ -63,7 +63,8 @@ struct RoutingRequest: APIModel, Equatable {
         skills = (live["skills"]?.list ?? []).compactMap { $0["skill"]?.text }
         acceptedAt = acceptedAt ?? segments.compactMap { $0.date("connectedAt") }.first
         if acceptedAt != nil { expiresAt = nil }
-        (endedAt, endReason) = (live.date("endedAt"), live["endReason"]?.text)
+        endedAt = live.date("endedAt")
+        endReason = live["endReason"]?.text
         state =
             switch live["state"]?.text {
             case "alerting": .alerting
@@ -86,8 +87,13 @@ struct RoutingRequest: APIModel, Equatable {
     }
 
     mutating func fail(_ reason: String, at now: Date) {
-        (state, endReason, endedAt) = (.failed, reason, now)
-        (agent, tandemAgent, assignment, alertUntil) = (nil, nil, nil, nil)
+        state = .failed
+        endReason = reason
+        endedAt = now
+        agent = nil
+        tandemAgent = nil
+        assignment = nil
+        alertUntil = nil
     }
 
     private func finalState(at now: Date) -> RequestState {

@@ -14,7 +14,8 @@ struct CapturePointCheck {
     private var problems: [FieldProblem] = []
 
     init(_ point: CapturePoint, _ services: Services) {
-        (self.point, actions) = (point, DataActionRunner(services))
+        self.point = point
+        actions = DataActionRunner(services)
         cluster = services.captureClient(division: point.division)
     }
 

@@ -37,7 +37,8 @@ struct RunFailure: Error, CustomStringConvertible {
     let isTemporary: Bool
 
     init(_ description: String, isTemporary: Bool = false) {
-        (self.description, self.isTemporary) = (description, isTemporary)
+        self.description = description
+        self.isTemporary = isTemporary
     }
 }
 

@@ -51,12 +51,14 @@ extension Trigger {
             guard let contract = try await DataActionRunner(services).contract(of: dataAction, from: division) else {
                 return [FieldProblem("/dataAction", "must be a data action \(owner)")]
             }
-            (known, required) = (contract.inputs.map(\.name), contract.inputs.filter(\.isRequired).map(\.name))
+            known = contract.inputs.map(\.name)
+            required = contract.inputs.filter(\.isRequired).map(\.name)
         } else if let flow {
             guard let program = try await FlowLibrary(services).program(flow, of: .workItem, for: division) else {
                 return [FieldProblem("/flow", "must be a published work item flow \(owner)")]
             }
-            (known, required) = (program.flow.inputs, [])
+            known = program.flow.inputs
+            required = []
         } else {
             return []
         }

@@ -21,8 +21,12 @@ struct TriggerLibrary: Sendable {
     private let services: Services
 
     init(_ services: Services) {
-        (self.services, stored, webhooks) = (services, ConfigurationStore(services), ConfigurationStore(services))
-        (flows, lookups, actions) = (FlowLibrary(services), FlowLookups(services), DataActionRunner(services))
+        self.services = services
+        stored = ConfigurationStore(services)
+        webhooks = ConfigurationStore(services)
+        flows = FlowLibrary(services)
+        lookups = FlowLookups(services)
+        actions = DataActionRunner(services)
     }
 
     /// Bypasses the cache, so that a retry after a correction sees it.

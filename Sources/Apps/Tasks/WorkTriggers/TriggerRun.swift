@@ -45,8 +45,14 @@ struct TriggerRun: APIModel {
 
     init(_ row: Row) throws {
         let run = try PendingRun(row)
-        (id, key, trigger, item, event) = (String(run.id), run.key, run.trigger, run.event.item, run.event.type)
-        (queuedAt, attempts, variables) = (run.queuedAt, run.attempts, run.variables?.encodedText)
+        id = String(run.id)
+        key = run.key
+        trigger = run.trigger
+        item = run.event.item
+        event = run.event.type
+        queuedAt = run.queuedAt
+        attempts = run.attempts
+        variables = run.variables?.encodedText
         (triggerName, result, endedAt) = try (row.get("trigger_name"), row.optional("result"), row.optional("ended_at"))
         (itemName, externalTag) = try (row.optional("item_name"), row.optional("external_tag"))
         state = State(rawValue: try row.get("state")) ?? .pending

@@ -25,11 +25,16 @@ struct CoBrowseStatus: APIModel, Equatable {
     let endReason: CoBrowseSession.EndReason?
 
     init(_ session: CoBrowseSession, now: Date) {
-        (id, state, control) = (session.id, session.state, session.control)
+        id = session.id
+        state = session.state
+        control = session.control
         (key, expiresAt) = state == .requested ? (session.key, session.deadline) : (nil, nil)
-        (deployment, origin) = (session.deployment, session.origin)
+        deployment = session.deployment
+        origin = session.origin
         connected = state == .active && session.connectedUntil.map { now < $0 } == true
-        (startedAt, endedAt, endReason) = (session.startedAt, session.endedAt, session.endReason)
+        startedAt = session.startedAt
+        endedAt = session.endedAt
+        endReason = session.endReason
     }
 }
 

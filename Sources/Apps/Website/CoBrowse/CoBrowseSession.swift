@@ -79,7 +79,10 @@ struct CoBrowseSession: Codable, Equatable, Sendable {
 
     mutating func end(_ reason: EndReason, now: Date) {
         guard endedAt == nil else { return }
-        (endedAt, endReason, control, page) = (now, reason, .readOnly, nil)
+        endedAt = now
+        endReason = reason
+        control = .readOnly
+        page = nil
     }
 
     mutating func endIfDue(now: Date) {

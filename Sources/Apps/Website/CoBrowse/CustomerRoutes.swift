@@ -65,7 +65,10 @@ struct CustomerRoutes: Sendable {
     private let requestsBySession = RateLimiter(600, per: 20, of: "requests")
     private let snapshotsBySession = RateLimiter(60, per: 60, of: "snapshots")
 
-    init(store: SessionStore) { (self.store, visitors) = (store, Visitors(store.services)) }
+    init(store: SessionStore) {
+        self.store = store
+        visitors = Visitors(store.services)
+    }
 
     private var services: Services { store.services }
 

@@ -13,7 +13,10 @@ struct SessionStore: Sendable {
     let services: Services
     let deployments: ConfigurationStore<WebDeployment>
 
-    init(_ services: Services) { (self.services, deployments) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        deployments = ConfigurationStore(services)
+    }
 
     static func topic(_ id: String) -> String { "cobrowse/\(id)" }
 

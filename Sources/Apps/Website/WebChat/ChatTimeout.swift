@@ -15,7 +15,8 @@ package struct ChatTimeout {
     private let disconnect: TimeInterval
 
     package init(idleSeconds: Int, disconnectSeconds: Int) {
-        (idle, disconnect) = (Double(idleSeconds), Double(disconnectSeconds))
+        idle = Double(idleSeconds)
+        disconnect = Double(disconnectSeconds)
     }
 
     /// - Parameters:

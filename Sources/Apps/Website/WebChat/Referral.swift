@@ -10,7 +10,9 @@ package struct Referral: Sendable {
         let flow: String?
 
         package init(queue: String, skills: [String], flow: String?) {
-            (self.queue, self.skills, self.flow) = (queue, skills, flow)
+            self.queue = queue
+            self.skills = skills
+            self.flow = flow
         }
     }
 

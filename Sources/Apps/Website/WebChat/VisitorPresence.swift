@@ -20,7 +20,8 @@ final class VisitorPresence: Sendable {
     private let state: Mutex<State>
 
     init(_ services: Services, sessions: VisitorSessions) {
-        (self.services, self.sessions) = (services, sessions)
+        self.services = services
+        self.sessions = sessions
         state = Mutex(State(reliableSince: services.now))
     }
 

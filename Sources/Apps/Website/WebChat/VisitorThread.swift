@@ -18,10 +18,11 @@ struct VisitorThread: Sendable {
     private let agentNames = ExpiringCache<String, String?>(lifetime: 60, capacity: 10_000)
 
     init(_ services: Services, sessions: VisitorSessions) {
-        (self.services, self.sessions, cluster) = (
-            services, sessions, services.cluster.client(forChannel: WebChat.channel)
-        )
-        (flows, hours) = (FlowChannel(services), OpeningHours(services))
+        self.services = services
+        self.sessions = sessions
+        cluster = services.cluster.client(forChannel: WebChat.channel)
+        flows = FlowChannel(services)
+        hours = OpeningHours(services)
     }
 
     /// Messaging accepts messages at any time.
@@ -94,7 +95,9 @@ struct VisitorThread: Sendable {
         let marks = try await ReadMarks.of(id, services)
         let conversation = try await cluster.conversationIfPresent(id)
         status.state = conversation.map(Self.state) ?? .ended
-        (status.conversation, status.agentRead, status.customerRead) = (id, marks.agent, marks.customer)
+        status.conversation = id
+        status.agentRead = marks.agent
+        status.customerRead = marks.customer
         status.position = conversation?.position
         status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
         if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
@@ -185,9 +188,12 @@ struct VisitorThread: Sendable {
         request.skills = topic.skills?.map {
             SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
         }
-        (request.language, request.priority) = (topic.language, topic.priority)
+        request.language = topic.language
+        request.priority = topic.priority
         if let target = referral?.target {
-            (request.queue, request.serviceLine, request.language) = (target.queue, nil, nil)
+            request.queue = target.queue
+            request.serviceLine = nil
+            request.language = nil
             request.skills = target.skills.map { SkillRequest($0) }
         }
         request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }

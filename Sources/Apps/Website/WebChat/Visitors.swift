@@ -27,7 +27,9 @@ package struct Visitors: Sendable {
     private let origins = SiteOrigins()
 
     package init(_ services: Services) {
-        (self.services, deployments, sessions) = (services, ConfigurationStore(services), VisitorSessions(services))
+        self.services = services
+        deployments = ConfigurationStore(services)
+        sessions = VisitorSessions(services)
     }
     /// For routes below `/widget/deployments/{id}`, which need no token.
     package var site: Access<WebDeployment> {

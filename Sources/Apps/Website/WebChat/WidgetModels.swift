@@ -28,16 +28,21 @@ struct WidgetSettings: APIModel {
     let fileExtensions: [String]
 
     init(_ deployment: WebDeployment, isOpen: Bool) {
-        (mode, title, welcomeMessage) = (deployment.mode, deployment.title, deployment.welcomeMessage)
-        (color, position, askName, askEmail) = (
-            deployment.color, deployment.position, deployment.askName, deployment.askEmail
-        )
+        mode = deployment.mode
+        title = deployment.title
+        welcomeMessage = deployment.welcomeMessage
+        color = deployment.color
+        position = deployment.position
+        askName = deployment.askName
+        askEmail = deployment.askEmail
         topics = deployment.topics.map { WidgetTopic(id: $0.id, label: $0.label) }
-        (open, closedMessage, allowFiles) = (isOpen, deployment.closedMessage, deployment.allowFiles)
+        open = isOpen
+        closedMessage = deployment.closedMessage
+        allowFiles = deployment.allowFiles
         coBrowse = deployment.coBrowse != nil
-        (maxMessageLength, maxFileBytes, fileExtensions) = (
-            NewWidgetMessage.lengthLimit, Attachments.sizeLimit, FileType.extensions
-        )
+        maxMessageLength = NewWidgetMessage.lengthLimit
+        maxFileBytes = Attachments.sizeLimit
+        fileExtensions = FileType.extensions
     }
 }
 

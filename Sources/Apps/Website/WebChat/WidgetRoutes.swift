@@ -13,7 +13,9 @@ struct WidgetRoutes: Sendable {
     private let uploadsByAddress = RateLimiter(100, per: 3_600, of: "uploads from this address")
 
     init(visitors: Visitors, sessions: VisitorSessions, thread: VisitorThread) {
-        (self.visitors, self.sessions, self.thread) = (visitors, sessions, thread)
+        self.visitors = visitors
+        self.sessions = sessions
+        self.thread = thread
     }
 
     var routes: [Route] {

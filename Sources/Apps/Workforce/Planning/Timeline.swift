@@ -10,7 +10,10 @@ package struct Timeline: Sendable {
     package let start: Date
 
     package init(from firstDay: LocalDate, days: Int, in zone: TimeZone) {
-        (self.firstDay, self.days, self.zone, start) = (firstDay, days, zone, firstDay.start(in: zone))
+        self.firstDay = firstDay
+        self.days = days
+        self.zone = zone
+        start = firstDay.start(in: zone)
     }
 
     package var dates: Range<LocalDate> { firstDay..<firstDay + days }

@@ -17,12 +17,13 @@ struct QualityStores: Sendable {
     let cluster: TandemClient
 
     init(_ services: Services) {
-        (self.services, policies, topics, programs) = (
-            services, ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
-        )
-        (forms, surveyForms, providers) = (
-            ConfigurationStore(services), ConfigurationStore(services), ConfigurationStore(services)
-        )
+        self.services = services
+        policies = ConfigurationStore(services)
+        topics = ConfigurationStore(services)
+        programs = ConfigurationStore(services)
+        forms = ConfigurationStore(services)
+        surveyForms = ConfigurationStore(services)
+        providers = ConfigurationStore(services)
         messages = SystemMessages(services)
         cluster = services.cluster.client(
             for: Principal(

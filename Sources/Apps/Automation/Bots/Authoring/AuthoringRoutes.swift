@@ -84,7 +84,8 @@ struct AuthoringRoutes: Sendable {
             return try TandemJSON.decode(from: Array(text.utf8))
         }
         var request = BotRequest(bot: "")
-        (request.message, request.tasks) = (body["message"]?.text, bot.intents.filter { $0.reply == nil }.map(\.id))
+        request.message = body["message"]?.text
+        request.tasks = bot.intents.filter { $0.reply == nil }.map(\.id)
         let (turn, failure) = try await runner.run(
             bot, dialog: dialog ?? Dialog(bot: "trial \(user.id)"), request: request, caller: nil)
         return BotTrial(

@@ -11,7 +11,10 @@ struct DateReader {
     private let words: [String]
     private let now: Date
 
-    init(tokens: [String], now: Date) { (words, self.now) = (tokens.map { $0.lowercased() }, now) }
+    init(tokens: [String], now: Date) {
+        words = tokens.map { $0.lowercased() }
+        self.now = now
+    }
 
     func dates() -> [SlotReader.Candidate] {
         var found: [SlotReader.Candidate] = []

@@ -10,7 +10,9 @@ package struct Dialog: Codable, Sendable {
         var isComplete = false
 
         package init(intent: String, confidence: Double? = nil, slots: [String: String] = [:]) {
-            (self.intent, self.confidence, self.slots) = (intent, confidence, slots)
+            self.intent = intent
+            self.confidence = confidence
+            self.slots = slots
         }
     }
 

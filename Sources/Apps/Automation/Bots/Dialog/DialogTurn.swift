@@ -18,7 +18,10 @@ package struct KnowledgeAnswer {
     /// The titles of articles that nearly matched.
     var near: [String] = []
 
-    package init(text: String? = nil, near: [String] = []) { (self.text, self.near) = (text, near) }
+    package init(text: String? = nil, near: [String] = []) {
+        self.text = text
+        self.near = near
+    }
 }
 
 /// One turn of a bot. Its result depends only on the arguments and on what the ``Understanding`` returns.
@@ -58,7 +61,10 @@ package struct DialogTurn {
     private var nearTitles: [String] = []
 
     package init(_ bot: Bot, dialog: Dialog, request: BotRequest, now: Date) {
-        (self.bot, self.dialog, self.request, self.now) = (bot, dialog, request, now)
+        self.bot = bot
+        self.dialog = dialog
+        self.request = request
+        self.now = now
         // The bot can have been edited since the last turn.
         self.dialog.open.removeAll { bot[intent: $0.intent] == nil }
     }
@@ -100,7 +106,8 @@ package struct DialogTurn {
 
     /// A message that the bot has not asked for is used if possible, and otherwise costs no retry.
     private mutating func enter(_ understanding: some Understanding) async throws {
-        (dialog.question, dialog.misses) = (.open, 0)
+        dialog.question = .open
+        dialog.misses = 0
         if dialog.open.isEmpty, !Phrases.isSmallTalk(masked) {
             if try await serve(understanding) { return }
             result = .unmatched
@@ -198,7 +205,9 @@ package struct DialogTurn {
         nearTitles = answer.near
         guard let text = answer.text else { return false }
         reply.messages.append(text)
-        (result, dialog.misses, dialog.hasServed) = (.answer, 0, true)
+        result = .answer
+        dialog.misses = 0
+        dialog.hasServed = true
         resume()
         return true
     }
@@ -229,7 +238,8 @@ package struct DialogTurn {
 
     private mutating func fill(_ values: [String: String]) {
         dialog.open[dialog.open.count - 1].slots.merge(values) { $1 }
-        (result, dialog.misses) = (.slot, 0)
+        result = .slot
+        dialog.misses = 0
         advance()
     }
 
@@ -261,7 +271,9 @@ package struct DialogTurn {
         var task = dialog.open.removeLast()
         task.isComplete = isComplete
         dialog.past = dialog.past.suffix(Dialog.historyLimit - 1) + [task]
-        (dialog.question, dialog.misses, dialog.hasServed) = (.open, 0, true)
+        dialog.question = .open
+        dialog.misses = 0
+        dialog.hasServed = true
     }
 
     /// Returns to an interrupted task, or asks for the next request.
@@ -306,12 +318,15 @@ package struct DialogTurn {
 
     private mutating func ask(_ question: Dialog.Question, _ text: String, choices: [String]) {
         reply.messages.append(text)
-        (dialog.question, dialog.choices, reply.choices) = (question, choices, choices)
+        dialog.question = question
+        dialog.choices = choices
+        reply.choices = choices
     }
 
     private mutating func handOver(_ reason: Reason) {
         reply.messages.append(bot.texts.handOver)
-        (reply.outcome, self.reason) = (.agent, reason)
+        reply.outcome = .agent
+        self.reason = reason
     }
 
     private func filled(_ template: String, _ task: Dialog.Task) -> String {

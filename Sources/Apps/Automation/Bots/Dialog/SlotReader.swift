@@ -29,7 +29,9 @@ package struct SlotReader {
 
     /// - Parameter masked: the source of all values but those of sensitive slots.
     package init(_ text: String, masked: String, now: Date) {
-        (original, self.masked, self.now) = (text, masked, now)
+        original = text
+        self.masked = masked
+        self.now = now
         tokens = masked.split(whereSeparator: \.isWhitespace).prefix(Self.tokenLimit).map {
             $0.trimmingCharacters(in: CharacterSet(charactersIn: ".,;:!?()\"'"))
         }

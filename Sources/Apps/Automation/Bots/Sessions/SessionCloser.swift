@@ -71,7 +71,8 @@ struct SessionCloser: FeedConsumer {
                 let written = await writer.write(
                     with: provider.map { ModelClient($0, services) },
                     codes: Dictionary(uniqueKeysWithValues: bot.wrapUpCodes.map { ($0, $0) }))
-                (summary, suggested) = (written.summary.text, written.code)
+                summary = written.summary.text
+                suggested = written.code
             }
             let ofIntent = session.tasks.compactMap { bot[intent: $0.intent]?.wrapUpCode }.last
             code =

@@ -21,7 +21,9 @@ package struct BotSession: APIModel {
 
         init(_ task: Dialog.Task, of bot: Bot) {
             let own = bot[intent: task.intent]
-            (intent, description, confidence) = (task.intent, own?.label ?? own?.description, task.confidence)
+            intent = task.intent
+            description = own?.label ?? own?.description
+            confidence = task.confidence
             let shown = Set((own?.slots ?? []).filter { !$0.sensitive }.map(\.name))
             slots = Dictionary(
                 uniqueKeysWithValues: task.slots.map { ($0, shown.contains($0) ? $1 : Masking.placeholder) })
@@ -52,13 +54,14 @@ package struct BotSession: APIModel {
     package var intents: [String] { tasks.map(\.intent) }
 
     init(_ row: Row) throws {
-        (bot, flow, startedAt, tasks) = (
-            try row.get("bot"), try row.get("flow"), try row.get("started_at"), try row.json("tasks")
-        )
+        bot = try row.get("bot")
+        flow = try row.get("flow")
+        startedAt = try row.get("started_at")
+        tasks = try row.json("tasks")
         ending = try row.optional("ending").flatMap(Ending.init)
-        (reason, summary, wrapUpCode) = (
-            try row.optional("reason"), try row.optional("summary"), try row.optional("code")
-        )
+        reason = try row.optional("reason")
+        summary = try row.optional("summary")
+        wrapUpCode = try row.optional("code")
     }
 }
 

@@ -42,8 +42,12 @@ struct BotUnderstanding: Understanding {
         _ bot: Bot, runner: BotRunner, caller: BotCaller? = nil, known: [String: String] = [:],
         notAfter limit: ContinuousClock.Instant? = nil
     ) async throws {
-        (self.bot, library, services, self.known) = (bot, runner.knowledge, runner.services, known)
-        (origin, session) = (caller?.origin, caller?.conversation.id ?? "trial")
+        self.bot = bot
+        library = runner.knowledge
+        services = runner.services
+        self.known = known
+        origin = caller?.origin
+        session = caller?.conversation.id ?? "trial"
         model = try await library.providers.document(bot.provider, usableIn: bot.division).map {
             ModelClient($0, runner.services, notAfter: limit)
         }
@@ -69,9 +73,9 @@ struct BotUnderstanding: Understanding {
     func answer(to text: String, beating rival: Double?) async throws -> KnowledgeAnswer {
         guard !bot.knowledgeBases.isEmpty else { return KnowledgeAnswer() }
         var search = KnowledgeLibrary.Search(text, in: bot.knowledgeBases, division: bot.division)
-        (search.language, search.threshold, search.limit) = (
-            bot.language, bot.threshold * DialogTurn.nearShare, Self.sourceLimit
-        )
+        search.language = bot.language
+        search.threshold = bot.threshold * DialogTurn.nearShare
+        search.limit = Self.sourceLimit
         search.deadline = model?.deadline
         let found = try await library.search(search)
         let matches = found.filter { $0.score >= bot.threshold && $0.score > rival ?? 0 }

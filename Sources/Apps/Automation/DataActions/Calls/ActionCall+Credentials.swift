@@ -63,7 +63,8 @@ extension ActionCall {
         do {
             return try token(in: await send(request, to: "token endpoint"))
         } catch var failure as DataActionFailure {
-            (failure.mayHaveRun, failure.isOutage) = (false, true)
+            failure.mayHaveRun = false
+            failure.isOutage = true
             throw failure
         }
     }

@@ -12,7 +12,8 @@ extension ActionCall {
     /// Makes one attempt, and returns the variables of the mapping.
     func request() async throws -> [String: JSONValue] {
         var request = try build()
-        (request.responseLimit, request.isSafeToRepeat) = (Self.responseLimit, action.isSafeToRepeat)
+        request.responseLimit = Self.responseLimit
+        request.isSafeToRepeat = action.isSafeToRepeat
         trace.record(request)
         try await Self.slots.acquire(action.integration, until: deadline)
         defer { Self.slots.release(action.integration) }
@@ -55,7 +56,8 @@ extension ActionCall {
         } else if let json = rest?.body {
             body = try render(json, for: .json, in: "body")
         } else if let rest, !rest.form.isEmpty || !["GET", "DELETE"].contains(rest.method) {
-            (body, headers["content-type"]) = (try encode(rest.form), FormEncoding.mediaType)
+            body = try encode(rest.form)
+            headers["content-type"] = FormEncoding.mediaType
         } else {
             headers["content-type"] = nil
         }

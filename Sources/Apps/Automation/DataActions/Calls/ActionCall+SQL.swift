@@ -10,7 +10,8 @@ extension ActionCall {
     func query(_ sql: DataAction.SQLRequest) async throws -> [String: JSONValue] {
         let (pieces, values) = try evaluate(sql.query, in: "query")
         let statement = pieces.enumerated().map { $0 == 0 ? $1 : "$\($0)\($1)" }.joined()
-        (trace.requestLine, trace.requestBody) = (statement, JSONValue.list(values).encoded)
+        trace.requestLine = statement
+        trace.requestBody = JSONValue.list(values).encoded
         let parameters: [String?] = values.map { value in
             value == .null ? nil : value.list?.map(TextTemplate.text).sqlText ?? TextTemplate.text(of: value)
         }

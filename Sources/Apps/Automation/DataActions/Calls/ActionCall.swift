@@ -21,7 +21,9 @@ final class ActionCall {
     private var scope = ExpressionScope([:])
 
     init(_ action: DataAction, _ integration: Integration, _ services: Services) {
-        (self.action, self.integration, self.services) = (action, integration, services)
+        self.action = action
+        self.integration = integration
+        self.services = services
         deadline = .now + .seconds(action.timeoutSeconds)
     }
 
@@ -51,7 +53,8 @@ final class ActionCall {
     func run() async throws -> JSONValue {
         while true {
             trace.attempts += 1
-            (trace.response, trace.body) = (nil, nil)
+            trace.response = nil
+            trace.body = nil
             do {
                 if let sql = action.sql { return try outputs(from: await query(sql)) }
                 return try outputs(from: await request())

@@ -24,7 +24,9 @@ struct CallTrace {
     var sensitive: [JSONValue] = []
 
     mutating func record(_ request: OutboundClient.Request) {
-        (requestLine, requestHeaders, requestBody) = ("\(request.method) \(request.url)", request.headers, request.body)
+        requestLine = "\(request.method) \(request.url)"
+        requestHeaders = request.headers
+        requestBody = request.body
     }
 
     mutating func record(_ response: OutboundClient.Response) {

@@ -11,7 +11,8 @@ package struct PostgresAddress: Sendable {
         let form = #/postgres(?:ql)?://([A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(?::([0-9]{1,5}))?/([A-Za-z0-9._-]+)/#
         guard let match = url.wholeMatch(of: form) else { return nil }
         host = match.1.trimmingCharacters(in: ["[", "]"])
-        (port, database) = (String(match.2 ?? "5432"), String(match.3))
+        port = String(match.2 ?? "5432")
+        database = String(match.3)
         guard UInt16(port) ?? 0 > 0 else { return nil }
     }
 

@@ -9,7 +9,8 @@ package struct FlowChecker {
 
     /// - Parameter targets: the documents that the flow refers to, without those that do not exist.
     package init(_ program: FlowProgram, targets: [FlowReference: FlowTarget]) {
-        (self.program, self.targets) = (program, targets)
+        self.program = program
+        self.targets = targets
         for finding in flow.findings { report(finding) }
         checkPaths()
         checkVariables()

@@ -27,7 +27,9 @@ package struct FlowFinding: Sendable {
     private var position: (line: Int, column: Int)?
 
     package init(_ code: Code, _ pointer: String, _ detail: String) {
-        (self.code, self.pointer, self.detail) = (code, pointer, detail)
+        self.code = code
+        self.pointer = pointer
+        self.detail = detail
     }
 
     package var isError: Bool { ![.unsetVariable, .slowLoop, .unstaffedSkill, .testSkipped].contains(code) }

@@ -16,8 +16,11 @@ package struct FlowTarget: Sendable {
             _ name: String, type: String = "", isRequired: Bool = false, isSensitive: Bool = false,
             values: [String]? = nil
         ) {
-            (self.name, self.type, self.values) = (name, type, values)
-            (self.isRequired, self.isSensitive) = (isRequired, isSensitive)
+            self.name = name
+            self.type = type
+            self.values = values
+            self.isRequired = isRequired
+            self.isSensitive = isSensitive
         }
 
         /// Returns why a constant does not fit. Tables and actions convert texts such as `12` themselves.

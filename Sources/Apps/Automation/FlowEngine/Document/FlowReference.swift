@@ -24,7 +24,9 @@ package struct FlowReference: Hashable, Sendable {
     package let version: Int?
 
     package init(_ kind: Kind, _ id: String, version: Int? = nil) {
-        (self.kind, self.id, self.version) = (kind, id, version)
+        self.kind = kind
+        self.id = id
+        self.version = version
     }
 
     /// As in `queues/sales`.

@@ -37,7 +37,10 @@ struct Step: Sendable {
     /// Reads as much as it can of a step that has mistakes.
     /// - Parameter following: the id of the next step in the list.
     init(_ json: JSONValue, kind: any StepKind.Type, index: Int, following: String?) {
-        (id, self.index, self.kind, fields) = (json.string("id"), index, kind, json)
+        id = json.string("id")
+        self.index = index
+        self.kind = kind
+        fields = json
         let info = kind.info
         for problem in info.schema.problems(of: json) {
             let path = String(problem.pointer.dropFirst())
@@ -116,14 +119,16 @@ struct Step: Sendable {
             var variables: [VariableReference]
             if field.role == .expression {
                 let condition = try CELExpression(text)
-                (conditions[text], variables) = (condition, condition.references)
+                conditions[text] = condition
+                variables = condition.references
                 if kind.info.awaits == .message { variables.removeAll { $0.name == Question.answerVariable } }
                 if let constant = condition.constant, constant.flag == nil {
                     report(.expression, path, "must be true or false")
                 }
             } else {
                 let template = try TextTemplate(text)
-                (templates[text], variables) = (template, template.references)
+                templates[text] = template
+                variables = template.references
             }
             reads += variables.map { Read(path: path, variable: $0, acceptsSensitive: field.acceptsSensitive) }
         } catch {

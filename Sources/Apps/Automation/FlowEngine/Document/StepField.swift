@@ -31,8 +31,13 @@ struct StepField: Sendable {
         _ name: String, _ title: String, _ schema: Schema, _ note: String, role: Role = .plain,
         standard: JSONValue? = nil, references: FlowReference.Kind? = nil
     ) {
-        (self.name, self.title, self.schema, self.note) = (name, title, schema, note)
-        (self.role, self.standard, self.references) = (role, standard, references)
+        self.name = name
+        self.title = title
+        self.schema = schema
+        self.note = note
+        self.role = role
+        self.standard = standard
+        self.references = references
     }
 
     static func exit(_ name: String, _ title: String, _ note: String, fallback: String? = nil) -> Self {

@@ -34,7 +34,9 @@ package struct FlowRehearsal: Sendable {
 
     /// Starts a run, or continues from a ``snapshot``.
     package init(_ program: FlowProgram, script: FlowScript, now: Date, snapshot: JSONValue? = nil) {
-        (self.program, self.script, self.now) = (program, script, script.now ?? now)
+        self.program = program
+        self.script = script
+        self.now = script.now ?? now
         state = FlowState(json: snapshot ?? [:])
         resultCounts = snapshot?["resultCounts"] ?? [:]
         guard snapshot == nil else { return }

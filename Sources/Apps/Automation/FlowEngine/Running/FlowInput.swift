@@ -36,7 +36,10 @@ package struct FlowResult: Sendable {
     package var decision: JSONValue?
     package var bot: BotReply?
 
-    package init(exit: String = "next", value: JSONValue = .null) { (self.exit, self.value) = (exit, value) }
+    package init(exit: String = "next", value: JSONValue = .null) {
+        self.exit = exit
+        self.value = value
+    }
 
     package static func failure(_ detail: String) -> FlowResult {
         var result = FlowResult(exit: "failure")

@@ -7,7 +7,10 @@ package struct FlowVersion: Hashable, Sendable {
     package let id: String
     package let version: Int
 
-    package init(id: String, version: Int) { (self.id, self.version) = (id, version) }
+    package init(id: String, version: Int) {
+        self.id = id
+        self.version = version
+    }
 
     init(_ place: FlowPlace) { self.init(id: place.flow, version: place.version) }
 }
@@ -22,7 +25,11 @@ package struct FlowProgram: Sendable {
     private var calls: [FlowReference: FlowVersion] = [:]
     private(set) var rehearsalBudget: SharedStepBudget?
 
-    package init(_ flow: Flow, as root: FlowVersion) { (self.root, self.flow, flows) = (root, flow, [root: flow]) }
+    package init(_ flow: Flow, as root: FlowVersion) {
+        self.root = root
+        self.flow = flow
+        flows = [root: flow]
+    }
 
     /// The bots of all its flows.
     package var bots: Set<String> { Set(flows.values.flatMap(\.references).filter { $0.kind == .bots }.map(\.id)) }
@@ -35,7 +42,8 @@ package struct FlowProgram: Sendable {
     /// Sets the version that runs when a step calls `reference`.
     package mutating func link(_ reference: FlowReference, to called: Flow, version: Int) {
         let target = FlowVersion(id: reference.id, version: version)
-        (calls[reference], flows[target]) = (target, called)
+        calls[reference] = target
+        flows[target] = called
     }
 
     package func called(_ reference: FlowReference) -> (version: FlowVersion, flow: Flow)? {
@@ -59,7 +67,8 @@ package struct FlowProgram: Sendable {
     package func step(_ state: FlowState, _ input: FlowInput, now: Date) -> Progress {
         guard input.isAwaited(in: state.status) else { return (state, []) }
         var turn = Turn(program: self, now: now, state: state)
-        (turn.state.expectsSensitiveMessage, turn.state.isWithBot) = (false, false)
+        turn.state.expectsSensitiveMessage = false
+        turn.state.isWithBot = false
         if case .message = input { turn.state.stepsWithoutAnswer = 0 }
         return turn.run(turn.divertToBot(input) ?? .resume(input))
     }

@@ -84,7 +84,8 @@ extension FlowState.Frame {
         place = FlowPlace(flow: json.string("flow"), version: json.int("version") ?? 0, step: json.string("step"))
         variables = .object(json.entries("variables"))
         sensitive = SensitivePaths(paths: Set(json.strings("sensitive")))
-        (dialogs, taskOf) = (.object(json.entries("dialogs")), json["taskOf"]?.text)
+        dialogs = .object(json.entries("dialogs"))
+        taskOf = json["taskOf"]?.text
     }
 
     fileprivate var json: JSONValue {

@@ -85,7 +85,8 @@ struct Turn {
         case .exit(let name):
             guard let exit = step.exit(name) else { throw StepFailure("The step has no path \"\(name)\".") }
             actions.append(.left(state.place, exit: exit.path))
-            (state.frame.place.step, state.attempts) = (exit.target, 0)
+            state.frame.place.step = exit.target
+            state.attempts = 0
             return .enter
         case .wait(let status): state.status = status
         case .finish(let status): state.finish(as: status)

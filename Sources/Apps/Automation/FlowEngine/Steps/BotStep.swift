@@ -63,7 +63,8 @@ enum BotStep: StepKind {
         }
         guard reply.outcome != .question else {
             turn.actions.append(.startTimer(seconds: step.fields.int("timeoutSeconds") ?? 0))
-            (turn.state.expectsSensitiveMessage, turn.state.isWithBot) = (reply.expectsSensitiveMessage, true)
+            turn.state.expectsSensitiveMessage = reply.expectsSensitiveMessage
+            turn.state.isWithBot = true
             return .wait(.message)
         }
         _ = try turn.accept(result, at: step)
@@ -95,11 +96,13 @@ enum BotStep: StepKind {
 
     private static func request(_ step: Step, message: String?, _ turn: inout Turn) throws -> Transition {
         var request = BotRequest(bot: step.fields.string("bot"))
-        (request.challenger, request.challengerPercent) = (
-            step.fields["challenger"]?.text, step.fields.int("challengerPercent") ?? 0
-        )
-        (request.flow, request.step, request.tasks) = (turn.state.place.flow, step.id, intents(of: step))
-        (request.dialog, request.message) = (turn.state.frame.dialogs[step.id]?.text, message)
+        request.challenger = step.fields["challenger"]?.text
+        request.challengerPercent = step.fields.int("challengerPercent") ?? 0
+        request.flow = turn.state.place.flow
+        request.step = step.id
+        request.tasks = intents(of: step)
+        request.dialog = turn.state.frame.dialogs[step.id]?.text
+        request.message = message
         if request.dialog == nil { request.question = try turn.text("text", of: step) }
         for slot in try turn.object("slots", of: step).members ?? [] where slot.value != .null {
             request.slots[slot.name] = TextTemplate.text(of: slot.value)
@@ -117,7 +120,9 @@ extension Turn {
         let options = program.step(at: state.place)?.fields.items("options") ?? []
         guard MenuStep.choice(Question.folded(text), among: options) == nil else { return nil }
         actions.append(.left(state.place, exit: "agent"))
-        (state.frame.place.step, state.attempts, diverted) = (bot, 0, text)
+        state.frame.place.step = bot
+        state.attempts = 0
+        diverted = text
         return .enter
     }
 }

@@ -58,11 +58,17 @@ struct FlowRun: APIModel {
     var path: [FlowRunStep]?
 
     init(_ row: Row) throws {
-        (id, flow, version) = (try row.get("id"), try row.get("flow"), try row.get("version"))
-        (conversation, mediaType) = (try row.optional("conversation"), try row.get("media_type"))
+        id = try row.get("id")
+        flow = try row.get("flow")
+        version = try row.get("version")
+        conversation = try row.optional("conversation")
+        mediaType = try row.get("media_type")
         state = State(rawValue: try row.get("state")) ?? .failed
-        (step, queue, error) = (try row.optional("last_step"), try row.optional("queue"), try row.optional("error"))
-        (startedAt, endedAt) = (try row.get("started_at"), try row.optional("ended_at"))
+        step = try row.optional("last_step")
+        queue = try row.optional("queue")
+        error = try row.optional("error")
+        startedAt = try row.get("started_at")
+        endedAt = try row.optional("ended_at")
         question = try row.optional("question").map {
             FlowRunQuestion(message: $0, sensitive: try row.get("is_concealing"))
         }

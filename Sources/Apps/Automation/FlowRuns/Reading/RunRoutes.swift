@@ -99,8 +99,10 @@ struct RunRoutes: Sendable {
         request.customer = input.customer.map {
             NewConversation.Contact(email: $0.email, phone: $0.phone, handle: $0.handle, externalId: $0.externalId)
         }
-        (request.attributes, request.lease) = (input.attributes, FlowChannel.lease)
-        (request.externalId, request.threadKey) = (input.externalId, input.threadKey)
+        request.attributes = input.attributes
+        request.lease = FlowChannel.lease
+        request.externalId = input.externalId
+        request.threadKey = input.threadKey
         let conversation = try await cluster.createConversation(
             request, key: call.request.headers[.named("Idempotency-Key")])
         guard let id = try await channel.start(program, on: conversation, inputs: inputs, awaitsMessage: false) else {

@@ -29,7 +29,9 @@ struct RunEffects {
     }
 
     init(_ services: Services, conversation: Conversation, lease: Int) {
-        (self.conversation, self.lease, cluster) = (conversation, lease, Self.client(services, division: nil))
+        self.conversation = conversation
+        self.lease = lease
+        cluster = Self.client(services, division: nil)
         self.services = services
     }
 

@@ -60,7 +60,9 @@ struct RunJob {
                 store: store, program: try await library.program(for: stored.flow), lookups: lookups, run: run,
                 progress: stored, effects: effects)
             if let next = try await job.work() { return .again(at: next) }
-            (run, progress, effects) = (job.run, job.progress, job.effects)
+            run = job.run
+            progress = job.progress
+            effects = job.effects
         } else if effects.leaseState == "active" {
             try await effects.fallBack()
         }
@@ -135,7 +137,8 @@ struct RunJob {
                 let earlier = try await readAnswers(isForBot: true).map(\.text)
                 request.unprompted = earlier.isEmpty ? nil : earlier.joined(separator: "\n")
             }
-            (request.formats, request.isEarly) = (progress.formats ?? [], progress.isEarly == true)
+            request.formats = progress.formats ?? []
+            request.isEarly = progress.isEarly == true
             try await look(.bot(request))
         case .identify(let body):
             let client = scoped

@@ -78,7 +78,8 @@ struct RunProgress: Codable {
 
     mutating func completeEffect() {
         pending.removeFirst()
-        (sequence, isAttempted) = (sequence + 1, false)
+        sequence = sequence + 1
+        isAttempted = false
     }
 
     /// Starts to wait, once the prompt is posted.
@@ -92,7 +93,10 @@ struct RunProgress: Codable {
     }
 
     /// Drops the pending effects and sends the conversation to its fallback queue.
-    mutating func fail(_ reason: String) { (pending, error) = ([.fallBack], reason) }
+    mutating func fail(_ reason: String) {
+        pending = [.fallBack]
+        error = reason
+    }
 
     /// Returns how the run ended, given the last state of its lease; nil if the conversation has a newer one, or is gone.
     func ending(lease: String?) -> FlowRun.State {
@@ -106,12 +110,14 @@ struct RunProgress: Codable {
     }
 
     private mutating func adopt(_ turn: FlowProgram.Progress, now: Date) {
-        (state, deadline) = (EmbeddedJSON(turn.state.json), nil)
+        state = EmbeddedJSON(turn.state.json)
+        deadline = nil
         for action in turn.actions {
             switch action {
             case .entered(let place):
                 path.enter(place, at: now)
-                (question, isEarly) = (nil, nil)
+                question = nil
+                isEarly = nil
             case .left(let place, let exit): path.leave(place, by: exit)
             case .outcome(let name, let isSuccess): path.update { ($0.name, $0.success) = (name, isSuccess) }
             case .survey(let name, let score): path.update { ($0.name, $0.score) = (name, score) }

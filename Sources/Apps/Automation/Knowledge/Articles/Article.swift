@@ -27,8 +27,11 @@ struct ArticleInput: APIModel, Equatable {
     let state: State
 
     init(_ row: Row) throws {
-        (title, text, phrasings) = (try row.get("title"), try row.get("text"), try row.json("phrasings"))
-        (language, url) = (try row.get("language", as: String.self), try row.optional("url"))
+        title = try row.get("title")
+        text = try row.get("text")
+        phrasings = try row.json("phrasings")
+        language = try row.get("language", as: String.self)
+        url = try row.optional("url")
         state = State(rawValue: try row.get("state")) ?? .draft
     }
 
@@ -65,12 +68,15 @@ struct Article: APIModel {
     var content: ArticleInput?
 
     init(_ row: Row) throws {
-        (id, version, publishedVersion) = (
-            try row.get("id"), try row.get("version"), try row.optional("published_version")
-        )
-        (title, language) = (try row.get("title"), try row.get("language"))
+        id = try row.get("id")
+        version = try row.get("version")
+        publishedVersion = try row.optional("published_version")
+        title = try row.get("title")
+        language = try row.get("language")
         state = ArticleInput.State(rawValue: try row.get("state")) ?? .draft
-        (updatedBy, updatedAt) = (try row.get("author"), try row.get("time"))
-        (votesUp, votesDown) = (try row.get("up"), try row.get("down"))
+        updatedBy = try row.get("author")
+        updatedAt = try row.get("time")
+        votesUp = try row.get("up")
+        votesDown = try row.get("down")
     }
 }

@@ -88,7 +88,8 @@ package struct ArticleFile {
         }
         // Many sites name every page index.html.
         if stem != "index" { fields["id"] = fields["id"] ?? Self.id(from: stem) }
-        (fields["title"], fields["text"]) = (fields["title"] ?? title, lines.joined(separator: "\n"))
+        fields["title"] = fields["title"] ?? title
+        fields["text"] = lines.joined(separator: "\n")
         add(fields, line: nil)
     }
 

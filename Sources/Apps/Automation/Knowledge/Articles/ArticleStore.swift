@@ -32,7 +32,10 @@ struct ArticleStore {
         let rows = try await transaction.query(
             "UPDATE knowledge_revisions SET revision = revision + 1 WHERE base = \(base) RETURNING revision")
         guard let row = rows.first else { throw Problem.notFound("knowledge base '\(base)'") }
-        (self.base, revision, self.transaction, self.services) = (base, try row.get("revision"), transaction, services)
+        self.base = base
+        revision = try row.get("revision")
+        self.transaction = transaction
+        self.services = services
     }
 
     func version(of id: String) async throws -> Int? {

@@ -25,9 +25,13 @@ package struct ArticleMatch: APIModel {
     package private(set) var excerpt = ""
 
     init(_ row: Row, score: Double) throws {
-        (knowledgeBase, article, title) = (try row.get("base"), try row.get("id"), try row.get("title"))
+        knowledgeBase = try row.get("base")
+        article = try row.get("id")
+        title = try row.get("title")
         version = try row.get("version")
-        (text, url, self.score) = (try row.get("text"), try row.optional("url"), (score * 1_000).rounded() / 1_000)
+        text = try row.get("text")
+        url = try row.optional("url")
+        self.score = (score * 1_000).rounded() / 1_000
     }
 
     package var plainText: String { ArticleText(text).plain }

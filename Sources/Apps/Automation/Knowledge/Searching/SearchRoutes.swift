@@ -71,7 +71,9 @@ struct SearchRoutes: Sendable {
     ) async throws -> ItemList<ArticleMatch> {
         let base = try await library.bases.document(call["id"], for: user)
         var search = KnowledgeLibrary.Search(input.query, in: [call["id"]], division: base.division)
-        (search.language, search.threshold, search.limit) = (input.language, input.threshold, input.limit)
+        search.language = input.language
+        search.threshold = input.threshold
+        search.limit = input.limit
         let matches = try await library.search(search)
         if input.record { try await library.log.record(search, answer: matches.first, by: .api, origin: nil) }
         return ItemList(matches)

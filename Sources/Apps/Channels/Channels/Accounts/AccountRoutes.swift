@@ -18,8 +18,13 @@ struct ChannelSummary: APIModel {
 
     init(_ context: ChannelContext) {
         let account = context.account
-        (kind, id, channel, name) = (context.kind, context.id, context.channel, account.name)
-        (address, mediaType, capabilities) = (account.ownAddress, account.mediaType, account.capabilities)
+        kind = context.kind
+        id = context.id
+        channel = context.channel
+        name = account.name
+        address = account.ownAddress
+        mediaType = account.mediaType
+        capabilities = account.capabilities
     }
 }
 

@@ -31,8 +31,11 @@ package struct ChannelCapabilities: APIModel {
         messages: ContentLimits?, posts: ContentLimits? = nil, windowHours: Int? = nil, templates: Bool = false,
         initiation: Initiation = .withOptIn
     ) {
-        (self.messages, self.posts, self.windowHours) = (messages, posts, windowHours)
-        (self.templates, self.initiation) = (templates, initiation)
+        self.messages = messages
+        self.posts = posts
+        self.windowHours = windowHours
+        self.templates = templates
+        self.initiation = initiation
     }
 
     func limits(for visibility: Visibility) -> ContentLimits? { visibility == .public ? posts : messages }
@@ -62,8 +65,12 @@ package struct ContentLimits: APIModel {
         textLength: Int, fileTypes: [String] = [], fileBytes: Int = Attachments.sizeLimit, fileCount: Int = 10,
         quickReplies: Int = 0, labelLength: Int = 80, cards: Bool = false
     ) {
-        (self.textLength, self.fileTypes, self.fileBytes) = (textLength, fileTypes, fileBytes)
-        (self.quickReplies, self.labelLength, self.cards) = (quickReplies, labelLength, cards)
+        self.textLength = textLength
+        self.fileTypes = fileTypes
+        self.fileBytes = fileBytes
+        self.quickReplies = quickReplies
+        self.labelLength = labelLength
+        self.cards = cards
         self.fileCount = fileTypes.isEmpty ? 0 : fileCount
     }
 
@@ -104,6 +111,9 @@ package struct MessageTemplate: APIModel {
     package let parameters: [String]
 
     package init(name: String, language: String, text: String, parameters: [String]) {
-        (self.name, self.language, self.text, self.parameters) = (name, language, text, parameters)
+        self.name = name
+        self.language = language
+        self.text = text
+        self.parameters = parameters
     }
 }

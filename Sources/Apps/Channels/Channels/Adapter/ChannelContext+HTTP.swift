@@ -8,7 +8,10 @@ package struct ProviderBody: Sendable {
     package let type: String
     package let bytes: [UInt8]
 
-    package init(_ bytes: [UInt8], type: String) { (self.bytes, self.type) = (bytes, type) }
+    package init(_ bytes: [UInt8], type: String) {
+        self.bytes = bytes
+        self.type = type
+    }
 
     package static func json(_ value: JSONValue) -> ProviderBody { .init(value.encoded, type: "application/json") }
 
@@ -45,7 +48,8 @@ extension ChannelContext {
         }
         var request = OutboundClient.Request(method, url, headers: headers, body: body?.bytes)
         request.headers["Content-Type"] = body?.type
-        (request.responseLimit, request.isSafeToRepeat) = (responseLimit, method != "POST")
+        request.responseLimit = responseLimit
+        request.isSafeToRepeat = method != "POST"
         do {
             let response = try await services.outbound.send(request, within: .seconds(timeoutSeconds))
             guard !response.isTruncated else {

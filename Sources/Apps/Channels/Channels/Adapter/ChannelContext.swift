@@ -18,7 +18,9 @@ package struct ChannelContext: Sendable {
     package let services: Services
 
     package init(_ account: any ChannelAccount, id: String, _ services: Services) {
-        (self.account, self.id, self.services) = (account, id, services)
+        self.account = account
+        self.id = id
+        self.services = services
     }
 
     package var kind: String { type(of: account).info.path }

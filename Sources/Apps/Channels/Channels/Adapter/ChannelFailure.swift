@@ -60,6 +60,7 @@ package struct PartialPollFailure: Error {
     let interval: TimeInterval
 
     package init(_ failure: ChannelFailure, interval: TimeInterval) {
-        (self.failure, self.interval) = (failure, interval)
+        self.failure = failure
+        self.interval = interval
     }
 }

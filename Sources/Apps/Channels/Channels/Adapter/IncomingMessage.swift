@@ -36,7 +36,9 @@ package struct IncomingMessage: Codable, Sendable {
     var storedFiles: [StoredFile] { files.compactMap { if case .stored(let file) = $0 { file } else { nil } } }
 
     package init(externalId: String, from: String, text: String) {
-        (self.externalId, self.from, self.text) = (externalId, from, text)
+        self.externalId = externalId
+        self.from = from
+        self.text = text
     }
 }
 

@@ -72,7 +72,9 @@ struct KeywordResponder {
         case .optIn: (change, response) = (.optedIn, keywords.optInResponse)
         case .help: (change, response) = (nil, keywords.helpResponse)
         }
-        (self.context, self.thread, self.transaction) = (context, thread, transaction)
+        self.context = context
+        self.thread = thread
+        self.transaction = transaction
     }
 
     func respond() async throws {

@@ -14,7 +14,8 @@ package struct Consents: Sendable {
     private let database: any SQLExecutor
 
     package init(_ services: Services, in transaction: Transaction? = nil) {
-        (self.services, database) = (services, transaction ?? services.database)
+        self.services = services
+        database = transaction ?? services.database
     }
 
     static func id(of address: String, on channel: String) -> String { "\(channel) \(address)".digest }

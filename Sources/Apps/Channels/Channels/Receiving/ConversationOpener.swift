@@ -47,7 +47,9 @@ struct ConversationOpener {
     /// Falls back to the account's default queue, and then to an anonymous customer, if the cluster refuses the request.
     func create(_ request: NewConversation) async throws -> Conversation {
         var plain = thread.conversationRequest(context)
-        (plain.threadKey, plain.attributes, plain.lease) = (request.threadKey, request.attributes, request.lease)
+        plain.threadKey = request.threadKey
+        plain.attributes = request.attributes
+        plain.lease = request.lease
         var (attempt, isPlain) = (request, false)
         while true {
             do {
@@ -58,14 +60,16 @@ struct ConversationOpener {
                 if attempt.customer != nil,
                     refusal.errors?.contains(where: { $0.pointer.hasPrefix("/customer") }) == true
                 {
-                    (attempt.customer, plain.customer) = (nil, nil)
+                    attempt.customer = nil
+                    plain.customer = nil
                     continue
                 }
                 guard !isPlain else { throw TandemError.refused(refusal) }
                 context.services.failures.report(
                     "a channel's routing was refused; its default queue is used", TandemError.refused(refusal),
                     ["account": "\(context.key)"])
-                (attempt, isPlain) = (plain, true)
+                attempt = plain
+                isPlain = true
             }
         }
     }
@@ -77,7 +81,9 @@ struct ConversationOpener {
         request.skills = route.skills.prefix(50).map {
             SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency)
         }
-        (request.language, request.priority, request.threadKey) = (routing.language, route.priority, thread.id)
+        request.language = routing.language
+        request.priority = route.priority
+        request.threadKey = thread.id
         request.routing = .init()
         request.routing?.subscriber = route.subscriber
         request.attributes?["subject"] = message.subject?.nonBlank

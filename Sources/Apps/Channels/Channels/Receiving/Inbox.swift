@@ -26,8 +26,10 @@ struct Inbox {
 
     func add(_ received: IncomingMessage, in transaction: Transaction) async throws -> Bool {
         var message = received
-        (message.text, message.subject) = (received.text.storable(Self.textLimit), received.subject?.storable(500))
-        (message.files, message.details) = (Array(received.files.prefix(Self.fileLimit)), [:])
+        message.text = received.text.storable(Self.textLimit)
+        message.subject = received.subject?.storable(500)
+        message.files = Array(received.files.prefix(Self.fileLimit))
+        message.details = [:]
         let details = JSONValue.object(received.details.map { .init($0, .text($1.storable(65_536))) })
         let thread = try await ChannelThread.ensure(
             key: message.threadKey ?? message.from, address: message.from, name: message.senderName, context,

@@ -25,7 +25,8 @@ struct SelectedButton {
         guard let button = buttons.first(where: { Self.token(of: $0.payload, outgoing: outgoing) == token }) else {
             return nil
         }
-        (conversation, label) = (try row.get("conversation"), button.label)
+        conversation = try row.get("conversation")
+        label = button.label
         choice = MessageChoice(message: message.number, payload: button.payload)
     }
 }

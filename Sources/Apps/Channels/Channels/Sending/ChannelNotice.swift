@@ -11,7 +11,9 @@ package struct NoticeContent: Codable, Sendable {
     package var unsubscribeURL: String?
 
     package init(text: String, subject: String? = nil, html: String? = nil) {
-        (self.text, self.subject, self.html) = (text, subject, html)
+        self.text = text
+        self.subject = subject
+        self.html = html
     }
 }
 
@@ -35,7 +37,9 @@ package struct ChannelNotice: Codable, Sendable {
     package var isSensitive = false
 
     package init(id: String, to: String, content: NoticeContent) {
-        (self.id, self.to, self.content) = (id, to, content)
+        self.id = id
+        self.to = to
+        self.content = content
     }
 
     /// Makes a customer's message reopen the conversation of the newest notice that still takes replies.
@@ -52,7 +56,8 @@ package struct ChannelNotice: Codable, Sendable {
         guard let notice = rows.first else { return }
         request.threadKey = try notice.get("key")
         if try notice.get("reply_until") > services.now {
-            (request.queue, request.serviceLine) = (try notice.get("queue"), nil)
+            request.queue = try notice.get("queue")
+            request.serviceLine = nil
         }
     }
 
@@ -62,7 +67,10 @@ package struct ChannelNotice: Codable, Sendable {
         let thread = try await ChannelThread.ensure(
             key: threadKey(context), address: to, name: nil, context, in: services.database)
         var request = thread.conversationRequest(context)
-        (request.direction, request.automated, request.threadKey, request.lease) = ("outbound", true, key, Self.lease)
+        request.direction = "outbound"
+        request.automated = true
+        request.threadKey = key
+        request.lease = Self.lease
         request.queue = queue ?? request.queue
         request.attributes?.merge(attributes) { own, _ in own }
         request.attributes?["subject"] = isSensitive ? nil : content.subject
@@ -95,7 +103,9 @@ package struct ChannelNotice: Codable, Sendable {
     package func send(in conversation: String, on context: ChannelContext) async throws -> Int {
         let (database, now) = (context.services.database, context.services.now)
         var message = OutgoingMessage(id: id, to: to, threadKey: threadKey(context), text: content.text, time: now)
-        (message.conversation, message.number, message.notice) = (conversation, 1, content)
+        message.conversation = conversation
+        message.number = 1
+        message.notice = content
         let parts = try await context.account.parts(of: message, context)
         let rows = try await database.query(
             """

@@ -38,7 +38,9 @@ struct SendGate {
             throw ChannelFailure.rejected("This channel has no \(message.visibility) replies.")
         }
         if !limits.shows(message.quickReplies, message.cards) {
-            (message.text, message.quickReplies, message.cards) = (fallbackText ?? message.text, [], [])
+            message.text = fallbackText ?? message.text
+            message.quickReplies = []
+            message.cards = []
         }
         if let reason = limits.refusal(text: message.text, files: message.files) {
             throw ChannelFailure.rejected(reason)

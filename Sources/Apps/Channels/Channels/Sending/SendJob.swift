@@ -15,10 +15,11 @@ struct SendJob: ChannelJob {
         var draft: OutgoingMessage
 
         init(_ row: Row, _ thread: ChannelThread) throws {
-            (id, conversation, attempts) = (
-                try row.get("id"), try row.optional("conversation"), try row.get("attempts")
-            )
-            (retryAt, failingSince) = (try row.optional("retry_at"), try row.optional("failing_since"))
+            id = try row.get("id")
+            conversation = try row.optional("conversation")
+            attempts = try row.get("attempts")
+            retryAt = try row.optional("retry_at")
+            failingSince = try row.optional("failing_since")
             draft = try OutgoingMessage(
                 id: row.get("token"), to: thread.address, threadKey: thread.key, text: row.optional("text") ?? "",
                 time: row.get("time"), number: row.optional("number"))
@@ -110,7 +111,8 @@ struct SendJob: ChannelJob {
         let links = posted.attachments.filter { Attachments.fileID(of: $0) == nil }.map(\.url)
         func withLinks(_ text: String) -> String { ([text] + links).filter { !$0.isEmpty }.joined(separator: "\n") }
         var draft = pending.draft
-        (draft.text, draft.agent) = (withLinks(posted.text), posted.agent)
+        draft.text = withLinks(posted.text)
+        draft.agent = posted.agent
         draft.options = try await ReplyLog(conversation: conversation.id, services: services).options(of: posted)
         draft.quickReplies = (posted.quickReplies ?? []).map { QuickReply($0.label, payload: token($0.payload)) }
         draft.cards = (posted.cards ?? []).map { original in

@@ -19,7 +19,8 @@ struct ArrivedMail: Sendable {
     var note: String?
 
     init(_ original: [UInt8], now: Date) async throws {
-        (self.original, parsed) = (original, try await ParsedMail.read(original))
+        self.original = original
+        parsed = try await ParsedMail.read(original)
         // Without an id and a date, the same words on another occasion look like a repeated delivery.
         let isAnonymous = parsed.messageId == nil && parsed.header("date") == nil
         key = isAnonymous ? "\(parsed.fingerprint)-\(Int(now.timeIntervalSince1970) / 3_600)" : parsed.fingerprint
@@ -28,7 +29,9 @@ struct ArrivedMail: Sendable {
 
     /// A mail that must not reach the parser again.
     init(unreadable original: [UInt8], key: String) {
-        (self.original, parsed, self.key) = (original, ParsedMail([]), key)
+        self.original = original
+        parsed = ParsedMail([])
+        self.key = key
     }
 
     var isAbridged: Bool {
@@ -53,7 +56,8 @@ struct ArrivedMail: Sendable {
         if text.isEmpty, files.isEmpty { text = parsed.subject.nonBlank ?? "[This mail has no text.]" }
 
         var message = IncomingMessage(externalId: key, from: address ?? "", text: text)
-        (message.reference, message.subject) = (parsed.messageId, parsed.subject.nonBlank)
+        message.reference = parsed.messageId
+        message.subject = parsed.subject.nonBlank
         message.senderName = sender == nil ? parsed.header("from").flatMap { $0 == "<>" ? nil : $0 } : sender?.name
         message.allowsAutomaticResponse = parsed.allowsAutomaticResponse && !mailbox.owns(message.from)
         func list(_ parties: [MailParty]) -> String { parties.map(\.address).joined(separator: "\n") }

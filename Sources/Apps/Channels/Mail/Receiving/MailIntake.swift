@@ -46,7 +46,8 @@ struct MailIntake: Sendable {
         }
         let original = try await context.store(
             mail.original, name: ArrivedMail.fileName, contentType: ArrivedMail.fileType)
-        (message.unlistedFiles, message.details["original"]) = ([original.id], original.id)
+        message.unlistedFiles = [original.id]
+        message.details["original"] = original.id
         var files: [StoredFile] = []
         do {
             for part in mail.files {

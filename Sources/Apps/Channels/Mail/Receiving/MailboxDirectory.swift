@@ -8,7 +8,10 @@ struct MailboxDirectory: Sendable {
     private let store: ConfigurationStore<Mailbox>
     private let owners = ExpiringCache<String, String>(lifetime: 600, capacity: 10_000)
 
-    init(_ services: Services) { (self.services, store) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        store = ConfigurationStore(services)
+    }
 
     func mailbox(_ id: String) async throws -> Mailbox? {
         if let cached = try await store.document(id) { return cached }

@@ -12,8 +12,12 @@ extension MailSender {
     func part(of notice: NoticeContent, _ message: OutgoingMessage) async throws -> OutgoingPart {
         let sign = try await signing()
         var mail = envelope(message.id + sender.drop { $0 != "@" })
-        (mail.to, mail.subject, mail.text, mail.html) = ([message.to], notice.subject ?? "", notice.text, notice.html)
-        (mail.isGenerated, mail.unsubscribeURL) = (true, notice.unsubscribeURL)
+        mail.to = [message.to]
+        mail.subject = notice.subject ?? ""
+        mail.text = notice.text
+        mail.html = notice.html
+        mail.isGenerated = true
+        mail.unsubscribeURL = notice.unsubscribeURL
         return OutgoingPart { [mail] _ in
             do {
                 try await MailConnection.using(.smtp, of: mailbox, context) {

@@ -19,7 +19,10 @@ struct MailSender: Sendable {
     let mailbox: Mailbox
     let context: ChannelContext
 
-    init(_ mailbox: Mailbox, _ context: ChannelContext) { (self.mailbox, self.context) = (mailbox, context) }
+    init(_ mailbox: Mailbox, _ context: ChannelContext) {
+        self.mailbox = mailbox
+        self.context = context
+    }
 
     private var services: Services { context.services }
     var sender: String { HeaderText.address(mailbox.sending.fromAddress ?? mailbox.address) ?? mailbox.address }
@@ -184,8 +187,11 @@ struct MailSender: Sendable {
         _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
     ) async throws -> ComposedMail {
         var composed = envelope(mail.messageId)
-        (composed.to, composed.cc, composed.subject) = (mail.heading.to, mail.heading.cc, mail.heading.subject)
-        (composed.text, composed.isAutomatic) = (message.text, message.agent == nil)
+        composed.to = mail.heading.to
+        composed.cc = mail.heading.cc
+        composed.subject = mail.heading.subject
+        composed.text = message.text
+        composed.isAutomatic = message.agent == nil
         if let signature = mail.signature { composed.sign(signature) }
         if let details = target?.details {
             let ids = "\(details["references"] ?? "")\n\(details["messageId"] ?? "")"
@@ -194,7 +200,8 @@ struct MailSender: Sendable {
         } else {
             let earlier = try await OutgoingMail.list(
                 in: conversation, before: mail.number, limit: Self.historyLimit, services.database)
-            (composed.references, composed.inReplyTo) = (earlier.map(\.messageId), earlier.last?.messageId)
+            composed.references = earlier.map(\.messageId)
+            composed.inReplyTo = earlier.last?.messageId
         }
         for file in message.files {
             let content = try await context.content(of: file)

@@ -14,7 +14,10 @@ package enum StaffMail {
         let context = ChannelContext(account, id: mailbox, services)
         let sender = MailSender(account, context)
         var mail = sender.envelope(id + sender.sender.drop { $0 != "@" })
-        (mail.to, mail.subject, mail.text, mail.isGenerated) = ([address], subject, text, true)
+        mail.to = [address]
+        mail.subject = subject
+        mail.text = text
+        mail.isGenerated = true
         try await MailConnection.using(.smtp, of: account, context) { [mail] in
             try await Submission($0, from: sender.sender).send(mail.encoded, to: mail.to)
         }

@@ -29,7 +29,10 @@ struct Submission: Sendable {
     private let sender: String
     private var handle: UnsafeMutableRawPointer { connection.session.handle }
 
-    init(_ connection: MailConnection, from sender: String) { (self.connection, self.sender) = (connection, sender) }
+    init(_ connection: MailConnection, from sender: String) {
+        self.connection = connection
+        self.sender = sender
+    }
 
     /// Signs in and names the sender, without a recipient or content.
     func test() async throws {

@@ -20,7 +20,8 @@ struct SubmissionRefusal {
             return
         }
         guard code == nil || continues else { return }
-        (code, continues) = (number, line.dropFirst(3).first == "-")
+        code = number
+        continues = line.dropFirst(3).first == "-"
         text = HeaderText.line("\(text) \(line.dropFirst(4))")
     }
 

@@ -35,13 +35,16 @@ struct MatrixRoom {
             if since != nil, (earlier.events + events).contains(where: { $0.isJoin(of: ownUser) }) {
                 earlier = try await history(before: gap, after: nil)
             }
-            (events, isComplete) = (earlier.events + events, earlier.isComplete)
+            events = earlier.events + events
+            isComplete = earlier.isComplete
         }
         for event in events {
             guard var message = message(of: event) else { continue }
-            (message.senderName, message.details) = (others[message.from], ["room": id])
+            message.senderName = others[message.from]
+            message.details = ["room": id]
             if !isComplete {
-                (message.text, isComplete) = ("[Earlier messages were not fetched.]\n\(message.text)", true)
+                message.text = "[Earlier messages were not fetched.]\n\(message.text)"
+                isComplete = true
             }
             try await api.context.receive(message)
         }

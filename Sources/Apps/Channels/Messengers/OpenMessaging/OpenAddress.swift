@@ -10,12 +10,16 @@ package struct OpenAddress: CustomStringConvertible {
     let customer: String
     let account: String
 
-    package init(_ customer: String, _ context: ChannelContext) { (self.customer, account) = (customer, context.id) }
+    package init(_ customer: String, _ context: ChannelContext) {
+        self.customer = customer
+        account = context.id
+    }
 
     package init?(_ text: String) {
         let scalars = text.unicodeScalars
         guard let separator = scalars.lastIndex(of: "@") else { return nil }
-        (customer, account) = (String(scalars[..<separator]), String(scalars[separator...].dropFirst()))
+        customer = String(scalars[..<separator])
+        account = String(scalars[separator...].dropFirst())
         guard Self.idLength.contains(customer.unicodeScalars.count), account.isIdentifier else { return nil }
     }
 

@@ -46,7 +46,9 @@ package struct OpenBridge: Sendable {
     let context: ChannelContext
 
     package init(url: String, secret: String?, _ context: ChannelContext) {
-        (self.url, key, self.context) = (url, secret.flatMap(SigningSecret.init), context)
+        self.url = url
+        key = secret.flatMap(SigningSecret.init)
+        self.context = context
     }
 
     package static func problems(ofSecret secret: String?) -> [FieldProblem] {

@@ -61,8 +61,10 @@ package struct OpenMessage: APIModel {
     /// Stores the files that the event contains, and returns the message.
     package func incoming(_ context: ChannelContext) async throws -> IncomingMessage {
         var message = IncomingMessage(externalId: id, from: OpenAddress(from.id, context).description, text: text)
-        (message.senderName, message.choice) = (from.name, choice)
-        (message.visibility, message.allowsAutomaticResponse) = (visibility, !automatic)
+        message.senderName = from.name
+        message.choice = choice
+        message.visibility = visibility
+        message.allowsAutomaticResponse = !automatic
         message.details["url"] = url
         for file in files {
             if let url = file.url {

@@ -10,7 +10,9 @@ struct TelegramAPI: Sendable {
     let context: ChannelContext
 
     init(_ bot: TelegramBot, _ context: ChannelContext) {
-        (base, token, self.context) = (bot.apiUrl.withoutFinalSlash, bot.token ?? "", context)
+        base = bot.apiUrl.withoutFinalSlash
+        token = bot.token ?? ""
+        self.context = context
     }
 
     /// The public part of the token.

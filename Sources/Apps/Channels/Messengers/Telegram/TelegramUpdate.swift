@@ -19,7 +19,10 @@ package struct TelegramUpdate {
     private let update: JSONValue
     private let bot: String
 
-    package init(_ update: JSONValue, bot: String) { (self.update, self.bot) = (update, bot) }
+    package init(_ update: JSONValue, bot: String) {
+        self.update = update
+        self.bot = bot
+    }
 
     /// Nil unless a customer wrote or selected something in a private chat.
     package var message: IncomingMessage? {

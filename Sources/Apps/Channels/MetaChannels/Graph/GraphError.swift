@@ -41,7 +41,9 @@ package struct GraphError {
     package init?(_ error: JSONValue, hiding token: String? = nil) {
         guard let code = error["code"]?.integer else { return nil }
         let subcode = error["error_subcode"]?.integer
-        (self.code, self.subcode, isTransient) = (code, subcode, error["is_transient"] == true)
+        self.code = code
+        self.subcode = subcode
+        isTransient = error["is_transient"] == true
         let texts = ["error_user_msg", "error_data.details", "message", "title"].compactMap(error.string)
         var text = String(joining: ["Meta error \(code)", texts.first], separator: ": ")
         if let token = token?.nonBlank { text = text.replacing(token, with: "…") }

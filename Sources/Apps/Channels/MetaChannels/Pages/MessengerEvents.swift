@@ -47,7 +47,8 @@ enum MessengerEvents {
                 lines.append(description(of: attachment))
             }
         }
-        (result.text, result.choice) = (String(joining: lines), content.string("quick_reply.payload"))
+        result.text = String(joining: lines)
+        result.choice = content.string("quick_reply.payload")
         if result.text.isEmpty, result.files.isEmpty { result.text = .unsupportedNote }
         return .message(result)
     }

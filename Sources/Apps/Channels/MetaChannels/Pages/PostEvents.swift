@@ -77,7 +77,8 @@ struct PostEvents {
     /// A post whose author Meta withholds gets a thread of its own.
     private func message(_ id: String, by author: String?, text: String) -> IncomingMessage {
         var message = IncomingMessage(externalId: id, from: author ?? "author-of-\(id)", text: text)
-        (message.visibility, message.reference) = (.public, id)
+        message.visibility = .public
+        message.reference = id
         // The author could be the account itself, which would then answer its own responses.
         message.allowsAutomaticResponse = author != nil
         return message

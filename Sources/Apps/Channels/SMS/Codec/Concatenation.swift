@@ -21,7 +21,8 @@ package enum Concatenation: String, Choice {
         var whole = envelope
         var symbols = text.unicodeScalars.compactMap { Self.narrow($0, standard) }
         if symbols.count < text.unicodeScalars.count {
-            (symbols, whole.dataCoding) = (text.unicodeScalars.map(Self.wide), 8)
+            symbols = text.unicodeScalars.map(Self.wide)
+            whole.dataCoding = 8
         }
         if symbols.map(\.bits).reduce(0, +) <= Self.bitsPerMessage {
             whole.content = symbols.flatMap(\.bytes)

@@ -11,14 +11,16 @@ package struct Fragment: Codable, Equatable, Sendable {
 
     /// An invalid header or part number is ignored, so that the text still arrives.
     package init(_ message: ShortMessage, standard: DefaultAlphabet) {
-        (alphabet, bytes) = (Alphabet(dataCoding: message.dataCoding, standard: standard), message.userData)
+        alphabet = Alphabet(dataCoding: message.dataCoding, standard: standard)
+        bytes = message.userData
         let sar = [ShortMessage.Tag.sarReference, .sarTotal, .sarNumber].compactMap { message.options[$0]?.bigEndian }
         if sar.count == 3 { place(sar[2], of: sar[1], reference: sar[0]) }
         var reader = FieldReader(rest: bytes[...])
         guard message.esmClass & ShortMessage.headerBit != 0, let header = try? reader.bytes(reader.integer(1)) else {
             return
         }
-        (bytes, reader.rest) = (Array(reader.rest), header[...])
+        bytes = Array(reader.rest)
+        reader.rest = header[...]
         while let element = try? reader.byte(), let value = try? reader.bytes(reader.integer(1)) {
             switch (element, value.count) {
             case (0, 3): place(Int(value[2]), of: Int(value[1]), reference: Int(value[0]))
@@ -44,6 +46,8 @@ package struct Fragment: Codable, Equatable, Sendable {
 
     private mutating func place(_ number: Int, of total: Int, reference: Int) {
         guard number >= 1, number <= total, total <= 255, bytes.count <= Self.sizeLimit else { return }
-        (self.number, self.total, self.reference) = (number, total, reference)
+        self.number = number
+        self.total = total
+        self.reference = reference
     }
 }

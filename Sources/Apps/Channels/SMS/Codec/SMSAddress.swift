@@ -13,7 +13,10 @@ package struct SMSAddress: Equatable, Sendable {
     let type: UInt8
     let text: String
 
-    package init(type: UInt8, text: String) { (self.type, self.text) = (type, text) }
+    package init(type: UInt8, text: String) {
+        self.type = type
+        self.text = text
+    }
 
     /// - Parameter address: in its normalized spelling.
     package init(_ address: String) {

@@ -8,6 +8,7 @@ package struct SMSLength: Sendable {
     package init(_ text: String) {
         let envelope = ShortMessage(from: SMSAddress(""), to: SMSAddress(""))
         let messages = Concatenation.udh.messages(text, in: envelope, standard: .gsm, reference: 0)
-        (parts, isUnicode) = (messages.count, messages.first?.dataCoding == 8)
+        parts = messages.count
+        isUnicode = messages.first?.dataCoding == 8
     }
 }

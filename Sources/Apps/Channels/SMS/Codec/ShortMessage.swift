@@ -22,7 +22,8 @@ package struct ShortMessage: Equatable, Sendable {
     package var options: [Tag: [UInt8]] = [:]
 
     package init(from source: SMSAddress, to destination: SMSAddress) {
-        (self.source, self.destination) = (source, destination)
+        self.source = source
+        self.destination = destination
     }
 
     package init(_ pdu: PDU) throws {

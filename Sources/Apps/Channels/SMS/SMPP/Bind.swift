@@ -22,7 +22,9 @@ actor Bind {
     private var inFlight = 0
 
     init(_ numbers: [Number], _ store: ConfigurationStore<SMPPNumber>, _ services: Services) throws {
-        (self.numbers, self.store, self.services) = (numbers, store, services)
+        self.numbers = numbers
+        self.store = store
+        self.services = services
         relay = try RequestRelay(numbers[0].document, services)
     }
 

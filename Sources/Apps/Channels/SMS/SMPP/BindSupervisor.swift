@@ -17,7 +17,8 @@ actor BindSupervisor {
     private var nextSweep = Date.distantPast
 
     init(_ store: ConfigurationStore<SMPPNumber>, _ services: Services) {
-        (self.store, self.services) = (store, services)
+        self.store = store
+        self.services = services
         lock = Database(url: services.database.url, connections: 1)
     }
 

@@ -16,7 +16,10 @@ actor DeliveryHandler {
     private var acknowledged: [String] = []
 
     init(_ session: SMPPSession, of bind: Bind, _ services: Services) {
-        (self.session, self.bind, self.services, log) = (session, bind, services, DeliveryLog(services))
+        self.session = session
+        self.bind = bind
+        self.services = services
+        log = DeliveryLog(services)
     }
 
     func receive() async throws {

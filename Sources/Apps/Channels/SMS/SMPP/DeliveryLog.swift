@@ -14,7 +14,10 @@ struct DeliveryLog {
     private let services: Services
     private let connectedAt: Date
 
-    init(_ services: Services) { (self.services, connectedAt) = (services, services.now) }
+    init(_ services: Services) {
+        self.services = services
+        connectedAt = services.now
+    }
 
     static func sweep(_ services: Services) async throws {
         try await services.database.query("DELETE FROM smpp_deliveries WHERE time < \(services.now - retention)")

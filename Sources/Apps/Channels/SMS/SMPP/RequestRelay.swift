@@ -26,7 +26,8 @@ struct RequestRelay: Sendable {
     private let services: Services
 
     init(_ number: SMPPNumber, _ services: Services) throws {
-        (bind, self.services) = (try number.bindID(services), services)
+        bind = try number.bindID(services)
+        self.services = services
     }
 
     private var isWaiting: SQL { "bind = \(bind) AND outcome IS NULL AND time > \(services.now - Self.lease)" }

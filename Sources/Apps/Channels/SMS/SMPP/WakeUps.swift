@@ -9,7 +9,8 @@ final class WakeUps: Sendable {
 
     init(every interval: Duration, signals: (hub: Hub, topic: String)? = nil) {
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        (self.stream, self.continuation) = (stream, continuation)
+        self.stream = stream
+        self.continuation = continuation
         subscription = signals.map { $0.hub.subscribe(to: $0.topic) { _ in continuation.yield() } }
         timer = Task {
             repeat { continuation.yield() } while (try? await Task.sleep(for: interval)) != nil

@@ -31,7 +31,10 @@ struct ListeningFilter: APIModel {
         from reports: Reports, as user: Principal, _ body: (Range<Date>, SQL, Transaction) async throws -> Result
     ) async throws -> Result {
         var query = ReportQuery(view: Social.name)
-        (query.period, query.from, query.to, query.timeZone) = (period, from, to, timeZone)
+        query.period = period
+        query.from = from
+        query.to = to
+        query.timeZone = timeZone
         return try await reports.snapshot(ofPeriodIn: query, at: "/filter") { range, transaction in
             try await body(range, condition(within: range, for: user), transaction)
         }

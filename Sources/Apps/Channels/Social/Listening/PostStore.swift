@@ -23,7 +23,9 @@ struct PostStore {
         guard message.visibility == .public, let platform = SocialPlatform(rawValue: context.channel) else {
             return nil
         }
-        (self.post, self.context, self.transaction) = (post, context, transaction)
+        self.post = post
+        self.context = context
+        self.transaction = transaction
         authorKey = platform.authorKey(message.from)
         let source = platform == .open ? context.key : context.channel
         key = "\(context.account.division ?? "") \(source) \(message.reference ?? message.externalId)".digest

@@ -40,7 +40,8 @@ struct OpenPostFacts: APIModel {
     func post(of message: IncomingMessage, now: Date) -> SocialPost {
         var post = SocialPost(message, isAddressed: addressed, time: date ?? now)
         post.contentType = contentType ?? (rating == nil ? .text : .review)
-        (post.language, post.statedSentiment) = (language, sentiment)
+        post.language = language
+        post.statedSentiment = sentiment
         post.message.details["handle"] = handle
         post.message.details["parentText"] = parentText
         post.message.details["rating"] = rating.map { "\($0)" }

@@ -33,8 +33,10 @@ struct RuleSet: Sendable {
         var category = found.first
         let matching = escalation.filter { $0.matches(text, sentiment: verdict.sentiment, topics: found) }
         if let rule = matching.min(by: { ($0.priority ?? 0) > ($1.priority ?? 0) }) {
-            (verdict.route.queue, verdict.route.flow) = (rule.queue, rule.flow)
-            (verdict.route.priority, verdict.route.skills) = (rule.priority, rule.skills)
+            verdict.route.queue = rule.queue
+            verdict.route.flow = rule.flow
+            verdict.route.priority = rule.priority
+            verdict.route.skills = rule.skills
             verdict.isEscalated = true
             category = rule.topics.first(where: found.contains) ?? category
         }

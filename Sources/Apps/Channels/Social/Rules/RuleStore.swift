@@ -27,8 +27,11 @@ struct RuleStore: Sendable {
     }
 
     private init(_ services: Services) {
-        (self.services, directory) = (services, ChannelDirectory(services))
-        (topics, ingestion, escalation) = (.init(services), .init(services), .init(services))
+        self.services = services
+        directory = ChannelDirectory(services)
+        topics = .init(services)
+        ingestion = .init(services)
+        escalation = .init(services)
         subscriptions = [type(of: topics).topic, type(of: ingestion).topic, type(of: escalation).topic].map { [cache] in
             services.hub.subscribe(to: $0) { _ in cache.removeAll() }
         }

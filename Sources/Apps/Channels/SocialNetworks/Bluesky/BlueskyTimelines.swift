@@ -44,7 +44,8 @@ struct BlueskyTimelines {
         else { return nil }
         let message = BlueskyRecord.message(record, id: uri, from: did, profile: view["author"])
         var post = SocialPost(message, isAddressed: isAddressed, time: time)
-        (post.parent, post.language) = (record.string("reply", "parent", "uri"), record.items("langs").first?.text)
+        post.parent = record.string("reply", "parent", "uri")
+        post.language = record.items("langs").first?.text
         post.message.visibility = .public
         post.message.details["url"] = BlueskyRecord.webURL(ofPost: uri)
         post.message.details["parentUrl"] = post.parent.flatMap(BlueskyRecord.webURL)

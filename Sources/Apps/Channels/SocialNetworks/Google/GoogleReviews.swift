@@ -44,7 +44,9 @@ struct GoogleReviews {
         // Only a change of the text or the rating is a new message.
         let version = "\(rating ?? 0) \(text)".digest.prefix(16)
         var message = IncomingMessage(externalId: "\(id) \(version)", from: id, text: text)
-        (message.reference, message.visibility, message.allowsAutomaticResponse) = (id, .public, false)
+        message.reference = id
+        message.visibility = .public
+        message.allowsAutomaticResponse = false
         message.senderName = review.string("reviewer", "displayName") ?? "Anonymous reviewer"
         message.details["rating"] = rating.map { "\($0)" }
         if review.time("createTime") != time { message.details["edited"] = "true" }

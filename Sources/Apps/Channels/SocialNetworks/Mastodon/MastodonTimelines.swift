@@ -73,7 +73,8 @@ struct MastodonTimelines {
         { $0 }
         var post = SocialPost(
             message, isAddressed: isAddressed, time: status.time("created_at") ?? client.context.services.now)
-        (post.parent, post.language) = (status.string("in_reply_to_id"), status.string("language"))
+        post.parent = status.string("in_reply_to_id")
+        post.language = status.string("language")
         if !message.text.links.isEmpty { post.contentType = .link }
         for media in status.items("media_attachments") {
             guard let url = media.string("url") ?? media.string("remote_url") else { continue }

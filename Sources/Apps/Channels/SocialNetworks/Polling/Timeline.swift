@@ -13,7 +13,9 @@ struct Timeline: PostSource {
 
         init?(id: String?, time: Date?, post: SocialPost?) {
             guard let id, let time else { return nil }
-            (self.id, self.time, self.post) = (String(id.digest.prefix(16)), time, post)
+            self.id = String(id.digest.prefix(16))
+            self.time = time
+            self.post = post
         }
     }
 

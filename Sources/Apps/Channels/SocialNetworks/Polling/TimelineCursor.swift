@@ -14,7 +14,11 @@ package struct TimelineCursor: Codable, Equatable {
     private var newest: Date
     private var seen: [String: Date] = [:]
 
-    package init(start: Date) { (floor, reached, newest) = (start, start, start) }
+    package init(start: Date) {
+        floor = start
+        reached = start
+        newest = start
+    }
 
     package func isNew(_ id: String, at time: Date) -> Bool { time >= floor && seen[id] == nil }
 

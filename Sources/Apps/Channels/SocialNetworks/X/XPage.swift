@@ -38,7 +38,8 @@ struct XPage {
         else { return nil }
         let isProtected = included("users", post.message.from)?["protected"]?.flag == true
         guard isAddressed || !isProtected else { return nil }
-        (post.isAddressed, post.language) = (isAddressed, item.string("lang"))
+        post.isAddressed = isAddressed
+        post.language = item.string("lang")
         post.message.visibility = isProtected ? .private : .public
         post.message.details["url"] = "https://x.com/i/status/\(post.message.externalId)"
         post.parent = Self.reference("replied_to", of: item)

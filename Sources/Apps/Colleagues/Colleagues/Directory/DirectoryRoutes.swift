@@ -55,7 +55,9 @@ final class DirectoryRoutes: Sendable {
         let external: ExternalUser?
 
         init(_ entry: DirectoryEntry, external: ExternalUser? = nil) {
-            (self.entry, self.external, name) = (entry, external, entry.name.searchable)
+            self.entry = entry
+            self.external = external
+            name = entry.name.searchable
             text =
                 ([entry.name, entry.department, entry.title, entry.number, entry.directNumber].compactMap(\.self)
                 + entry.skills)
@@ -92,9 +94,10 @@ final class DirectoryRoutes: Sendable {
     private let subscriptions: [Hub.Subscription]
 
     init(_ services: Services) {
-        (self.services, plans, own, external) = (
-            services, DialPlans(services), StaffPresence(services), ExternalPresence(services)
-        )
+        self.services = services
+        plans = DialPlans(services)
+        own = StaffPresence(services)
+        external = ExternalPresence(services)
         subscriptions =
             plans.subscribe { [index] in index.removeAll() }
             + [UserSync.topic, ConfigurationStore<PhoneSystem>.topic].map { [index] topic in
@@ -211,7 +214,8 @@ final class DirectoryRoutes: Sendable {
                     let page: Page<Named> = try? await own.cluster.get(
                         [path], query: ["limit": "500", "cursor": cursor])
                 else { break }
-                (items, cursor) = (items + page.items, page.nextCursor)
+                items = items + page.items
+                cursor = page.nextCursor
                 if cursor == nil { break }
             }
             return items

@@ -25,7 +25,10 @@ struct OwnSettingsRoutes: Sendable {
     private let profiles: ConfigurationStore<StaffProfile>
     private let changes = RateLimiter(30, per: 300, of: "changes of your call settings")
 
-    init(_ services: Services) { (self.services, profiles) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        profiles = ConfigurationStore(services)
+    }
 
     var routes: [Route] {
         let (directory, phone) = (Access.permission(.readDirectory), Access.permission(.usePhone))

@@ -28,10 +28,14 @@ struct PersonalRecording: APIModel {
     let transcript: String?
 
     init(_ row: Row) throws {
-        (id, kind) = (try row.get("id"), try RecordingPart.Kind(rawValue: row.get("kind")) ?? .call)
-        (number, name, time) = (try row.optional("other_number"), try row.optional("other_name"), try row.get("time"))
+        id = try row.get("id")
+        kind = try RecordingPart.Kind(rawValue: row.get("kind")) ?? .call
+        number = try row.optional("other_number")
+        name = try row.optional("other_name")
+        time = try row.get("time")
         seconds = try row.get("samples", as: Double.self) / Double(WAV.rate)
-        (isHeard, transcript) = (try row.get("is_heard"), try row.optional("transcript"))
+        isHeard = try row.get("is_heard")
+        transcript = try row.optional("transcript")
     }
 }
 

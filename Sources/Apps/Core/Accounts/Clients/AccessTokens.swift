@@ -27,7 +27,9 @@ final class AccessTokens: Sendable {
     private let subscriptions: [Hub.Subscription]
 
     init(_ services: Services, clients: ConfigurationStore<OAuthClient>, roles: ConfigurationStore<Role>) {
-        (self.services, self.clients, self.roles) = (services, clients, roles)
+        self.services = services
+        self.clients = clients
+        self.roles = roles
         subscriptions = [ConfigurationStore<OAuthClient>.topic, ConfigurationStore<Role>.topic].map { [checked] topic in
             services.hub.subscribe(to: topic) { _ in checked.removeAll() }
         }

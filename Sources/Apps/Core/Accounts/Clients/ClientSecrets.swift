@@ -32,8 +32,11 @@ struct ClientSecrets: Sendable {
         var secret: String?
 
         init(_ row: Row) throws {
-            (id, hint, createdAt) = (try row.get("id"), try row.get("hint"), try row.get("created_at"))
-            (expiresAt, usedAt) = (try row.optional("expires_at"), try row.optional("used_at"))
+            id = try row.get("id")
+            hint = try row.get("hint")
+            createdAt = try row.get("created_at")
+            expiresAt = try row.optional("expires_at")
+            usedAt = try row.optional("used_at")
         }
     }
 

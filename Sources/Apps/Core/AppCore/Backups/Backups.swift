@@ -31,7 +31,9 @@ final class Backups: Sendable {
     private let snapshots = Mutex<[String: DatabaseSnapshot]>([:])
 
     init(_ scope: BackupScope, _ services: Services, _ logger: Logger) {
-        (self.scope, self.services, self.logger) = (scope, services, logger)
+        self.scope = scope
+        self.services = services
+        self.logger = logger
     }
 
     var routes: [Route] {

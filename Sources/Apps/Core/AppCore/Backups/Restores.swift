@@ -44,7 +44,10 @@ struct Restores: Sendable {
     private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
     init(_ scope: BackupScope, _ erasure: ErasureConsumer, _ services: Services, _ logger: Logger) {
-        (self.scope, self.erasure, self.services, self.logger) = (scope, erasure, services, logger)
+        self.scope = scope
+        self.erasure = erasure
+        self.services = services
+        self.logger = logger
     }
 
     var routes: [Route] {

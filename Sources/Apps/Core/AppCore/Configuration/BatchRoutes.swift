@@ -18,7 +18,10 @@ struct BatchRoutes: Sendable {
     let kinds: [any BatchKind]
     private let descriptors: [KindDescriptor]
 
-    init(kinds: [any BatchKind]) { (self.kinds, descriptors) = (kinds, kinds.map { $0.descriptor }) }
+    init(kinds: [any BatchKind]) {
+        self.kinds = kinds
+        descriptors = kinds.map { $0.descriptor }
+    }
 
     var routes: [Route] {
         let selection: [Schema.Field] = [
@@ -130,7 +133,8 @@ struct BatchRoutes: Sendable {
     private func send(_ batch: ApplyRequest, to cluster: TandemClient, isDryRun: Bool) async throws -> ApplyReport {
         var part = batch
         part.entries.removeAll { entry in descriptors.contains { $0.id == entry.kind } }
-        (part.isDryRun, part.includesDocuments) = (isDryRun, isDryRun || batch.includesDocuments)
+        part.isDryRun = isDryRun
+        part.includesDocuments = isDryRun || batch.includesDocuments
         guard !part.entries.isEmpty else {
             var empty = ApplyReport()
             empty.isApplied = !isDryRun

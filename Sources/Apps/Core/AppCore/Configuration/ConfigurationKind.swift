@@ -52,8 +52,13 @@ package struct KindInfo: Sendable {
         path: String, title: String, singular: String, description: String, read: Permission, write: Permission,
         isShared: Bool = true
     ) {
-        (self.path, self.title, self.singular, self.description) = (path, title, singular, description)
-        (self.read, self.write, self.isShared) = (read, write, isShared)
+        self.path = path
+        self.title = title
+        self.singular = singular
+        self.description = description
+        self.read = read
+        self.write = write
+        self.isShared = isShared
     }
 }
 
@@ -62,5 +67,8 @@ struct KindDescription: Sendable {
     let info: KindInfo
     let form: JSONValue
 
-    init<Kind: ConfigurationKind>(_ kind: Kind.Type) { (info, form) = (kind.info, FormSchema.of(kind)) }
+    init<Kind: ConfigurationKind>(_ kind: Kind.Type) {
+        info = kind.info
+        form = FormSchema.of(kind)
+    }
 }

@@ -7,7 +7,10 @@ package struct KindChecks {
     package let division: String?
     package private(set) var problems: [FieldProblem] = []
 
-    package init(_ services: Services, division: String?) { (self.services, self.division) = (services, division) }
+    package init(_ services: Services, division: String?) {
+        self.services = services
+        self.division = division
+    }
 
     package mutating func expect(_ isMet: Bool, _ pointer: String, _ detail: String) {
         if !isMet { problems.append(FieldProblem(pointer, detail)) }

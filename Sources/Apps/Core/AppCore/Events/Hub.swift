@@ -10,7 +10,9 @@ package struct Signal: Codable, Equatable, Sendable {
     package let details: [String: String]
 
     package init(_ name: String, on topic: String, _ details: [String: String] = [:]) {
-        (self.topic, self.name, self.details) = (topic, name, details)
+        self.topic = topic
+        self.name = name
+        self.details = details
     }
 }
 
@@ -28,7 +30,10 @@ package final class Hub: Sendable {
         private let hub: Hub
         private let topic: String
 
-        fileprivate init(hub: Hub, topic: String) { (self.hub, self.topic) = (hub, topic) }
+        fileprivate init(hub: Hub, topic: String) {
+            self.hub = hub
+            self.topic = topic
+        }
 
         deinit {
             let removed = hub.subscribers.withLock { subscribers in

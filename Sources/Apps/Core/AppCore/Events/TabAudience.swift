@@ -9,7 +9,9 @@ package struct TabAudience: Hashable, Sendable {
     package let division: String?
 
     package init(user: String? = nil, permission: String? = nil, division: String? = nil) {
-        (self.user, self.permission, self.division) = (user, permission, division)
+        self.user = user
+        self.permission = permission
+        self.division = division
     }
 
     package init(of signal: Signal) {

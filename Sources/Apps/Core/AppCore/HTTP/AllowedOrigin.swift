@@ -15,7 +15,8 @@ package struct AllowedOrigin: Equatable, Sendable {
         guard text.utf8.count <= 300, text.allSatisfy(\.isASCII),
             let match = text.trimmingCharacters(in: .whitespacesAndNewlines).lowercased().wholeMatch(of: pattern)
         else { return nil }
-        (scheme, host) = (String(match.1), String(match.2))
+        scheme = String(match.1)
+        host = String(match.2)
         port = match.3.flatMap { Int($0) } ?? (scheme == "https" ? 443 : 80)
         guard (1...65_535).contains(port) else { return nil }
     }

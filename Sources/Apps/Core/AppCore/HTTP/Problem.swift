@@ -15,7 +15,10 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
     package var headers = HTTPFields()
 
     package init(_ status: Int, _ type: String, _ title: String, _ detail: String) {
-        (self.status, self.type, self.title, self.detail) = (status, type, title, detail)
+        self.status = status
+        self.type = type
+        self.title = title
+        self.detail = detail
         if status == 401 { headers[.wwwAuthenticate] = "Bearer realm=\"tandem\"" }
         if status == 429 || status == 503 { headers[.retryAfter] = "1" }
     }

@@ -23,7 +23,8 @@ package struct QueryPeriod {
             return time
         }
         let end = try time("to")
-        (from, to) = (try time("from") ?? (end ?? call.services.now) - defaultDays * 86_400, end ?? .distantFuture)
+        from = try time("from") ?? (end ?? call.services.now) - defaultDays * 86_400
+        to = end ?? .distantFuture
         guard from < to else { throw Problem.malformed("The query parameter 'from' must be before 'to'.") }
     }
 

@@ -36,8 +36,14 @@ package struct Route: Sendable {
         standard method: HTTPRequest.Method, _ path: String,
         handler: @escaping @Sendable (Call) async throws -> Response
     ) {
-        (self.method, self.path, summary, security) = (method, path, "", .open)
-        (query, input, output, statuses) = ([], .none, .none, [])
+        self.method = method
+        self.path = path
+        summary = ""
+        security = .open
+        query = []
+        input = .none
+        output = .none
+        statuses = []
         handle = { call in
             try call.applyRateLimit()
             return try await handler(call)
@@ -51,8 +57,14 @@ package struct Route: Sendable {
         query: [Schema.Field] = [], input: Content = .none, output: Content, statuses: [Int] = [200],
         handler: @escaping @Sendable (Call, Identity) async throws -> Response
     ) {
-        (self.method, self.path, self.summary, security) = (method, path, summary, access.security)
-        (self.query, self.input, self.output, self.statuses) = (query, input, output, statuses)
+        self.method = method
+        self.path = path
+        self.summary = summary
+        security = access.security
+        self.query = query
+        self.input = input
+        self.output = output
+        self.statuses = statuses
         handle = { call in
             let identity = try await access.check(call)
             try call.applyRateLimit(for: identity as? Principal)

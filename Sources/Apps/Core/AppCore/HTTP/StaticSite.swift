@@ -57,7 +57,8 @@ struct StaticSite: Sendable {
 
     private func read(_ path: String, _ request: Request, _ context: AppContext) async -> Response? {
         var head = request.head
-        (head.path, head.method) = (path, .get)
+        head.path = path
+        head.method = .get
         return try? await files?.handle(Request(head: head, body: request.body), context: context) { _, _ in
             throw HTTPError(.notFound)
         }

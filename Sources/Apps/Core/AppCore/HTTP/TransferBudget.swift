@@ -15,7 +15,10 @@ package final class TransferBudget: Sendable {
     private let perClient: Int
     private let used = Mutex<(total: Int, byClient: [String: Int])>((0, [:]))
 
-    package init(total: Int, perClient: Int) { (self.total, self.perClient) = (total, perClient) }
+    package init(total: Int, perClient: Int) {
+        self.total = total
+        self.perClient = perClient
+    }
 
     /// - Throws: a 503 ``Problem`` if either limit would be exceeded.
     package func reserve(_ bytes: Int, for client: String) throws -> Reservation {

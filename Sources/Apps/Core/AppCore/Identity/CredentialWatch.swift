@@ -10,8 +10,10 @@ package struct CredentialWatch: Sendable {
 
     /// - Parameter token: replaces the credentials of the request.
     package init(_ call: Call, of principal: Principal, token: String? = nil) {
-        (services, self.principal) = (call.services, principal)
-        (bearerToken, cookie) = (token ?? call.bearerToken, call.sessionCookie ?? "")
+        services = call.services
+        self.principal = principal
+        bearerToken = token ?? call.bearerToken
+        cookie = call.sessionCookie ?? ""
     }
 
     /// Starts a task that the caller must cancel.

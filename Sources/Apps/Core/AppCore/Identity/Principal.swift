@@ -21,10 +21,11 @@ package struct Permission: Sendable {
 
     package init(_ id: String, roles: [ClusterRole], extraRoles: [ExtraRole] = [], isEmbeddable: Bool = false) {
         self.isEmbeddable = isEmbeddable
-        (self.id, self.roles, self.extraRoles) = (
-            id, roles,
-            ExtraRole.allCases.filter { extraRoles.contains($0) || $0.clusterRoles.contains(where: roles.contains) }
-        )
+        self.id = id
+        self.roles = roles
+        self.extraRoles = ExtraRole.allCases.filter {
+            extraRoles.contains($0) || $0.clusterRoles.contains(where: roles.contains)
+        }
     }
 
     package static let useDesktop = Permission("desktop.use", roles: [.agent], isEmbeddable: true)
@@ -48,8 +49,11 @@ package struct Principal: Codable, Sendable, Hashable {
     var bearerToken: String?
 
     package init(id: String, name: String, clusterRoles: [ClusterRole], divisions: [String], permissions: [String]) {
-        (self.id, self.name, self.clusterRoles) = (id, name, clusterRoles)
-        (self.divisions, self.permissions) = (divisions, permissions)
+        self.id = id
+        self.name = name
+        self.clusterRoles = clusterRoles
+        self.divisions = divisions
+        self.permissions = permissions
     }
 
     package var seesAllDivisions: Bool { clusterRoles.contains(.admin) || divisions.contains("*") }

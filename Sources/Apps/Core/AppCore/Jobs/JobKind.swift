@@ -39,8 +39,12 @@ package struct JobKind: Sendable {
         _ name: String, _ guarantee: Guarantee, ownSlots: Int? = nil, timeLimit: TimeInterval = JobQueue.lease / 2,
         isInteractive: Bool = false, run: @escaping @Sendable (Job) async throws -> Outcome
     ) {
-        (self.name, self.guarantee, self.ownSlots, self.run) = (name, guarantee, ownSlots, run)
-        (self.timeLimit, self.isInteractive) = (timeLimit, isInteractive)
+        self.name = name
+        self.guarantee = guarantee
+        self.ownSlots = ownSlots
+        self.run = run
+        self.timeLimit = timeLimit
+        self.isInteractive = isInteractive
     }
 
     /// Returns the signal to publish once a due job of an interactive kind is committed.

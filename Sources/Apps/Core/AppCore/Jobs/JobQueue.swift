@@ -34,7 +34,10 @@ package struct JobQueue: Sendable {
     private let database: Database
     let clock: AppClock
 
-    package init(database: Database, clock: AppClock) { (self.database, self.clock) = (database, clock) }
+    package init(database: Database, clock: AppClock) {
+        self.database = database
+        self.clock = clock
+    }
 
     /// Adds a job. If one of this kind and key is pending, that one runs no later than `time` instead.
     /// - Parameters:

@@ -61,7 +61,11 @@ package struct FieldRule: Sendable {
         count: ClosedRange<Int>? = nil,
         unique: String? = nil, widget: Widget? = nil, references: String? = nil, isSecret: Bool = false
     ) {
-        (self.schema, self.note, self.standard, self.count, self.unique) = (schema, note, standard, count, unique)
+        self.schema = schema
+        self.note = note
+        self.standard = standard
+        self.count = count
+        self.unique = unique
         self.isSecret = isSecret
         hints =
             JSONValue.fields([
@@ -87,7 +91,10 @@ package struct ItemList<Item: APIModel>: APIModel {
     package let items: [Item]
     package let nextCursor: String?
 
-    package init(_ items: [Item]) { (self.items, nextCursor) = (items, nil) }
+    package init(_ items: [Item]) {
+        self.items = items
+        nextCursor = nil
+    }
 
     /// Makes a page from up to `limit + 1` items; the extra one shows that more follow.
     package init(_ items: [Item], limit: Int, cursor: (Item) -> String) {

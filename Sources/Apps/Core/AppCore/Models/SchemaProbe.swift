@@ -44,7 +44,10 @@ private final class Recorder: Decoder {
     var codingPath: [any CodingKey] { [] }
     var userInfo: [CodingUserInfoKey: Any] { [:] }
 
-    init(probe: SchemaProbe, rules: [String: FieldRule]) { (self.probe, self.rules) = (probe, rules) }
+    init(probe: SchemaProbe, rules: [String: FieldRule]) {
+        self.probe = probe
+        self.rules = rules
+    }
 
     func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedDecodingContainer<Key> {
         KeyedDecodingContainer(FieldRecorder(recorder: self))

@@ -30,7 +30,8 @@ package final class CurlSession: @unchecked Sendable {
 
     /// Does not throw, because the optimizer of Swift 6.3 can crash on a class that fails with an `Atomic` half set up.
     private init(_ handle: UnsafeMutableRawPointer, protocols: String, policy: AddressPolicy) {
-        (self.policy, self.handle) = (policy, handle)
+        self.policy = policy
+        self.handle = handle
         curl_set_text(handle, CURLOPT_PROTOCOLS_STR, protocols)
         // With a proxy from the environment, the policy would see only the proxy's address.
         curl_set_text(handle, CURLOPT_PROXY, "")
@@ -75,7 +76,9 @@ package final class CurlSession: @unchecked Sendable {
 
     /// Blocks until the transfer ends. Throws only if the task was cancelled.
     package func perform(within timeout: Duration, responseLimit limit: Int) throws -> Transfer {
-        (responseLimit, refusedAddress, hasOpenedSocket) = (limit, nil, false)
+        responseLimit = limit
+        refusedAddress = nil
+        hasOpenedSocket = false
         defer { received = [] }
         curl_set_number(handle, CURLOPT_TIMEOUT_MS, max(1, Int(timeout / .milliseconds(1))))
         let code = curl_easy_perform(handle)

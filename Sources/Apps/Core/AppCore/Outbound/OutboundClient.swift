@@ -14,7 +14,10 @@ package final class OutboundClient: Sendable {
         package var isSafeToRepeat = true
 
         package init(_ method: String, _ url: String, headers: [String: String], body: [UInt8]?) {
-            (self.method, self.url, self.headers, self.body) = (method, url, headers, body)
+            self.method = method
+            self.url = url
+            self.headers = headers
+            self.body = body
         }
     }
 

@@ -10,7 +10,8 @@ struct OutboundConnection: Sendable {
     private var handle: UnsafeMutableRawPointer { session.handle }
 
     init(origin: String, policy: AddressPolicy) throws {
-        (self.origin, session) = (origin, try CurlSession(protocols: "http,https", policy: policy))
+        self.origin = origin
+        session = try CurlSession(protocols: "http,https", policy: policy)
     }
 
     func send(_ request: OutboundClient.Request, within timeout: Duration) async throws -> OutboundClient.Response {

@@ -15,7 +15,10 @@ package struct AppInstance: Service {
     private let logger: Logger
 
     package init(_ settings: Settings, features: [any Feature.Type], hasTestClock: Bool, logger: Logger) throws {
-        (self.settings, self.features, self.hasTestClock, self.logger) = (settings, features, hasTestClock, logger)
+        self.settings = settings
+        self.features = features
+        self.hasTestClock = hasTestClock
+        self.logger = logger
         CredentialWatcher.ignoreEarlyHangups()
         https = try settings.listen.loadCertificate(logger: logger)
         let names = features.map { $0.name }

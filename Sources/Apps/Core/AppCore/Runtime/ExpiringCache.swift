@@ -13,7 +13,10 @@ package final class ExpiringCache<Key: Hashable & Sendable, Value: Sendable>: Se
     private let capacity: Int
     private let state = Mutex(State())
 
-    package init(lifetime: TimeInterval, capacity: Int) { (self.lifetime, self.capacity) = (lifetime, capacity) }
+    package init(lifetime: TimeInterval, capacity: Int) {
+        self.lifetime = lifetime
+        self.capacity = capacity
+    }
 
     package func value(for key: Key, now: Date) -> Value? {
         state.withLock { $0.entries[key].flatMap { now < $0.expires ? $0.value : nil } }

@@ -8,7 +8,8 @@ package struct SocketRoute: Sendable {
     private let handler: @Sendable (Call, WebSocket) async throws -> Void
 
     package init(_ path: String, handler: @escaping @Sendable (Call, WebSocket) async throws -> Void) {
-        (self.path, self.handler) = (path, handler)
+        self.path = path
+        self.handler = handler
     }
 
     func serve(_ call: Call, _ socket: WebSocket) async {
@@ -43,7 +44,8 @@ package struct WebSocket: Sendable {
     /// Adds the WebSocket's handlers to the pipeline. Must be called on the channel's event loop.
     init(on channel: any Channel, after predecessor: any ChannelHandler) throws {
         let stream = AsyncStream.makeStream(of: JSONValue.self, bufferingPolicy: .bufferingOldest(Self.unreadLimit))
-        (messages, self.channel) = (stream.stream, channel)
+        messages = stream.stream
+        self.channel = channel
         try channel.syncOptions?.setOption(
             .writeBufferWaterMark, value: .init(low: Self.unsentLimit / 2, high: Self.unsentLimit))
         try channel.syncOptions?.setOption(.tcpOption(.tcp_nodelay), value: 1)
@@ -93,7 +95,8 @@ private final class WebSocketHandler: ChannelInboundHandler {
     private var timer: Scheduled<Void>?
 
     init(socket: WebSocket, messages: AsyncStream<JSONValue>.Continuation) {
-        (self.socket, self.messages) = (socket, messages)
+        self.socket = socket
+        self.messages = messages
     }
 
     func handlerAdded(context: ChannelHandlerContext) { schedulePing(on: context.eventLoop) }

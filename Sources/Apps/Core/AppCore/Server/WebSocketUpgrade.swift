@@ -33,7 +33,8 @@ final class WebSocketUpgrade: ChannelDuplexHandler, RemovableChannelHandler {
     private var state = State.http(requestsInProgress: 0)
 
     init(isSocketPath: @escaping (String) -> Bool, upgraded: @escaping (WebSocket, HTTPRequestHead) -> Void) {
-        (self.isSocketPath, self.upgraded) = (isSocketPath, upgraded)
+        self.isSocketPath = isSocketPath
+        self.upgraded = upgraded
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {

@@ -31,7 +31,8 @@ package struct Anomaly {
             noise = max(100 / total, variance.squareRoot())
         }
         guard min(abs(value - median), abs(value - usual)) > deviations * max(spread, noise) else { return nil }
-        (self.value, self.usual) = (value, usual)
+        self.value = value
+        self.usual = usual
     }
 
     private static func median(_ values: [Double]) -> Double {

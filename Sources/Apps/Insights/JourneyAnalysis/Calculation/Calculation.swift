@@ -34,9 +34,14 @@ struct Calculation: Codable {
             FROM date(timezone(\(zone), \(now)::timestamptz)) today, least(today, \(journey.lastDay)::date) last,
                 CAST(last - \(journey.periodDays - 1)::int AS date) first, timezone(\(zone), first::timestamp) since
             """)[0]
-        (startedAt, counts, days) = (now, funnel.emptyCounts, try row.json("days"))
-        (from, to, estimatedEvents) = (try row.get("since"), try row.get("until"), try row.get("events"))
-        (includesToday, hasGap) = (try row.get("includes_today"), try row.get("has_gap"))
+        startedAt = now
+        counts = funnel.emptyCounts
+        days = try row.json("days")
+        from = try row.get("since")
+        to = try row.get("until")
+        estimatedEvents = try row.get("events")
+        includesToday = try row.get("includes_today")
+        hasGap = try row.get("has_gap")
     }
 
     mutating func countNextSlice(_ funnel: Funnel, in database: Database) async throws {

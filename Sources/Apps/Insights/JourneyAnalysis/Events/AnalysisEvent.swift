@@ -26,7 +26,12 @@ package struct AnalysisEvent: Encodable, Sendable {
         _ type: Kind, at time: Date, division: String, conversation: String? = nil, customer: String? = nil,
         properties: [String: String] = [:], key: String? = nil
     ) {
-        (self.type, self.time, self.division, self.conversation) = (type, time, division, conversation)
-        (self.customer, self.properties, self.key) = (customer, properties, key)
+        self.type = type
+        self.time = time
+        self.division = division
+        self.conversation = conversation
+        self.customer = customer
+        self.properties = properties
+        self.key = key
     }
 }

@@ -65,7 +65,8 @@ struct ExportRun {
     private func write() async throws {
         let (reports, deadline) = (Reports(services), ContinuousClock.now + .seconds(Self.minuteLimit * 60))
         var query = export.query
-        (query.limit, query.cursor) = (Self.pageSize, nil)
+        query.limit = Self.pageSize
+        query.cursor = nil
         var page = try await reports.run(query, as: owner, budget: .job)
         let outline = try await ReportOutline(
             export, firstPage: page, filters: reports.describeFilters(query, as: owner), author: owner.name,

@@ -42,11 +42,17 @@ struct ReportExport: APIModel {
 
     init(_ row: Row) throws {
         let request: NewReportExport = try row.json("request")
-        (name, format, query) = (request.name, request.format, request.query)
-        (id, schedule, error) = (try row.get("id"), try row.optional("schedule"), try row.optional("error"))
+        name = request.name
+        format = request.format
+        query = request.query
+        id = try row.get("id")
+        schedule = try row.optional("schedule")
+        error = try row.optional("error")
         state = State(rawValue: try row.get("state")) ?? .failed
-        (rowsWritten, rowCount) = (try row.get("rows_written"), try row.optional("row_count"))
-        (fileName, size) = (try row.optional("file_name"), try row.optional("size"))
+        rowsWritten = try row.get("rows_written")
+        rowCount = try row.optional("row_count")
+        fileName = try row.optional("file_name")
+        size = try row.optional("size")
         createdAt = try row.get("created_at")
         expiresAt = createdAt + ExportStore.lifetime
     }

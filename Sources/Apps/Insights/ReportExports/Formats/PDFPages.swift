@@ -20,7 +20,8 @@ struct PDFPages {
     private var heights: [Double]
 
     init(_ outline: ReportOutline, rows: [[String]], on canvas: OpaquePointer) {
-        (self.outline, self.canvas) = (outline, canvas)
+        self.outline = outline
+        self.canvas = canvas
         table = [outline.columns.map(\.title)] + rows
         heights = table.map { _ in 0 }
         for column in outline.columns.indices { measure(column) }

@@ -8,7 +8,10 @@ final class PDFWriter: ReportWriter {
     private let path: String
     private var rows: [[String]] = []
 
-    init(_ outline: ReportOutline, path: String) { (self.outline, self.path) = (outline, path) }
+    init(_ outline: ReportOutline, path: String) {
+        self.outline = outline
+        self.path = path
+    }
 
     func add(_ row: [ReportValue]) { rows.append(zip(row, outline.columns).map(text)) }
 

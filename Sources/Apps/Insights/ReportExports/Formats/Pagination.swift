@@ -7,7 +7,8 @@ enum Pagination {
         for index in lengths.indices {
             if index > start, used + lengths[index] > space {
                 runs.append(start..<index)
-                (start, used) = (index, 0)
+                start = index
+                used = 0
             }
             used += lengths[index]
         }

@@ -18,7 +18,9 @@ struct ReportOutline: Sendable {
     private(set) var totals: [ReportValue]?
 
     init(_ export: ReportExport, firstPage page: ReportPage, filters: [Fact], author: String, now: Date) throws {
-        (name, zoneName, columns) = (export.name, page.timeZone, page.columns)
+        name = export.name
+        zoneName = page.timeZone
+        columns = page.columns
         timeZone = try export.query.zone()
         keyCount = columns.prefix { !$0.isNumeric }.count
         period = "\(localText(page.from)) to \(localText(page.to))"

@@ -44,7 +44,9 @@ struct ReportSchedule: APIModel {
     let error: String?
 
     init(_ row: Row) throws {
-        (id, settings) = (try row.get("id"), try row.json("settings"))
-        (nextRunAt, error) = (try row.optional("next_run_at"), try row.optional("error"))
+        id = try row.get("id")
+        settings = try row.json("settings")
+        nextRunAt = try row.optional("next_run_at")
+        error = try row.optional("error")
     }
 }

@@ -12,7 +12,9 @@ package struct FactSource: Sendable {
         let measures: [Measure]
 
         package init(_ table: String, by columns: [String], for metrics: [Metric]) {
-            (self.table, self.columns, measures) = (table, columns, metrics.measures)
+            self.table = table
+            self.columns = columns
+            measures = metrics.measures
         }
 
         func covers(_ columns: [String], _ measures: [Measure]) -> Bool {
@@ -40,7 +42,10 @@ package struct FactSource: Sendable {
     let rollUps: [RollUp]
 
     package init(_ table: String, _ grain: Grain, columns: [String], rollUps: [RollUp] = []) {
-        (self.table, self.grain, self.columns, self.rollUps) = (table, grain, columns, rollUps)
+        self.table = table
+        self.grain = grain
+        self.columns = columns
+        self.rollUps = rollUps
     }
 
     var hasLevels: Bool {

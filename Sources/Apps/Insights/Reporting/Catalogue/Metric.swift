@@ -14,14 +14,19 @@ package struct Measure: Sendable, Equatable {
         _ name: String, at time: String, if condition: String = "true", milliseconds: String? = nil,
         isMaximum: Bool = false
     ) {
-        (self.name, self.time, self.condition) = (name, time, condition)
-        (value, type, self.isMaximum) = (milliseconds, milliseconds == nil ? .count : .seconds, isMaximum)
+        self.name = name
+        self.time = time
+        self.condition = condition
+        value = milliseconds
+        type = milliseconds == nil ? .count : .seconds
+        self.isMaximum = isMaximum
     }
 
     /// Returns a measure that adds up a value of the same rows. For the type `seconds` the value is in milliseconds.
     package func summing(_ value: String, as type: ReportColumn.Kind) -> Measure {
         var measure = self
-        (measure.value, measure.type) = (value, type)
+        measure.value = value
+        measure.type = type
         return measure
     }
 
@@ -40,7 +45,8 @@ package struct Metric: Sendable {
 
     package init(_ id: String, _ title: String, _ description: String, _ measure: Measure) {
         column = ReportColumn(id: id, title: title, type: measure.type, description: description)
-        (self.measure, divisor) = (measure, nil)
+        self.measure = measure
+        divisor = nil
     }
 
     /// The number of rows that meet an SQL condition.
@@ -54,7 +60,8 @@ package struct Metric: Sendable {
         column = ReportColumn(
             id: id, title: title, type: dividend.column.type == divisor.column.type ? .ratio : dividend.column.type,
             description: description, formula: "\(dividend.column.title) ÷ \(divisor.column.title)")
-        (measure, self.divisor) = (dividend.measure, divisor.measure)
+        measure = dividend.measure
+        self.divisor = divisor.measure
     }
 
     /// Returns the same total under the name that another view gives it.

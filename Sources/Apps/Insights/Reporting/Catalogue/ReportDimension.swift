@@ -52,7 +52,10 @@ package struct ReportDimension: Sendable {
     ) {
         description = Description(
             id: id, title: title, references: references ?? names.flatMap { Names.paths[$0] }, choices: choices)
-        (self.column, self.names, self.items, self.labels) = (column ?? id, names, items, labels)
+        self.column = column ?? id
+        self.names = names
+        self.items = items
+        self.labels = labels
     }
 
     var id: String { description.id }

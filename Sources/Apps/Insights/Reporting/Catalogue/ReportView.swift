@@ -40,9 +40,15 @@ package struct ReportView: Sendable {
         _ id: String, _ title: String, _ summary: String, parts: [Part], dimensions: [ReportDimension],
         defaultColumns: [String], isForAgents: Bool = false, defaultGroups: Int = 1, list: String = "interactions"
     ) {
-        (self.id, self.title, self.summary, self.parts) = (id, title, summary, parts)
-        (self.dimensions, self.defaultColumns, self.isForAgents) = (dimensions, defaultColumns, isForAgents)
-        (self.defaultGroups, self.list) = (defaultGroups, list)
+        self.id = id
+        self.title = title
+        self.summary = summary
+        self.parts = parts
+        self.dimensions = dimensions
+        self.defaultColumns = defaultColumns
+        self.isForAgents = isForAgents
+        self.defaultGroups = defaultGroups
+        self.list = list
     }
 
     /// Adds a feature's view. Call it from the feature's `install`.

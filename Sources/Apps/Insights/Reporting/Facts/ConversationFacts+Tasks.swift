@@ -27,9 +27,12 @@ extension ConversationFacts {
             backlog += [BacklogChange(old, sign: -1, at: time), added].compactMap { $0 }
         }
         guard var interaction = interactions.last else { return }
-        (interaction.division, interaction.queue, interaction.media) = (division, new.queue, "workitem")
+        interaction.division = division
+        interaction.queue = new.queue
+        interaction.media = "workitem"
         if let outcome {
-            (interaction.ended, interaction.reason) = (interaction.ended ?? time, outcome)
+            interaction.ended = interaction.ended ?? time
+            interaction.reason = outcome
             interaction.updated = max(interaction.updated, time)
         }
         interactions[interaction.number] = interaction

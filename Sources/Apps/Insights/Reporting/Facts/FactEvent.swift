@@ -18,7 +18,9 @@ package struct FactEvent: Sendable {
         entity = String(decoding: words[2], as: UTF8.self)
         name = String(decoding: words[3], as: UTF8.self)
         subject = String(decoding: event.subject.utf8.drop { $0 != UInt8(ascii: "/") }.dropFirst(), as: UTF8.self)
-        (division, time, self.data) = (event.division ?? "", event.time, data)
+        division = event.division ?? ""
+        time = event.time
+        self.data = data
     }
 
     /// Leases and tickets share one sequence.

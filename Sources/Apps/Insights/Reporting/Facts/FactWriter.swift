@@ -33,7 +33,8 @@ struct FactWriter {
         var messages = Changes<MessageFact>()
         for id in ids {
             var old = ConversationFacts(id: id)
-            (old.interactions, old.legs) = (oldInteractions[id] ?? [], oldLegs[id] ?? [])
+            old.interactions = oldInteractions[id] ?? []
+            old.legs = oldLegs[id] ?? []
             old.tasks = oldTasks[id] ?? []
             var new = old
             change(&new)

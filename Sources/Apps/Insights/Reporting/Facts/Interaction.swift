@@ -50,7 +50,8 @@ struct Interaction: Fact {
         var response: Double?
         if sender == "customer" { unanswered = unanswered ?? updated }
         if sender == "agent", let since = unanswered {
-            (response, unanswered) = (updated.milliseconds(since: since), nil)
+            response = updated.milliseconds(since: since)
+            unanswered = nil
         }
         return MessageFact(
             conversation: conversation, interaction: number, number: posted, began: updated, updated: updated,

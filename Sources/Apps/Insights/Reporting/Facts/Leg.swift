@@ -74,7 +74,8 @@ struct Leg: Fact {
         case "changed": if answered == nil { route(event) }
         case "alerting": alert(event)
         case "connected":
-            (agent, attempt) = (event["agent"] ?? "", event.integer("attempt"))
+            agent = event["agent"] ?? ""
+            attempt = event.integer("attempt")
             answer(at: updated)
         case "returned":
             // A decline can reach the queue before the agent's report of the ring, and then has no `alerting`.
@@ -88,7 +89,8 @@ struct Leg: Fact {
             if answered == nil { endWait(at: updated, as: event["outcome"] ?? "removed") }
         case "handled":
             (handled, code) = (updated, event["code"] ?? code)
-            (talk, hold) = (event.milliseconds("talkSeconds"), event.milliseconds("holdSeconds"))
+            talk = event.milliseconds("talkSeconds")
+            hold = event.milliseconds("holdSeconds")
             wrapup = event.milliseconds("afterContactWorkSeconds")
         default: break
         }
@@ -97,7 +99,8 @@ struct Leg: Fact {
 
     mutating func answer(at time: Date) {
         ring = time.milliseconds(since: alerted ?? time)
-        (alerted, answered) = (alerted ?? time, time)
+        alerted = alerted ?? time
+        answered = time
         endWait(at: time, as: "answered")
     }
 
@@ -111,21 +114,34 @@ struct Leg: Fact {
     }
 
     private mutating func route(_ event: FactEvent) {
-        (media, priority) = (event["mediaType"] ?? media, event.integer("priority"))
+        media = event["mediaType"] ?? media
+        priority = event.integer("priority")
         skills = Set(event.texts("skills") ?? []).sorted()
-        (terms, target) = (event.texts("skillTerms"), event.milliseconds("targetSeconds"))
+        terms = event.texts("skillTerms")
+        target = event.milliseconds("targetSeconds")
     }
 
     /// Also takes back the answer of an offer that was accepted but reached no customer.
     private mutating func withdraw(as reason: String?) -> Leg? {
         guard let start = alerted else { return nil }
         let rang = (answered ?? updated).milliseconds(since: start)
-        (exited, outcome, wait, answered, ring, code) = (nil, nil, nil, nil, nil, "")
+        exited = nil
+        outcome = nil
+        wait = nil
+        answered = nil
+        ring = nil
+        code = ""
         var offer = self
-        (offer.part, offer.began, offer.ended) = (attempt, start, updated)
-        (offer.outcome, offer.ring) = (reason, rang)
-        (offer.offered, offer.overflowed, offer.requeued) = (nil, nil, nil)
-        (agent, alerted) = ("", nil)
+        offer.part = attempt
+        offer.began = start
+        offer.ended = updated
+        offer.outcome = reason
+        offer.ring = rang
+        offer.offered = nil
+        offer.overflowed = nil
+        offer.requeued = nil
+        agent = ""
+        alerted = nil
         return offer
     }
 }

@@ -42,7 +42,9 @@ struct ListedConversation: Decodable {
         guard let endedAt, endedAt < limit, var interaction = facts.interactions.last, interaction.ended == nil,
             endedAt >= interaction.updated
         else { return }
-        (interaction.ended, interaction.updated, interaction.reason) = (endedAt, endedAt, endReason ?? "")
+        interaction.ended = endedAt
+        interaction.updated = endedAt
+        interaction.reason = endReason ?? ""
         facts.interactions[interaction.number] = interaction
         var waitStart = interaction.began
         for segment in segments where segment.role == "owner" && segment.state != "withdrawn" {
@@ -53,12 +55,15 @@ struct ListedConversation: Decodable {
                 continue
             }
             finishLeg(in: &facts, segment.queue, from: min(waitStart, segment.offeredAt), to: end) { leg in
-                (leg.agent, leg.code) = (segment.agent, segment.wrapUpCode ?? "")
+                leg.agent = segment.agent
+                leg.code = segment.wrapUpCode ?? ""
                 leg.alerted = max(leg.began, segment.offeredAt)
                 leg.answer(at: leg.answered ?? max(leg.began, connected))
                 guard leg.counted else { return }
                 (leg.handled, leg.transferred) = (leg.ended, end < endedAt || endReason == "transferredOut")
-                (leg.talk, leg.hold, leg.wrapup) = (end.milliseconds(since: connected), 0, 0)
+                leg.talk = end.milliseconds(since: connected)
+                leg.hold = 0
+                leg.wrapup = 0
             }
         }
         guard endReason == "abandoned" else { return }

@@ -54,7 +54,8 @@ struct Resynchronization {
             }
             let first = page.items.map(\.time).min() ?? start
             if first >= start, page.items.count < Self.pageSize { return oldest }
-            (position, oldest) = (page.next, min(oldest, first))
+            position = page.next
+            oldest = min(oldest, first)
         }
     }
 

@@ -55,8 +55,10 @@ package struct ReportQuery: APIModel {
     package func following(_ page: ReportPage) -> ReportQuery? {
         guard let cursor = page.nextCursor else { return nil }
         var next = self
-        (next.period, next.cursor) = (nil, cursor)
-        (next.from, next.to) = (TandemJSON.text(of: page.from), TandemJSON.text(of: page.to))
+        next.period = nil
+        next.cursor = cursor
+        next.from = TandemJSON.text(of: page.from)
+        next.to = TandemJSON.text(of: page.to)
         return next
     }
 }

@@ -13,7 +13,8 @@ struct InteractionList {
 
         init(_ id: String, _ title: String, _ type: ReportColumn.Kind, _ sql: String, ofLegs note: String? = nil) {
             column = ReportColumn(id: id, title: title, type: type, description: note)
-            (self.sql, isOfLegs) = ("\(sql) AS \"\(id)\"", note != nil)
+            self.sql = "\(sql) AS \"\(id)\""
+            isOfLegs = note != nil
         }
     }
 

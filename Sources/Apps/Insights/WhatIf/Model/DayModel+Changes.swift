@@ -88,7 +88,8 @@ extension DayModel {
     private mutating func add(_ agent: JSONValue?, hours: RangeSet<Double>?) -> String {
         var id = "added-\(setup.agents.count)"
         while setup.agents[id] != nil { id = "added-\(random.next())" }
-        (setup.agents[id], shifts[id]) = (agent, hours)
+        setup.agents[id] = agent
+        shifts[id] = hours
         return id
     }
 
@@ -137,7 +138,8 @@ extension DayModel {
             var arrival = affected[affected.count % times.count].arrival
             let quarter = (arrival.time / Self.quarterHour).rounded(.down) * Self.quarterHour
             let (low, high) = (max(first, quarter), min(last, quarter + Self.quarterHour))
-            (arrival.time, arrival.ring) = (low + (high - low) * random.fraction(), 0)
+            arrival.time = low + (high - low) * random.fraction()
+            arrival.ring = 0
             affected.append(estimates.complete(Contact(arrival: arrival), &random))
         }
         contacts += affected.prefix(count)

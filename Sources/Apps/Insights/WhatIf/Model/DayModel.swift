@@ -22,7 +22,9 @@ struct DayModel {
 
     init(_ setup: CentreSetup, _ work: RecordedWork, until end: Double, seed: Int) {
         let recorded = Contact.all(in: work, until: end)
-        (self.setup, self.end, shifts) = (setup, end, work.shifts)
+        self.setup = setup
+        self.end = end
+        shifts = work.shifts
         estimates = Estimates(recorded, setup)
         random = SeededRandom(seed: UInt64(seed))
         for contact in recorded { contacts.append(estimates.complete(contact, &random)) }

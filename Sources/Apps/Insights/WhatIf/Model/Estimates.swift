@@ -20,7 +20,9 @@ struct Estimates {
                 if let handling = contact.handling { handlings[group, default: []].append(handling) }
             }
         }
-        (curves, self.handlings, queues) = (waits.mapValues(PatienceCurve.init), handlings, setup.queues)
+        curves = waits.mapValues(PatienceCurve.init)
+        self.handlings = handlings
+        queues = setup.queues
     }
 
     /// From narrow to wide. The last is the medium.

@@ -17,7 +17,8 @@ struct LocalDay {
         guard numbers.count == 3, (1970...9998).contains(numbers[0]), parts.isValidDate(in: calendar),
             let noon = calendar.date(from: parts), let day = calendar.dateInterval(of: .day, for: noon)
         else { throw Problem.invalid("/date", "must be a date such as 2026-01-31") }
-        (start, end) = (day.start, day.end)
+        start = day.start
+        end = day.end
     }
 
     /// Parses `HH:MM`, up to 24:00.
@@ -39,7 +40,8 @@ struct LocalDay {
     private func seconds(_ time: String) -> Double {
         let minutes = Self.minutes(time) ?? 0
         var parts = calendar.dateComponents([.year, .month, .day], from: start)
-        (parts.hour, parts.minute) = (minutes / 60, minutes % 60)
+        parts.hour = minutes / 60
+        parts.minute = minutes % 60
         return (calendar.date(from: parts) ?? end).timeIntervalSince(start)
     }
 }

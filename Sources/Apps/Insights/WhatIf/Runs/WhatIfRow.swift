@@ -17,7 +17,8 @@ struct WhatIfRow: APIModel {
 
         init?(_ values: [Double]) {
             guard let low = values.min(), let high = values.max() else { return nil }
-            (self.low, self.high) = (low, high)
+            self.low = low
+            self.high = high
             mean = low == high ? low : values.reduce(0, +) / Double(values.count)
         }
     }
@@ -36,7 +37,8 @@ struct WhatIfRow: APIModel {
     var difference: [String: WhatIfSpread] = [:]
 
     init(_ samples: Samples, seeds: Int, queue: String? = nil, start: Date? = nil) {
-        (self.queue, self.start) = (queue, start)
+        self.queue = queue
+        self.start = start
         for metric in Counts.metrics where seeds > 0 {
             func values(_ version: String) -> [Double?] {
                 (1...seeds).map { samples["\(version)\($0)", default: Counts()].value(of: metric) }

@@ -125,7 +125,8 @@ package struct HTMLText {
                 } else if hasPendingSpace {
                     output.append(32)
                 }
-                (pendingBreaks, hasPendingSpace) = (0, false)
+                pendingBreaks = 0
+                hasPendingSpace = false
                 output.append(byte)
             }
         }

@@ -53,7 +53,8 @@ package struct ParsedMail: Sendable {
             needsHTML ? html.flatMap { HTMLText.text(of: $0) } : sections.compactMap(\.plain).joined(separator: "\n\n")
         (self.html, text) = (html, (body ?? "").lines.joined(separator: "\n").trimmed)
         let split = QuotedHistory.split(text, subject: subject, hasParent: !references.isEmpty)
-        (newText, quotedText) = (split?.new ?? text, split?.quoted)
+        newText = split?.new ?? text
+        quotedText = split?.quoted
         attachments = reader.attachments.map { part in
             var part = part
             if let html, let id = part.contentId { part.isInline = strstr(html, ":\(id)") != nil }

@@ -9,7 +9,9 @@ package struct ComposedMail: Sendable {
         let content: [UInt8]
 
         package init(name: String, contentType: String, content: [UInt8]) {
-            (self.name, self.contentType, self.content) = (name, contentType, content)
+            self.name = name
+            self.contentType = contentType
+            self.content = content
         }
     }
 
@@ -37,7 +39,9 @@ package struct ComposedMail: Sendable {
     package var files: [File] = []
 
     package init(messageId: String, from: MailParty, date: Date) {
-        (self.messageId, self.from, self.date) = (messageId, from, date)
+        self.messageId = messageId
+        self.from = from
+        self.date = date
     }
 
     /// Returns the mail with CRLF line ends. Addresses and ids that ``HeaderText`` refuses are left out.

@@ -21,7 +21,8 @@ struct LinearModel: Sendable {
 
     init(features: Int, classes: Int, examples: Int, cost: Float) {
         self.cost = cost
-        (self.classes, lanes) = (classes, (classes + Lane.scalarCount - 1) / Lane.scalarCount)
+        self.classes = classes
+        lanes = (classes + Lane.scalarCount - 1) / Lane.scalarCount
         weights = Array(repeating: .zero, count: features * lanes)
         duals = Array(repeating: 0, count: examples * classes)
     }

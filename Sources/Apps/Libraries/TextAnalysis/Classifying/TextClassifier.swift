@@ -7,7 +7,10 @@ package struct TextClassifier: Sendable {
         /// Of length one. Either all examples have one, or none.
         package var embedding: [Float]?
 
-        package init(_ text: String, label: String?) { (self.text, self.label) = (text, label) }
+        package init(_ text: String, label: String?) {
+            self.text = text
+            self.label = label
+        }
     }
 
     package struct Guess: Sendable, Equatable {

@@ -64,7 +64,8 @@ struct Vocabulary: Sendable {
             square = vector.weights[index] * vector.weights[index]
             if isWord[Int(feature)] { words += square } else { characters += square }
         }
-        (words, characters) = ((2 * words).squareRoot(), (2 * characters).squareRoot())
+        words = (2 * words).squareRoot()
+        characters = (2 * characters).squareRoot()
         for (index, feature) in counts.features.enumerated() {
             vector.weights[index] /= isWord[Int(feature)] ? words : characters
         }

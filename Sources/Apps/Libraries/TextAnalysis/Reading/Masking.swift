@@ -95,7 +95,9 @@ package enum Masking {
             while count < 30 {
                 if position < text.count, text[position] == " " { position += 1 }
                 guard let next = value(position) else { break }
-                (position, count, remainder) = (position + 1, count + 1, appending(remainder, next))
+                position = position + 1
+                count = count + 1
+                remainder = appending(remainder, next)
                 let isHexadecimal =
                     text[start..<position].allSatisfy { $0.isHexDigit && !$0.isUppercase } && count == 28
                 if count >= 11, !isHexadecimal, value(position) == nil, head.reduce(remainder, appending) == 1 {

@@ -7,7 +7,10 @@ package struct Summary: Sendable, Equatable {
         package let isCustomer: Bool
         package let text: String
 
-        package init(isCustomer: Bool, text: String) { (self.isCustomer, self.text) = (isCustomer, text) }
+        package init(isCustomer: Bool, text: String) {
+            self.isCustomer = isCustomer
+            self.text = text
+        }
     }
 
     private static let sentenceLimit = 300
@@ -18,7 +21,9 @@ package struct Summary: Sendable, Equatable {
     package let resolution: String
 
     package init(text: String, reason: String, resolution: String) {
-        (self.text, self.reason, self.resolution) = (text, reason, resolution)
+        self.text = text
+        self.reason = reason
+        self.resolution = resolution
     }
 
     /// Quotes the customer's first request, the last statement in reply, a request after that, and the most central sentences.

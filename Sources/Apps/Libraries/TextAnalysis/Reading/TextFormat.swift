@@ -46,7 +46,8 @@ package struct TextFormat: Sendable {
             guard position < text.count, Self.accepts(text[position], for: expected) else { return nil }
             hasDigit = hasDigit || text[position].isWholeNumber
             value += text[position].wholeNumberValue.map { "\($0)" } ?? text[position].uppercased()
-            (position, followsPunctuation) = (position + 1, false)
+            position = position + 1
+            followsPunctuation = false
         }
         guard position > start, position == text.count || !Self.isSignificant(text[position]) else { return nil }
         // An ordinary word is no code.

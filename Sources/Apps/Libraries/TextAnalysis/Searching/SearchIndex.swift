@@ -13,7 +13,10 @@ package struct SearchIndex: Sendable {
         let embeddings: [Embedding]
 
         package init(id: String, headings: [Set<String>], body: Set<String>, embeddings: [Embedding]) {
-            (self.id, self.headings, self.body, self.embeddings) = (id, headings, body, embeddings)
+            self.id = id
+            self.headings = headings
+            self.body = body
+            self.embeddings = embeddings
         }
     }
 

@@ -74,9 +74,8 @@ struct AgentRoutes: Sendable {
             candidate.values[column.name].map { .init(label: column.heading ?? column.name, value: $0) }
         }
         view.earlierResults = candidate.history.dropLast(attempt.placed && attempt.endedAt != nil ? 1 : 0).map(\.result)
-        (view.callable, view.isPreview) = (
-            candidate.isCallable, attempt.isPreview && !attempt.placed && attempt.endedAt == nil
-        )
+        view.callable = candidate.isCallable
+        view.isPreview = attempt.isPreview && !attempt.placed && attempt.endedAt == nil
         if view.isPreview {
             view.dialsAt = plan.campaign.dialing?.previewSeconds.map { attempt.startedAt + Double($0) }
         }

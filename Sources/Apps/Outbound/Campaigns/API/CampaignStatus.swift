@@ -94,12 +94,16 @@ struct CampaignStatus: APIModel {
 
     init(_ plan: CampaignPlan, _ services: Services) async throws {
         let (campaign, database, now) = (plan.campaign, services.database, services.now)
-        (id, name, division, list, listName, queue) = (
-            plan.id, campaign.name, campaign.division, campaign.list, plan.list.name, campaign.queue
-        )
-        (channel, mode, abandonPercent, isScheduled) = (
-            campaign.channel, campaign.dialing?.mode, campaign.dialing?.abandonPercent, plan.isScheduled(at: now)
-        )
+        id = plan.id
+        name = campaign.name
+        division = campaign.division
+        list = campaign.list
+        listName = plan.list.name
+        queue = campaign.queue
+        channel = campaign.channel
+        mode = campaign.dialing?.mode
+        abandonPercent = campaign.dialing?.abandonPercent
+        isScheduled = plan.isScheduled(at: now)
         let run = try await database.query(
             """
             SELECT is_complete, CASE WHEN hold_until > \(now - Self.grace) THEN problem END AS problem, pacing, agents, idle_agents,

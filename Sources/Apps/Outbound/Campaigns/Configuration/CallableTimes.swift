@@ -112,7 +112,8 @@ package struct CallableTimes: ConfigurationKind {
                 var local = calendar.dateComponents([.year, .month, .day], from: now)
                 local.day = local.day.map { $0 + day }
                 for start in starts {
-                    (local.hour, local.minute) = (start / 60, start % 60)
+                    local.hour = start / 60
+                    local.minute = start % 60
                     if let time = calendar.date(from: local), time > now { openings.append(time) }
                 }
             }

@@ -33,7 +33,10 @@ package struct ContactReader: Sendable {
     var hasDecimalComma = false
     private var zones: Set<String> = []
 
-    package init(_ list: ContactList, country: String?) { (self.list, self.country) = (list, country) }
+    package init(_ list: ContactList, country: String?) {
+        self.list = list
+        self.country = country
+    }
 
     /// - Parameter cell: returns the text for a column's position in the list.
     package mutating func read(_ cell: (Int) -> String) throws(Refusal) -> Contact {

@@ -12,7 +12,8 @@ struct ContactStore {
     private let transaction: Transaction
 
     init(list: String, in transaction: Transaction) async throws {
-        (self.list, self.transaction) = (list, transaction)
+        self.list = list
+        self.transaction = transaction
         batch = try await transaction.query("INSERT INTO contact_batches (list) VALUES (\(list)) RETURNING id")[0].get(
             "id")
     }

@@ -93,7 +93,8 @@ struct ContactFileRoutes: Sendable {
                 !heading.isEmpty && CSVTable.key(of: $0) == CSVTable.key(of: heading)
             }
         }
-        (preview.contacts, preview.result) = (contacts.prefix(10).map(\.contact.values), file.result)
+        preview.contacts = contacts.prefix(10).map(\.contact.values)
+        preview.result = file.result
         preview.result.added = contacts.count
         return preview
     }

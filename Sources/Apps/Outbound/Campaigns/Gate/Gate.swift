@@ -8,7 +8,10 @@ package struct Candidate: Sendable {
         package let address: String
         package let result: AttemptResult
 
-        package init(address: String, result: AttemptResult) { (self.address, self.result) = (address, result) }
+        package init(address: String, result: AttemptResult) {
+            self.address = address
+            self.result = result
+        }
     }
 
     package var contact = 0

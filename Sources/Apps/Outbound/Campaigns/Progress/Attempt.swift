@@ -94,7 +94,10 @@ package struct NewAttempt: Sendable {
     /// Set for the record of a skipped contact.
     var skip: (reason: AttemptResult, detail: String?)?
 
-    package init(_ channel: OutboundChannel, mode: String) { (self.channel, self.mode) = (channel, mode) }
+    package init(_ channel: OutboundChannel, mode: String) {
+        self.channel = channel
+        self.mode = mode
+    }
 
     /// Returns the number of rows that were added. An id that exists is left as it is.
     @discardableResult

@@ -163,7 +163,8 @@ package struct AttemptLedger: Sendable {
                 """)
             guard let plan else { return }
             var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
-            (candidate.lastResult, candidate.lastCode) = (result.rawValue, attempt.wrapUpCode)
+            candidate.lastResult = result.rawValue
+            candidate.lastCode = attempt.wrapUpCode
             candidate.history.append(.init(address: attempt.address ?? "", result: result))
             var followUp = FollowUp(
                 attempt: attempt, candidate: candidate, plan: plan, stores: stores, transaction: transaction)
@@ -248,14 +249,18 @@ extension CampaignPlan {
         like model: NewAttempt, for candidate: Candidate, _ verdict: Gate.Verdict
     ) -> AttemptLedger.Taken? {
         var attempt = model
-        (attempt.id, attempt.campaign, attempt.division, attempt.queue) = (
-            Signer.randomID(), id, campaign.division, campaign.queue
-        )
-        (attempt.list, attempt.contact) = (campaign.list, candidate.contact)
+        attempt.id = Signer.randomID()
+        attempt.campaign = id
+        attempt.division = campaign.division
+        attempt.queue = campaign.queue
+        attempt.list = campaign.list
+        attempt.contact = candidate.contact
         switch verdict {
         case .attempt(let address): attempt.address = address
         case .skip(let reason, let detail) where ![.filtered, .attemptLimit].contains(reason):
-            (attempt.address, attempt.agent, attempt.skip) = (candidate.addresses.first, nil, (reason, detail))
+            attempt.address = candidate.addresses.first
+            attempt.agent = nil
+            attempt.skip = (reason, detail)
         default: return nil
         }
         return (attempt, candidate)
@@ -264,9 +269,9 @@ extension CampaignPlan {
     /// Returns the attributes of an attempt's conversation: the contact's values, and the campaign's.
     package func attributes(of candidate: Candidate, attempt: String) -> [String: String] {
         var attributes = candidate.values.filter { $0.key != campaign.messaging?.messageColumn }
-        (attributes["campaign"], attributes["campaignName"], attributes["campaignAttempt"]) = (
-            id, campaign.name, attempt
-        )
+        attributes["campaign"] = id
+        attributes["campaignName"] = campaign.name
+        attributes["campaignAttempt"] = attempt
         (attributes["contactId"], attributes["script"]) = (
             "\(candidate.contact)", campaign.script ?? attributes["script"]
         )

@@ -10,7 +10,10 @@ struct CampaignJob: Sendable {
     private let stores: CampaignStores
     private let runners: [any CampaignRunner]
 
-    init(_ stores: CampaignStores) { (self.stores, runners) = (stores, stores.runners) }
+    init(_ stores: CampaignStores) {
+        self.stores = stores
+        runners = stores.runners
+    }
 
     var kind: JobKind {
         JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 4, timeLimit: 900, isInteractive: true) { job in

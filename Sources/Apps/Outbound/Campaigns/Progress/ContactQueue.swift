@@ -151,15 +151,17 @@ struct ContactQueue {
             switch verdict {
             case .attempt: fields["state"] = State.inProgress.rawValue
             case .preview(let owner):
-                (fields["state"], fields["lane"]) = (State.ready.rawValue, owner ?? Self.previewLane)
+                fields["state"] = State.ready.rawValue
+                fields["lane"] = owner ?? Self.previewLane
             case .wait(let time, let reason, let detail):
-                (fields["state"], fields["reason"], fields["detail"], fields["due_at"]) = (
-                    State.waiting.rawValue, reason.rawValue, detail, time.sqlText
-                )
+                fields["state"] = State.waiting.rawValue
+                fields["reason"] = reason.rawValue
+                fields["detail"] = detail
+                fields["due_at"] = time.sqlText
             case .skip(let reason, let detail):
-                (fields["state"], fields["reason"], fields["detail"]) = (
-                    (reason == .attemptLimit ? State.done : .skipped).rawValue, reason.rawValue, detail
-                )
+                fields["state"] = (reason == .attemptLimit ? State.done : .skipped).rawValue
+                fields["reason"] = reason.rawValue
+                fields["detail"] = detail
             }
             return .object(fields.compactMap { name, text in text.map { .init(name, .text($0)) } })
         }

@@ -27,7 +27,8 @@ struct FollowUp {
             }
             try await perform(rule.action, list: rule.list)
             guard rule.action != .addToList else { continue }
-            (pause, hasDecided) = (rule.action == .retry ? 60 * Double(rule.minutes) : nil, true)
+            pause = rule.action == .retry ? 60 * Double(rule.minutes) : nil
+            hasDecided = true
         }
         return hasDecided
     }
@@ -86,7 +87,8 @@ extension AttemptLedger {
             "SELECT state FROM campaign_contacts WHERE campaign = \(plan.id) AND contact = \(attempt.contact) FOR UPDATE"
         ).first?.get("state")
         var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
-        (candidate.lastResult, candidate.lastCode) = (result.rawValue, code)
+        candidate.lastResult = result.rawValue
+        candidate.lastCode = code
         var followUp = FollowUp(
             attempt: attempt, candidate: candidate, plan: plan, stores: stores, transaction: transaction)
         // A later attempt that is in progress decides for itself.

@@ -35,7 +35,8 @@ extension CallSession {
             // Keys that are typed ahead count only from the greeting to the flow.
             if running.kind != .task(.reception) || wanted != .flow { await line?.clearKeys() }
         }.value
-        (activity, secureStage) = (nil, nil)
+        activity = nil
+        secureStage = nil
     }
 
     private func run(_ kind: CallLayout.Activity, on line: CallerLine) async {
@@ -153,7 +154,9 @@ extension CallSession {
             }
             wake()
             if var listening = program.listening(in: progress.state) {
-                (listening.acceptsSpeech, listening.needsSpeech, secureStage) = (false, false, "question")
+                listening.acceptsSpeech = false
+                listening.needsSpeech = false
+                secureStage = "question"
                 input = try await line.listen(listening)
             }
             guard let input else { return }
@@ -175,7 +178,8 @@ extension CallSession {
                 return "No user has the number, and no outbound route allows it."
             }
             try await line.finishSpeaking()
-            (state.parties[.guest], state.guestRole) = (guest, .destination)
+            state.parties[.guest] = guest
+            state.guestRole = .destination
         }
         await line.play(music: AsteriskFolder.ringing)
         try await changes.wait(upTo: .seconds(600)) { state.guest.map { $0.isUp || !$0.isLive } ?? true }

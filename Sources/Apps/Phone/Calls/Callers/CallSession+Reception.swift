@@ -36,7 +36,8 @@ extension CallSession {
                     case .routed(let other) = exchange.plans.latest.destination(
                         of: action["number"]?.text ?? "", from: nil)
                 {
-                    (state.ownNumber, stored.speech.division) = (other.number, other.division)
+                    state.ownNumber = other.number
+                    stored.speech.division = other.division
                     return try await receive(on: line, hops: hops + 1)
                 }
                 guard action["kind"] == "transfer", action["queue"] != nil else {
@@ -78,11 +79,13 @@ extension CallSession {
         let destination = try await exchange.plans.latest.destination(of: ask(attendant, on: line), from: divisions)
         try await line.finishSpeaking()
         if case .routed(let other) = destination, hops < Self.hopLimit {
-            (state.ownNumber, stored.speech.division) = (other.number, other.division)
+            state.ownNumber = other.number
+            stored.speech.division = other.division
             return try await receive(on: line, hops: hops + 1)
         }
         guard let guest = guest(for: destination, hasFallback: true) else { return .farewell(CallStep.apology) }
-        (state.parties[.guest], state.guestRole) = (guest, .destination)
+        state.parties[.guest] = guest
+        state.guestRole = .destination
         return nil
     }
 

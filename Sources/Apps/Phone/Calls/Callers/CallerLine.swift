@@ -43,9 +43,9 @@ actor CallerLine {
     private var heard = Heard.nothing
 
     init(channel: String, of call: String, speech: Speech, in exchange: Exchange) {
-        (self.channel, self.exchange, recognizer) = (
-            channel, exchange, SpeechRecognizer(exchange: exchange, call: call, speech: speech)
-        )
+        self.channel = channel
+        self.exchange = exchange
+        recognizer = SpeechRecognizer(exchange: exchange, call: call, speech: speech)
     }
 
     /// Stops a silence from before a restart.
@@ -115,7 +115,8 @@ actor CallerLine {
 
     /// Ends the silence and the music, also that from before a restart.
     func stopMusic() async {
-        (music, silence.isWanted) = (nil, false)
+        music = nil
+        silence.isWanted = false
         await applyMusic()
     }
 
@@ -234,7 +235,9 @@ actor CallerLine {
             let isPlayed = if let path = await next.value { await play(path, for: next) } else { false }
             if queue.first == next { (hasFailed, _) = (hasFailed || !isPlayed, queue.removeFirst()) }
         }
-        (player, playback, ready) = (nil, nil, [])
+        player = nil
+        playback = nil
+        ready = []
         if music != nil { await applyMusic() }
         changes.notify()
     }

@@ -40,16 +40,17 @@ extension CallSession {
     func noteCampaignProgress() {
         guard let call = stored.campaign else { return }
         var progress = call.progress
-        (progress.conversation, progress.failure) = (
-            state.conversation ?? progress.conversation, state.customer.failure
-        )
+        progress.conversation = state.conversation ?? progress.conversation
+        progress.failure = state.customer.failure
         if state.customer.wasUp { progress.answeredAt = progress.answeredAt ?? now }
         if layout.activity == .flow { progress.flowAt = progress.flowAt ?? now }
         if progress.connectedAt == nil, layout.isWithAgent {
-            (progress.connectedAt, progress.agent) = (now, layout.owner)
+            progress.connectedAt = now
+            progress.agent = layout.owner
             progress.isOverdue = progress.isOverdue || call.deadline.map { now > $0 } == true
             if !call.isPreview, queueSettings?.recordsOutbound == true {
-                (state.recording, state.task) = (.on, .notice)
+                state.recording = .on
+                state.task = .notice
             }
         }
         stored.campaign?.progress = progress
@@ -96,15 +97,19 @@ extension CallSession {
             stored.campaign?.progress.flowAt = now
             return isMachine ? .farewell(text) : .announcement
         case .flow(let flow):
-            (stored.flow, request.lease) = (flow, FlowChannel.lease)
+            stored.flow = flow
+            request.lease = FlowChannel.lease
         case .agent:
             request.priority = Self.priority
             request.excludedAgents = Array(
                 call.agentsWithoutPhone.filter { !exchange.hasPhone($0) }.prefix(Self.excludedLimit))
             stored.campaign?.progress.waitingSince = call.progress.waitingSince ?? now
         }
-        (request.direction, request.automated, request.externalId) = ("outbound", true, id)
-        (request.customer, request.attributes) = (.init(phone: call.number), call.attributes)
+        request.direction = "outbound"
+        request.automated = true
+        request.externalId = id
+        request.customer = .init(phone: call.number)
+        request.attributes = call.attributes
         stored.pendingRequest = try TandemJSON.encode(request)
         try await createConversation()
         return nil
@@ -154,7 +159,8 @@ extension CallSession {
 
     /// Lends the channel to the dial plan, and returns the arguments with which it comes back.
     private func listen(at step: String, to line: CallerLine, seconds: Int) async throws -> [String] {
-        (isInDialPlan, heard) = (true, [])
+        isInDialPlan = true
+        heard = []
         let target = ["context": AsteriskFolder.listeningContext, "extension": step, "priority": "1"]
         try await exchange.ari.sendIfPresent("POST", "channels/\(line.channel)/continue", target)
         try await changes.wait(upTo: .seconds(seconds)) { !isInDialPlan }

@@ -73,7 +73,8 @@ extension StoredCall {
         let state = CallState(
             id: Self.id(ofAttempt: call.attempt), call.isPreview ? .outbound : .campaign, customer: customer)
         self.init(state, now: now)
-        (campaign, self.state.ownNumber) = (call, call.callerId)
+        campaign = call
+        self.state.ownNumber = call.callerId
         speech = Speech(provider: call.speechProvider, language: call.language, division: call.division)
     }
 }

@@ -14,7 +14,8 @@ extension Exchange {
         if case .refused(let reason) = destination { throw Problem.invalid("/to", "cannot be called. \(reason)") }
         if case .outside(let number, _, _) = destination, let queue {
             var request = NewConversation(mediaType: "voice", queue: queue)
-            (request.direction, request.customer) = ("outbound", number.hasPrefix("+") ? .init(phone: number) : nil)
+            request.direction = "outbound"
+            request.customer = number.hasPrefix("+") ? .init(phone: number) : nil
             let conversation = try await services.cluster.client(for: user).createConversation(request)
             do {
                 return try open(.outbound, conversation, to: number, by: user.id)

@@ -142,17 +142,22 @@ extension Exchange {
         guard arguments.count == 3 else { throw Refusal.forbidden }
         var caller = Party(
             number: event["channel"]?["caller"]?["number"]?.text.flatMap(plan.normalized), now: services.now)
-        (caller.channel, caller.phase) = (channel, .ringing)
+        caller.channel = channel
+        caller.phase = .ringing
         var divisions: [String]?
         let transport: SIPTransport
         if let (id, trunk) = plan.trunk(ofEndpoint: arguments[1]) {
-            (caller.trunk, transport) = (id, trunk.transport)
+            caller.trunk = id
+            transport = trunk.transport
 
         } else if let phone = plan.phones[arguments[1]],
             let user = try await principal(of: phone.user)
         {
-            (caller.user, caller.name, caller.number) = (user.id, user.name, plan.number(of: user.id))
-            (divisions, transport) = (user.dialingDivisions, phone.transport)
+            caller.user = user.id
+            caller.name = user.name
+            caller.number = plan.number(of: user.id)
+            divisions = user.dialingDivisions
+            transport = phone.transport
         } else {
             throw Refusal.forbidden
         }

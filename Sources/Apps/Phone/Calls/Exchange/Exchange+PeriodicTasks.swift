@@ -146,7 +146,8 @@ extension Exchange {
         } catch {
             health.rtpengine = .init(isUp: false, problem: "rtpengine does not respond: \(error)")
         }
-        (health.calls, health.browsers) = (sessions.count, browsers.count)
+        health.calls = sessions.count
+        health.browsers = browsers.count
         health.trunks = plan.trunks.filter(\.value.enabled).sorted { $0.key < $1.key }.map { id, trunk in
             var state = peer(id, trunk.name, endpoint: trunk.endpoint(id), isChecked: trunk.checksHealth)
             state.maximumChannels = trunk.maximumChannels

@@ -54,9 +54,12 @@ final class Exchange: Sendable {
     let notices = ExpiringCache<String, PhoneNotice>(lifetime: 60, capacity: 50_000)
 
     init(_ services: Services, folder: AsteriskFolder) throws {
-        (self.services, self.folder) = (services, folder)
+        self.services = services
+        self.folder = folder
         ari = ARIClient(port: folder.settings.ariPort, password: try folder.prepare())
-        (plans, speaker, flows) = (DialPlans(services), Speaker(services, folder: folder), FlowChannel(services))
+        plans = DialPlans(services)
+        speaker = Speaker(services, folder: folder)
+        flows = FlowChannel(services)
         recordings = RecordingIntake(services, folder: folder, ari: ari)
         browsers = Browsers(relay: MediaRelay(port: folder.settings.rtpenginePort, ari: ari))
         cluster = Self.client(services, divisions: ["*"])

@@ -52,9 +52,11 @@ struct CallMeter: Codable, Equatable, Sendable {
         let type: CallDetail.Kind = isPlaced ? .outbound : call.customer.user == nil ? .inbound : .internal
         detail = CallDetail(id: call.id, type: type, startedAt: now)
         if isPlaced {
-            (detail.destination, detail.result) = (call.customer.number, .missed)
+            detail.destination = call.customer.number
+            detail.result = .missed
         } else {
-            (detail.origin, detail.originUser) = (call.customer.number, call.customer.user)
+            detail.origin = call.customer.number
+            detail.originUser = call.customer.user
         }
     }
 
@@ -74,9 +76,10 @@ struct CallMeter: Codable, Equatable, Sendable {
         guard detail.answeredAt == nil else { return }
         let called = isPlaced ? call.customer : layout.owner.flatMap { call.parties[.agent($0)] } ?? call.guest
         if let called, called.isUp, call.customer.isLive {
-            (detail.answeredAt, detail.result, detail.answeredBy, detail.answeredNumber) = (
-                now, .answered, called.user, called.number
-            )
+            detail.answeredAt = now
+            detail.result = .answered
+            detail.answeredBy = called.user
+            detail.answeredNumber = called.number
         } else if detail.result != .voicemail, called != nil || layout.phase == .queue {
             detail.result =
                 called?.failure == .busy
@@ -89,9 +92,8 @@ struct CallMeter: Codable, Equatable, Sendable {
         let up = outside.filter(\.isUp)
         detail.trunk = detail.trunk ?? (up.first ?? outside.first { !$0.isLive })?.trunk
         for (channel, since) in legs where !up.contains(where: { $0.channel == channel }) {
-            (detail.trunkSeconds, legs[channel]) = (
-                detail.trunkSeconds + (now.timeIntervalSince(since) * 1_000).rounded() / 1_000, nil
-            )
+            detail.trunkSeconds = detail.trunkSeconds + (now.timeIntervalSince(since) * 1_000).rounded() / 1_000
+            legs[channel] = nil
         }
         for party in up { if let channel = party.channel, legs[channel] == nil { legs[channel] = party.since } }
     }

@@ -57,9 +57,11 @@ struct CallRecord: APIModel, Equatable {
     mutating func update(_ call: CallState, _ layout: CallLayout, _ known: [String: String], now: Date) {
         // After a transfer, another party can take the customer's seat.
         if call.conversation != nil || participants.isEmpty {
-            (number, trunk) = (call.customer.number, call.customer.trunk)
+            number = call.customer.number
+            trunk = call.customer.trunk
         }
-        (ownNumber, recording) = (call.ownNumber, call.recording)
+        ownNumber = call.ownNumber
+        recording = call.recording
         authentication = known.merging(attributes) { $1 }.filter {
             Self.reportedAttributes.contains($0.key) && !$0.value.isEmpty
         }
@@ -90,6 +92,7 @@ struct CallRecord: APIModel, Equatable {
 
     mutating func finish(_ call: CallState, _ known: [String: String], now: Date) {
         update(call, CallLayout(call, nil), known, now: now)
-        (endedAt, failure) = (now, call.customer.wasUp ? nil : call.customer.failure?.rawValue)
+        endedAt = now
+        failure = call.customer.wasUp ? nil : call.customer.failure?.rawValue
     }
 }

@@ -184,7 +184,9 @@ extension CallSession {
         if routing?.isHeld == false { try await command("hold", by: agent) }
         try await reread()
         guard isFree else { throw Problem.conflict("You must be alone with the customer.") }
-        (state.parties[.guest], state.guestRole, state.inviter) = (guest, role, agent)
+        state.parties[.guest] = guest
+        state.guestRole = role
+        state.inviter = agent
     }
 
     /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, is always allowed.

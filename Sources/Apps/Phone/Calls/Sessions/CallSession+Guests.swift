@@ -100,7 +100,8 @@ extension CallSession {
                     "The agent can start a recording only while alone with a caller who is not recorded and has not refused."
                 )
             }
-            (state.recording, state.task) = (.on, .notice)
+            state.recording = .on
+            state.task = .notice
             return
         }
         guard state.recorder ?? user == user else { throw Problem.conflict("Another party is recording this call.") }
@@ -130,16 +131,24 @@ extension CallSession {
                 id: "\(id)-\(stored.serial)", direction: CallState.Direction.inbound.rawValue, startedAt: now)
         }
         forgetConversation()
-        (stored.recordedUnder, stored.speech, stored.flow, line) = ([], number.speech, nil, nil)
-        (state.ownNumber, state.task, state.holder, state.recorder) = (number.number, .reception, nil, nil)
-        (state.guestRole, state.inviter) = (.destination, nil)
+        stored.recordedUnder = []
+        stored.speech = number.speech
+        stored.flow = nil
+        line = nil
+        state.ownNumber = number.number
+        state.task = .reception
+        state.holder = nil
+        state.recorder = nil
+        state.guestRole = .destination
+        state.inviter = nil
     }
 
     private func send(to number: AssignedNumber, by user: String) throws {
         try requireTalking(user)
         guard state.members.isEmpty else { throw Problem.conflict("A conference cannot be transferred to a queue.") }
         if state.customer.user == user, let other = state.guest {
-            (state.parties[.guest], state.parties[.customer]) = (state.customer, other)
+            state.parties[.guest] = state.customer
+            state.parties[.customer] = other
         }
         route(to: number)
     }

@@ -22,7 +22,8 @@ extension CallSession {
         guard let seat = state.seat(ofChannel: channel), let party = state.parties[seat] else { return }
         switch event["type"]?.text {
         case "StasisStart" where event["args"]?.list?.first == "heard":
-            (isInDialPlan, heard) = (false, event["args"]?.list?.dropFirst().compactMap(\.text) ?? [])
+            isInDialPlan = false
+            heard = event["args"]?.list?.dropFirst().compactMap(\.text) ?? []
             changes.notify()
         case "StasisStart" where !party.isUp: answered(seat)
         case "StasisEnd", "ChannelDestroyed":

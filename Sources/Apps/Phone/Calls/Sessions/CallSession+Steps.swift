@@ -19,7 +19,8 @@ extension CallSession {
             let guest = guest(
                 for: try await exchange.plans.current().destination(of: number, from: divisions), hasFallback: true)
             remove(.guest)
-            (state.parties[.guest], state.guestRole) = (guest, .destination)
+            state.parties[.guest] = guest
+            state.guestRole = .destination
             detach(guest == nil ? .farewell(CallStep.apology) : nil)
         case .overflow(let number):
             // An attendant's operator can overflow back to the attendant.
@@ -79,7 +80,10 @@ extension CallSession {
 
     func detach(_ task: CallState.CallerTask?) {
         if task != nil { remove(.guest) }
-        (state.conversation, state.task, state.guestRole, state.inviter) = (nil, task, .destination, nil)
+        state.conversation = nil
+        state.task = task
+        state.guestRole = .destination
+        state.inviter = nil
     }
 
     /// Returns false if the conversation has changed, so that the report no longer applies.

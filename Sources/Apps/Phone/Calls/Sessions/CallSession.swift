@@ -51,7 +51,9 @@ actor CallSession {
     private nonisolated let wakeUp = Mutex<(isDue: Bool, rereads: Bool)>((true, true))
 
     init(_ stored: StoredCall, in exchange: Exchange) {
-        (id, self.stored, self.exchange) = (stored.state.id, stored, exchange)
+        id = stored.state.id
+        self.stored = stored
+        self.exchange = exchange
     }
 
     var state: CallState {
@@ -95,11 +97,16 @@ actor CallSession {
         let (conversation, routing) = try await exchange.read(id)
         guard state.conversation == id, number > reads.applied else { return }
         reads.applied = number
-        (self.conversation, self.routing, readAt) = (conversation, routing, .now)
+        self.conversation = conversation
+        self.routing = routing
+        readAt = .now
         stored.recordedUnder = [id, conversation.division]
     }
 
-    func forgetConversation() { (conversation, routing) = (nil, nil) }
+    func forgetConversation() {
+        conversation = nil
+        routing = nil
+    }
 
     /// Writes the call's file. It precedes every command whose repetition would do harm.
     func save() {
@@ -118,7 +125,8 @@ actor CallSession {
         do {
             try await advance()
         } catch let error as TandemError where error.status == 404 && readAt == nil {
-            (state.conversation, state.task) = (nil, .farewell(CallStep.apology))
+            state.conversation = nil
+            state.task = .farewell(CallStep.apology)
         } catch {
             readAt = nil
             exchange.report("a call could not be reported to the cluster", error)

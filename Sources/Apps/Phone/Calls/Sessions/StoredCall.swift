@@ -56,13 +56,16 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
     init?(from caller: Party, to destination: DialPlan.Destination, in plan: DialPlan, now: Date) {
         if case .routed(let number) = destination {
             self.init(CallState(id: Exchange.newCallID(), .inbound, customer: caller), now: now)
-            (state.ownNumber, state.task, speech) = (number.number, .reception, number.speech)
+            state.ownNumber = number.number
+            state.task = .reception
+            speech = number.speech
             meter.detail.destination = number.number
         } else if let guest = Party(
             hunting: destination, excluding: Set([caller.user].compactMap(\.self)), in: plan, now: now)
         {
             self.init(CallState(id: Exchange.newCallID(), .direct, customer: caller), now: now)
-            (state.parties[.guest], meter.detail.destination) = (guest, guest.number)
+            state.parties[.guest] = guest
+            meter.detail.destination = guest.number
             let dialled = plan.numbers[guest.number ?? ""]
             state.ownNumber =
                 caller.user == nil ? dialled?.number : caller.user.flatMap { plan.number(of: $0, isOutside: true) }

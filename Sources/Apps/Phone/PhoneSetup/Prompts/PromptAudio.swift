@@ -19,7 +19,10 @@ struct PromptAudio: Sendable {
     private let services: Services
     private let prompts: ConfigurationStore<VoicePrompt>
 
-    init(_ services: Services) { (self.services, prompts) = (services, ConfigurationStore(services)) }
+    init(_ services: Services) {
+        self.services = services
+        prompts = ConfigurationStore(services)
+    }
 
     var routes: [Route] {
         let path = "/voice-prompts/{id}/audio"

@@ -13,7 +13,9 @@ package struct Speech: Codable, Equatable, Sendable {
     package var division: String?
 
     package init(provider: String? = nil, language: String = "en", division: String? = nil) {
-        (self.provider, self.language, self.division) = (provider, language, division)
+        self.provider = provider
+        self.language = language
+        self.division = division
     }
 }
 
@@ -32,7 +34,9 @@ package final class Speaker: Sendable {
     private let work = SharedWork<String, Void>()
 
     package init(_ services: Services, folder: AsteriskFolder) {
-        (self.services, self.folder, providers) = (services, folder, ConfigurationStore(services))
+        self.services = services
+        self.folder = folder
+        providers = ConfigurationStore(services)
     }
 
     package static var missingProgram: String? { ["sox", "espeak-ng"].first { AudioPrograms.path(of: $0) == nil } }

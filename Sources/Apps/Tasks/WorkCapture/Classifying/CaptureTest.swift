@@ -59,7 +59,9 @@ struct CaptureTest: APIModel {
         var progress = Classifier.Progress(fields: reading.fields)
         try await classifier.admit(&progress, errors: reading.errors)
         if progress.ending == nil { try await classifier.classify(&progress, with: actions, mayHold: true) }
-        (test.state, test.steps, test.errors) = (progress.state, progress.steps, progress.verdict.errors)
+        test.state = progress.state
+        test.steps = progress.steps
+        test.errors = progress.verdict.errors
         guard test.state == .created, let item = progress.verdict.item else { return test }
         let names = shownFields.split(separator: " ").map(String.init) + ["attributes"]
         test.values = JSONValue.object(names.map { .init($0, item[$0] ?? .null) }).shown

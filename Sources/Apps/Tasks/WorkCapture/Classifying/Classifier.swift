@@ -47,7 +47,9 @@ struct Classifier: Sendable {
 
     /// Returns nil if the capture point cannot use its worktype.
     init?(_ id: String, _ point: CapturePoint, _ services: Services) async throws {
-        (self.id, self.point, self.services) = (id, point, services)
+        self.id = id
+        self.point = point
+        self.services = services
         cluster = services.captureClient(division: point.division)
         guard let worktype = try await point.document("worktypes/\(point.worktype)", cluster) else { return nil }
         shape = TaskShape(worktype: worktype, columns: point.columns)
@@ -84,7 +86,8 @@ struct Classifier: Sendable {
     func admit(_ progress: inout Progress, errors: [CapturedTask.Mistake]) async throws {
         let fields = progress.fields
         if !errors.isEmpty, errors[0].field == nil {
-            (progress.verdict.errors, progress.ending) = (errors, .failed)
+            progress.verdict.errors = errors
+            progress.ending = .failed
             return
         }
         progress.verdict = try await submit(fields, isDryRun: true)
@@ -94,7 +97,8 @@ struct Classifier: Sendable {
             progress.ending = .duplicate
         } else if !errors.isEmpty || !own.isEmpty {
             let unread = errors.map(\.field)
-            (progress.verdict.errors, progress.ending) = (errors + own.filter { !unread.contains($0.field) }, .failed)
+            progress.verdict.errors = errors + own.filter { !unread.contains($0.field) }
+            progress.ending = .failed
         }
     }
 
@@ -121,7 +125,8 @@ struct Classifier: Sendable {
                     }
                 try await apply(values.filter { !$0.value.isBlank }, to: &progress, &step)
             } catch let failure as StepFailure {
-                (step.outcome, step.error) = (.failed, failure.message)
+                step.outcome = .failed
+                step.error = failure.message
                 let rule = lookup?.onFailure ?? point.tables[index - count].onFailure
                 if mayHold, rule == .hold { progress.ending = .held }
             }
@@ -174,7 +179,8 @@ struct Classifier: Sendable {
             throw StepFailure(message: "The value for \(caused.field ?? "the item") is not valid\(reason).")
         }
         step.values = fields.shown.filter { changed.contains($0.field) }
-        (progress.fields, progress.verdict) = (fields, verdict)
+        progress.fields = fields
+        progress.verdict = verdict
     }
 
     private func look(

@@ -25,7 +25,11 @@ struct Notation: Codable, Sendable {
     /// The notation of look-ups and tables.
     init(timeZone: String) { self.timeZone = timeZone }
 
-    init(_ point: CapturePoint) { (timeZone, order, mark) = (point.timeZone, point.dateOrder, point.decimalMark) }
+    init(_ point: CapturePoint) {
+        timeZone = point.timeZone
+        order = point.dateOrder
+        mark = point.decimalMark
+    }
 
     mutating func learn(from rows: [JSONValue], delimiter: String?) {
         if let delimiter, delimiter != "," { usualMark = delimiter == ";" ? .comma : nil }

@@ -37,7 +37,9 @@ struct WrittenDate: Equatable {
         if year < 100 { year += year < 69 ? 2_000 : 1_900 }
         let isLeap = year.isMultiple(of: year.isMultiple(of: 100) ? 400 : 4)
         let lengths: [Int] = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-        (self.year, self.month, self.day) = (year, month, day)
+        self.year = year
+        self.month = month
+        self.day = day
         guard (1...lengths[month - 1]).contains(day), rest.isEmpty || readTime(rest.trimmingPrefix("t")) else {
             return nil
         }

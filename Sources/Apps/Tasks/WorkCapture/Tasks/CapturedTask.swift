@@ -38,11 +38,17 @@ struct CapturedTask: APIModel {
     let input: [Value]
 
     init(_ row: Row) throws {
-        (id, capturePoint, line) = (try row.get("id"), try row.get("point"), try row.get("line"))
+        id = try row.get("id")
+        capturePoint = try row.get("point")
+        line = try row.get("line")
         state = State(rawValue: try row.get("state")) ?? .pending
-        (name, externalTag) = (try row.optional("name"), try row.get("tag"))
-        (item, receivedAt) = (try row.optional("conversation"), try row.get("received_at"))
-        (steps, errors, ignoredColumns) = (try row.json("steps"), try row.json("errors"), try row.json("ignored"))
+        name = try row.optional("name")
+        externalTag = try row.get("tag")
+        item = try row.optional("conversation")
+        receivedAt = try row.get("received_at")
+        steps = try row.json("steps")
+        errors = try row.json("errors")
+        ignoredColumns = try row.json("ignored")
         input = try row.optional("input", as: String.self) == nil ? [] : try row.document("input").shown
     }
 }

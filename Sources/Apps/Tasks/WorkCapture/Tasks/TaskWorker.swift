@@ -24,7 +24,9 @@ struct TaskWorker: Sendable {
     private let services: Services
 
     init(_ services: Services) {
-        (points, actions, self.services) = (ConfigurationStore(services), DataActionRunner(services), services)
+        points = ConfigurationStore(services)
+        actions = DataActionRunner(services)
+        self.services = services
     }
 
     static func wake(_ batches: Set<String>, _ services: Services, in transaction: Transaction) async throws {

@@ -39,8 +39,10 @@ struct SiteCatalogue: Sendable {
 
     init(_ services: Services) {
         self.services = services
-        (sites, segments) = (ConfigurationStore(services), ConfigurationStore(services))
-        (outcomes, maps) = (ConfigurationStore(services), ConfigurationStore(services))
+        sites = ConfigurationStore(services)
+        segments = ConfigurationStore(services)
+        outcomes = ConfigurationStore(services)
+        maps = ConfigurationStore(services)
         let topics = [
             ConfigurationStore<TrackingSite>.topic, ConfigurationStore<VisitorSegment>.topic,
             ConfigurationStore<SiteOutcome>.topic, ConfigurationStore<ActionMap>.topic, Self.modelSignal.topic,

@@ -37,7 +37,9 @@ struct OfferChooser: Sendable {
     private let customers = ExpiringCache<String, [String: String]>(lifetime: 30, capacity: 10_000)
 
     init(_ services: Services) {
-        (self.services, deployments, hours) = (services, ConfigurationStore(services), OpeningHours(services))
+        self.services = services
+        deployments = ConfigurationStore(services)
+        hours = OpeningHours(services)
     }
 
     /// Never fails, because the visitor's events are already stored.

@@ -15,7 +15,10 @@ package struct OutcomeModel: Codable, Sendable {
         package let moments: [[String]]
         package let reached: Bool
 
-        package init(moments: [[String]], reached: Bool) { (self.moments, self.reached) = (moments, reached) }
+        package init(moments: [[String]], reached: Bool) {
+            self.moments = moments
+            self.reached = reached
+        }
     }
 
     /// Rarer signs would fit noise, and could name one person's page.
@@ -52,7 +55,8 @@ package struct OutcomeModel: Codable, Sendable {
             var gradient = fitted.map { -Self.penalty * $0 }
             var curvature = [Double](repeating: 0, count: size * size)
             for column in 0..<size { curvature[column * size + column] = Self.penalty }
-            (gradient[0], curvature[0]) = (0, 1e-6)
+            gradient[0] = 0
+            curvature[0] = 1e-6
             for (present, row) in rows {
                 let chance = Self.logistic(present.reduce(0) { $0 + fitted[$1] })
                 let weight = row.count * chance * (1 - chance)

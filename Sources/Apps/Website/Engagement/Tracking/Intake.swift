@@ -127,7 +127,8 @@ final class Intake: Sendable {
             where offer.action == .lead && !offer.isControl && (before[id] == nil || details != nil) {
                 try await Leads.add(id, of: visitor, visit: visit.id, services, in: transaction)
             }
-            (visits[visitor.id], visitors[request.key]) = (visit, visitor)
+            visits[visitor.id] = visit
+            visitors[request.key] = visitor
             receipts.append(Receipt(visit: visit, visitor: visitor, shown: visit.shownByRequest[request.id]))
         }
         try await batch.write(forJourneys: true, in: transaction)

@@ -17,7 +17,9 @@ struct JourneyWriter: Sendable {
     private let fullSites = ExpiringCache<String, Bool>(lifetime: 10, capacity: 1_000)
 
     init(_ services: Services) {
-        (self.services, records, sites) = (services, VisitorRecords(services), ConfigurationStore(services))
+        self.services = services
+        records = VisitorRecords(services)
+        sites = ConfigurationStore(services)
     }
 
     var job: JobKind {

@@ -71,7 +71,9 @@ final class TrackingRoutes: Sendable {
     private let eventsBySite = Mutex<[String: (rate: Int, limiter: RateLimiter)]>([:])
 
     init(catalogue: SiteCatalogue, intake: Intake) {
-        (self.catalogue, self.intake, chooser) = (catalogue, intake, OfferChooser(catalogue.services))
+        self.catalogue = catalogue
+        self.intake = intake
+        chooser = OfferChooser(catalogue.services)
     }
 
     var routes: [Route] {

@@ -58,15 +58,17 @@ package struct Visit: Codable, Sendable {
         id: String, attributes: [String: String], after previous: Visit?, number: Int? = nil, _ rules: SiteRules,
         now: Date
     ) {
-        (self.id, self.attributes, began, updated) = (id, attributes, now, now)
+        self.id = id
+        self.attributes = attributes
+        began = now
+        updated = now
         self.number = number ?? (previous?.number ?? 0) + 1
         signs = VisitSigns(attributes, isReturning: self.number > 1)
         guard let previous else { return }
         qualifiedBefore = previous.qualifiedBefore.union(previous.offers.keys).filter { rules.maps[$0] != nil }
         progress = previous.progress.filter { rules.segments[$0.key]?.scope == .visitor }
-        (earlierValue, lastShown) = (
-            previous.earlierValue + previous.value, previous.lastShown.filter { rules.maps[$0.key] != nil }
-        )
+        earlierValue = previous.earlierValue + previous.value
+        lastShown = previous.lastShown.filter { rules.maps[$0.key] != nil }
     }
 
     /// The values that conditions can test.
@@ -134,7 +136,8 @@ package struct Visit: Codable, Sendable {
     }
 
     private mutating func view(_ event: VisitEvent) {
-        (page, pageTitle) = (event.attributes["path"], event.attributes["title"])
+        page = event.attributes["path"]
+        pageTitle = event.attributes["title"]
         if attributes["landingPage"] == nil { attributes["landingPage"] = page }
         for (id, offer) in offers {
             offers[id]?.isDue = false
@@ -162,7 +165,8 @@ package struct Visit: Codable, Sendable {
         case .offerShown where offer.isDue:
             (offer.isDue, offer.timesShown, lastShown[id]) = (false, offer.timesShown + 1, now)
         case .offerAccepted where offer.timesShown > 0 && !offer.isAccepted:
-            (offer.isAccepted, offer.isDue) = (true, false)
+            offer.isAccepted = true
+            offer.isDue = false
         case .offerDeclined where offer.timesShown > 0 && !offer.isAccepted: offer.isDeclined = true
         default: return false
         }

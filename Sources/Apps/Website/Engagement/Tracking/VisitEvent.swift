@@ -19,7 +19,8 @@ package struct VisitEvent: APIModel, Equatable {
     let attributes: [String: String]
 
     package init(_ type: String, _ attributes: [String: String] = [:]) {
-        (self.type, self.attributes) = (type, attributes)
+        self.type = type
+        self.attributes = attributes
     }
 
     var standard: Standard? { Standard(rawValue: type) }

@@ -16,9 +16,12 @@ struct TrackedVisitor: Sendable {
     private(set) var email: String?
 
     init(_ row: Row) throws {
-        (id, division) = (try row.get("id"), try row.get("division"))
-        (record, customer) = (try row.optional("record"), try row.optional("customer"))
-        (name, email) = (try row.optional("name"), try row.optional("email"))
+        id = try row.get("id")
+        division = try row.get("division")
+        record = try row.optional("record")
+        customer = try row.optional("customer")
+        name = try row.optional("name")
+        email = try row.optional("email")
     }
 
     static func find(_ id: String, in database: some SQLExecutor) async throws -> TrackedVisitor? {
@@ -54,7 +57,8 @@ struct VisitorRecords: Sendable {
     private let services: Services
 
     init(_ services: Services) {
-        (self.services, cluster) = (services, services.cluster.client(forChannel: "engagement"))
+        self.services = services
+        cluster = services.cluster.client(forChannel: "engagement")
     }
 
     /// Returns the new records by visitor.

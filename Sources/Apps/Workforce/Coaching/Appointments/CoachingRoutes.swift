@@ -180,7 +180,8 @@ enum CoachingRoutes {
         let (facilitator, division) = try await facilitator(given.facilitator, of: given.agent, user, services)
         let bookings = try await Bookings(agent: given.agent, facilitator: facilitator.id, services)
         var plan = given
-        (plan.facilitator, plan.conversations) = (nil, [])
+        plan.facilitator = nil
+        plan.conversations = []
         plan.timeZone = bookings?.zone.identifier
         if let start = given.start, let bookings { plan.date = LocalDate(of: start, in: bookings.zone) }
         let isMoved =

@@ -99,10 +99,12 @@ struct PointsJob {
         var found: [(GamificationProfile.Objective, String, Double)] = []
         for (view, objectives) in Dictionary(grouping: profile.objectives, by: \.metric.view) {
             var first = ReportQuery(view: view)
-            (first.from, first.to, first.timeZone, first.limit) = (
-                day.description, (day + 1).description, profile.timeZone, 5_000
-            )
-            (first.groupBy, first.columns) = (["agent"], objectives.map(\.metric.rawValue))
+            first.from = day.description
+            first.to = (day + 1).description
+            first.timeZone = profile.timeZone
+            first.limit = 5_000
+            first.groupBy = ["agent"]
+            first.columns = objectives.map(\.metric.rawValue)
             var next: ReportQuery? = first
             while let query = next {
                 let page = try await Reports(services).run(query, as: reader, budget: .job)

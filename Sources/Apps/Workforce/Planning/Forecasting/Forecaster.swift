@@ -39,9 +39,8 @@ package struct Forecaster {
     ///   - history: a missing day has no data, and is left out.
     ///   - holidays: their share of the usual volume. They are left out of the history.
     package init(history: [DemandDay], holidays: [LocalDate: Double] = [:]) {
-        (self.history, self.holidays) = (
-            history.filter { holidays[$0.date] == nil }.sorted { $0.date < $1.date }, holidays
-        )
+        self.history = history.filter { holidays[$0.date] == nil }.sorted { $0.date < $1.date }
+        self.holidays = holidays
     }
 
     /// Uses the method with the least error in the last weeks, each forecast from the weeks before it.

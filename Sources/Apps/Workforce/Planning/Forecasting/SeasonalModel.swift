@@ -26,7 +26,8 @@ struct SeasonalModel {
         let open = Set(
             (0..<7).filter { weekday in all.filter { $0.date.weekday == weekday }.map(\.total).median ?? 0 > 0 })
         history = all.filter { open.contains($0.date.weekday) && $0.total > 0 }
-        (self.closures, self.usesCalendar) = (closures.filter { open.contains($0.weekday) }, usesCalendar)
+        self.closures = closures.filter { open.contains($0.weekday) }
+        self.usesCalendar = usesCalendar
         profiles = (0..<7).map { open.contains($0) ? profile(of: $0) : [] }
         let (logs, places) = (history.map { log($0.total) }, history.map { Self.monthPosition(of: $0.date) })
         let follows = history.map { followsClosure($0.date) }

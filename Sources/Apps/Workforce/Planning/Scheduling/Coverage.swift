@@ -15,7 +15,9 @@ package struct Coverage: Sendable {
     private let teamsOfGroup: [[Int]]
 
     package init(need: [[Int]], teams: [[Int]]) {
-        (self.need, self.teams, staffed) = (need, teams, need.map { $0.map { _ in 0 } })
+        self.need = need
+        self.teams = teams
+        staffed = need.map { $0.map { _ in 0 } }
         flows = Array(repeating: 0, count: (need.first?.count ?? 0) * teams.count * need.count)
         teamsOfGroup = need.indices.map { group in teams.indices.filter { teams[$0].contains(group) } }
     }
@@ -96,7 +98,8 @@ package struct Coverage: Sendable {
             let group = steps[position].group
             let value = value(group, slot, after: staffed[group][slot] - (adds ? 0 : 1))
             if chosen < 0 || (adds ? value > chosenValue : value < chosenValue) {
-                (chosen, chosenValue) = (position, value)
+                chosen = position
+                chosenValue = value
             }
             for other in teamsOfGroup[group]
             where steps.count < need.count && (!adds || flows[index(slot, other, group)] > 0) {

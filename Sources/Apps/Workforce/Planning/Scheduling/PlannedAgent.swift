@@ -26,5 +26,8 @@ package struct PlannedAgent: Sendable {
     /// The shifts of the week's first days, if those are to stay. The coverage has them already.
     package var fixed: [(start: Int, end: Int, paid: Int)?] = []
 
-    package init(plan: Int, team: Int) { (self.plan, self.team) = (plan, team) }
+    package init(plan: Int, team: Int) {
+        self.plan = plan
+        self.team = team
+    }
 }

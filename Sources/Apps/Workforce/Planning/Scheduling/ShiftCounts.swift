@@ -15,9 +15,9 @@ struct ShiftCounts {
         let length: Int
 
         init(_ pause: WorkRules.Pause, of shift: SlotShift, team: Int) {
-            (self.team, starts, length) = (
-                team, shift.start + pause.offsets.lowerBound...shift.start + pause.offsets.upperBound, pause.length
-            )
+            self.team = team
+            starts = shift.start + pause.offsets.lowerBound...shift.start + pause.offsets.upperBound
+            length = pause.length
         }
     }
 

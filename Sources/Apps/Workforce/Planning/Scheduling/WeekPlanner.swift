@@ -35,7 +35,9 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
         _ agents: [PlannedAgent], plans: [WorkRules], coverage: Coverage, from firstDay: LocalDate,
         on timeline: Timeline, seed: UInt64 = 1
     ) {
-        (self.agents, self.coverage, random) = (agents, coverage, SeededRandom(seed: seed))
+        self.agents = agents
+        self.coverage = coverage
+        random = SeededRandom(seed: seed)
         options = plans.map { WeekOptions($0, from: firstDay, on: timeline) }
         outlooks = plans.map { Outlook($0, weekStart: firstDay.weekday) }
         midnights = (0...7).map { timeline.slots(of: firstDay + $0).lowerBound }
@@ -181,9 +183,11 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
                     ), one.fixed.isEmpty, other.fixed.isEmpty, one.next == nil, other.next == nil
                 else { continue }
                 let (before, own) = (dislike(first) + dislike(second), agents[first].shifts)
-                (agents[first].shifts, agents[second].shifts) = (other.shifts, own)
+                agents[first].shifts = other.shifts
+                agents[second].shifts = own
                 if dislike(first) + dislike(second) >= before {
-                    (agents[first].shifts, agents[second].shifts) = (own, other.shifts)
+                    agents[first].shifts = own
+                    agents[second].shifts = other.shifts
                 }
             }
         }

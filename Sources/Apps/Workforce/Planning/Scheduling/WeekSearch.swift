@@ -79,15 +79,15 @@ struct WeekSearch {
             for (state, paths) in layer {
                 let startsWeekend = weekday == 5 || (weekday == 6 && state.consecutiveDays == 0)
                 var (off, on) = (state, state)
-                (off.consecutiveDays, off.missedDays) = (0, state.missedDays + (isRequired ? 1 : 0))
+                off.consecutiveDays = 0
+                off.missedDays = state.missedDays + (isRequired ? 1 : 0)
                 if weekday == 6, startsWeekend { off.consecutiveWeekends = 0 }
                 if !isFixed || shifts.isEmpty {
                     let offPlace = place(of: off)
                     for path in paths { add(path, at: offPlace) }
                 }
-                (on.worked, on.consecutiveDays) = (
-                    state.worked + 1, maximumRun == WorkRules.unlimited ? 1 : state.consecutiveDays + 1
-                )
+                on.worked = state.worked + 1
+                on.consecutiveDays = maximumRun == WorkRules.unlimited ? 1 : state.consecutiveDays + 1
                 if startsWeekend, weekendRun != WorkRules.unlimited { on.consecutiveWeekends += 1 }
                 if startsWeekend, weekendLimit != WorkRules.unlimited { on.weekends += 1 }
                 let fitsWeekends =
@@ -136,9 +136,9 @@ struct WeekSearch {
         let rules = options.rules
         let totals = WeekTotals(rules, worked: state.worked, paid: state.paid, timeOff: daysOff)
         var next = totals.added(to: record)
-        (next.consecutiveDays, next.consecutiveWeekends, next.weekends) = (
-            state.consecutiveDays, state.consecutiveWeekends, state.weekends
-        )
+        next.consecutiveDays = state.consecutiveDays
+        next.consecutiveWeekends = state.consecutiveWeekends
+        next.weekends = state.weekends
         next.lastEnd = max(path.end - options.slots.upperBound, -rules[.minimumHoursBetweenShifts])
         let clashes =
             following.map {

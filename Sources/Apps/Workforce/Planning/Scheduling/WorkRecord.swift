@@ -16,14 +16,19 @@ package struct WorkRecord: Sendable, Hashable {
     /// Passes over a week without a schedule.
     package func skippingWeek() -> WorkRecord {
         var next = self
-        (next.lastEnd, next.consecutiveDays, next.consecutiveWeekends) = (-WorkRules.unlimited, 0, 0)
+        next.lastEnd = -WorkRules.unlimited
+        next.consecutiveDays = 0
+        next.consecutiveWeekends = 0
         return next
     }
 
     /// Forgets the planning period.
     package func startingPeriod() -> WorkRecord {
         var next = self
-        (next.weeks, next.workdays, next.weekends, next.paid) = (0, 0, 0, 0...0)
+        next.weeks = 0
+        next.workdays = 0
+        next.weekends = 0
+        next.paid = 0...0
         return next
     }
 }
@@ -37,7 +42,8 @@ package struct WorkedWeek: Sendable {
     package var timeOff: Set<LocalDate> = []
 
     package init(from firstDay: LocalDate, on timeline: Timeline) {
-        (self.firstDay, self.timeline) = (firstDay, timeline)
+        self.firstDay = firstDay
+        self.timeline = timeline
     }
 
     /// Returns the limits that the week breaks, the required days that it lacks, and the record for the next week.
@@ -64,7 +70,9 @@ package struct WorkedWeek: Sendable {
             }
             expect(.minimumHoursBetweenShifts, shift.start - end)
             longestRest = max(longestRest, shift.start - max(end, slots.lowerBound))
-            (end, worked, paid) = (shift.end, worked + 1, paid + shift.paid)
+            end = shift.end
+            worked = worked + 1
+            paid = paid + shift.paid
             record.consecutiveDays += 1
             expect(.maximumConsecutiveDays, record.consecutiveDays)
             guard startsWeekend else { continue }
@@ -89,19 +97,20 @@ struct WeekTotals {
     /// Time off beyond the week's most workdays or paid time is ordinary rest.
     init(_ rules: WorkRules, worked: Int, paid: Int, timeOff: Int) {
         guard timeOff > 0 else {
-            (workdays, self.paid) = (worked, paid...paid)
+            workdays = worked
+            self.paid = paid...paid
             return
         }
         let daily = rules.dailyPaid
         let counted = min(timeOff, rules[.maximumWorkdays], rules[.maximumWeeklyPaidHours] / max(1, daily.lowerBound))
-        (workdays, self.paid) = (
-            worked + counted, paid + counted * daily.lowerBound...paid + counted * daily.upperBound
-        )
+        workdays = worked + counted
+        self.paid = paid + counted * daily.lowerBound...paid + counted * daily.upperBound
     }
 
     func added(to earlier: WorkRecord) -> WorkRecord {
         var record = earlier
-        (record.weeks, record.workdays) = (earlier.weeks + 1, earlier.workdays + workdays)
+        record.weeks = earlier.weeks + 1
+        record.workdays = earlier.workdays + workdays
         record.paid = earlier.paid.lowerBound + paid.lowerBound...earlier.paid.upperBound + paid.upperBound
         return record
     }

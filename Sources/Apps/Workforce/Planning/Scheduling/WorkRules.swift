@@ -9,7 +9,10 @@ package struct WorkRules: Sendable, Hashable {
         package let isPaid: Bool
 
         package init(code: String, length: Int, offsets: ClosedRange<Int>, isPaid: Bool) {
-            (self.code, self.length, self.offsets, self.isPaid) = (code, length, offsets, isPaid)
+            self.code = code
+            self.length = length
+            self.offsets = offsets
+            self.isPaid = isPaid
         }
     }
 
@@ -22,7 +25,10 @@ package struct WorkRules: Sendable, Hashable {
         package let pauses: [Pause]
 
         package init(weekdays: Set<Int>, starts: [Int], paid: [Int], pauses: [Pause]) {
-            (self.weekdays, self.starts, self.paid, self.pauses) = (weekdays, starts, paid, pauses)
+            self.weekdays = weekdays
+            self.starts = starts
+            self.paid = paid
+            self.pauses = pauses
         }
 
         package var unpaid: Int { pauses.filter { !$0.isPaid }.reduce(0) { $0 + $1.length } }
@@ -48,9 +54,10 @@ package struct WorkRules: Sendable, Hashable {
     package let periodWeeks: Int
 
     package init(patterns: [Pattern], limits: [Limit: Int], requiredDays: Set<Int> = [], periodWeeks: Int = 1) {
-        (self.patterns, self.limits, self.requiredDays, self.periodWeeks) = (
-            patterns, limits, requiredDays, periodWeeks
-        )
+        self.patterns = patterns
+        self.limits = limits
+        self.requiredDays = requiredDays
+        self.periodWeeks = periodWeeks
     }
 
     package subscript(limit: Limit) -> Int { limits[limit] ?? (limit.isMinimum ? 0 : Self.unlimited) }
@@ -88,7 +95,8 @@ struct WeekOptions: Sendable {
 
     /// A start that the clock skips is left out. Lengths are real time.
     init(_ rules: WorkRules, from firstDay: LocalDate, on timeline: Timeline) {
-        (self.rules, self.firstDay) = (rules, firstDay)
+        self.rules = rules
+        self.firstDay = firstDay
         slots = timeline.slots(of: firstDay).lowerBound..<timeline.slots(of: firstDay + 6).upperBound
         days = (firstDay..<firstDay + 7).map { date in
             rules.patterns.enumerated().filter { $1.weekdays.contains(date.weekday) }.flatMap { index, pattern in

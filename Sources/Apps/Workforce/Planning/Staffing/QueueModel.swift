@@ -9,7 +9,9 @@ package struct QueueModel {
         package var abandonRate: Double
 
         package init(level: Double, averageWait: Double, abandonRate: Double) {
-            (self.level, self.averageWait, self.abandonRate) = (level, averageWait, abandonRate)
+            self.level = level
+            self.averageWait = averageWait
+            self.abandonRate = abandonRate
         }
     }
 
@@ -18,7 +20,9 @@ package struct QueueModel {
     private let patienceSeconds: Double?
 
     package init(perSecond rate: Double, handleSeconds: Double, patienceSeconds: Double? = nil) {
-        (self.rate, self.handleSeconds, self.patienceSeconds) = (rate, max(1, handleSeconds), patienceSeconds)
+        self.rate = rate
+        self.handleSeconds = max(1, handleSeconds)
+        self.patienceSeconds = patienceSeconds
     }
 
     /// In erlangs.
@@ -64,7 +68,9 @@ package struct QueueModel {
             let wait = (Double(index) + 0.5) * step
             let share = blocked * capacity * exp(exponent(wait) - exponent(peak)) * step
             let stays = share * exp(-wait / patience)
-            (total, answered, waited) = (total + share, answered + stays, waited + stays * wait)
+            total = total + share
+            answered = answered + stays
+            waited = waited + stays * wait
             inTime += stays * min(1, max(0, (target - wait) / step + 0.5))
         }
         return Service(

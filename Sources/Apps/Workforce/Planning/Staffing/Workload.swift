@@ -23,7 +23,9 @@ package struct Workload: Sendable {
     package var backlog = 0.0
 
     package init(offered: [Double], handleSeconds: [Double]) {
-        (self.offered, self.handleSeconds, isOpen) = (offered, handleSeconds, offered.map { _ in true })
+        self.offered = offered
+        self.handleSeconds = handleSeconds
+        isOpen = offered.map { _ in true }
     }
 
     package var isDeferred: Bool { targetSeconds >= Self.deferredSeconds }

@@ -25,7 +25,10 @@ package struct TranscriptLine: APIModel, Equatable {
     package var topics: [String] = []
 
     package init(_ speaker: Speaker, agent: String? = nil, time: Date, text: String) {
-        (self.speaker, self.agent, self.time, self.text) = (speaker, agent, time, text)
+        self.speaker = speaker
+        self.agent = agent
+        self.time = time
+        self.text = text
     }
 }
 

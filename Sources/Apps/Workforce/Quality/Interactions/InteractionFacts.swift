@@ -21,7 +21,9 @@ struct InteractionFacts {
         let previous: Date? = try await stores.services.database.query(
             "SELECT max(ended) FROM quality_interactions WHERE conversation = \(conversation.id) AND ended < \(end)")[0]
             .optional("max")
-        (id, self.conversation, ended) = (interaction.id, conversation, end)
+        id = interaction.id
+        self.conversation = conversation
+        ended = end
         segments = conversation.segments.filter {
             $0.role == "owner" && $0.connectedAt.map { $0 > previous ?? .distantPast && $0 <= end + 1 } == true
         }

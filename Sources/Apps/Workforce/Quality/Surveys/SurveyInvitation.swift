@@ -28,7 +28,10 @@ struct SurveyInvitation {
         guard let form = try await stores.surveyForms.document(settings.form, in: stores.services.database) else {
             return nil
         }
-        (self.settings, self.interaction, self.form, self.stores) = (settings, interaction, form, stores)
+        self.settings = settings
+        self.interaction = interaction
+        self.form = form
+        self.stores = stores
         var profile = JSONValue.null
         do {
             if conversation.customerId != nil, conversation.customerUnverified != true {

@@ -37,9 +37,12 @@ struct ActivityCode: ConfigurationKind {
 
     private init(_ name: String, _ category: ActivityCategory, _ minutes: Int, isPaid: Bool = true, isWork: Bool = true)
     {
-        (self.name, self.category, self.minutes, self.isPaid, self.isWork, division) = (
-            name, category, minutes, isPaid, isWork, nil
-        )
+        self.name = name
+        self.category = category
+        self.minutes = minutes
+        self.isPaid = isPaid
+        self.isWork = isWork
+        division = nil
     }
 
     static func problems(ofID id: String) -> [FieldProblem] {

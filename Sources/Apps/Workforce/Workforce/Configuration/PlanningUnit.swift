@@ -26,7 +26,10 @@ struct PlanningUnit: Sendable {
                 where: "businessUnit", in: [id], database
             ).map { ($0, $1) })
         let codes = try await ActivityCode.all(in: business.division, services, database)
-        (self.id, self.business, self.units, self.codes) = (id, business, units, codes)
+        self.id = id
+        self.business = business
+        self.units = units
+        self.codes = codes
         groups = try await ConfigurationStore<PlanningGroup>(services).documents(
             where: "businessUnit", in: [id], database)
         goals = Dictionary(

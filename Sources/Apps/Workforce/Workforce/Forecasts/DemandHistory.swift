@@ -36,9 +36,9 @@ extension PlanningUnit {
                     // Of the hour that the clock shows twice, the first stands for both.
                     for slot in week.slots(of: date).reversed() {
                         let quarter = clock[slot].quarter
-                        (day.offered[quarter], day.handled[quarter], day.handleSeconds[quarter]) = (
-                            counts[slot].offered, counts[slot].handled, counts[slot].handleSeconds
-                        )
+                        day.offered[quarter] = counts[slot].offered
+                        day.handled[quarter] = counts[slot].handled
+                        day.handleSeconds[quarter] = counts[slot].handleSeconds
                     }
                     let isWhole = !gaps.contains { $0.overlaps(date.start(in: zone)..<(date + 1).start(in: zone)) }
                     let isInUse = day.total > 0 || (1...7).contains { days[group][date - $0]?.total ?? 0 > 0 }
@@ -52,7 +52,9 @@ extension PlanningUnit {
             {
                 var day = DemandDay(try row.get("day"))
                 let series: [[Double]] = try row.json("series")
-                (day.offered, day.handled, day.handleSeconds) = (series[0], series[1], series[2])
+                day.offered = series[0]
+                day.handled = series[1]
+                day.handleSeconds = series[2]
                 days[group][day.date] = day
             }
         }

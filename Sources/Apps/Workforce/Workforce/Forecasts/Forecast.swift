@@ -31,8 +31,10 @@ struct ForecastSeries: APIModel {
             return max(1, (day.handleSeconds[quarter] / day.handled[quarter]).rounded())
         }
         let ranges = offered.map(result.range)
-        (low, high) = (ranges.map { $0.lowerBound.rounded(places: 1) }, ranges.map { $0.upperBound.rounded(places: 1) })
-        (self.group, method) = (group.id, result.method?.rawValue)
+        low = ranges.map { $0.lowerBound.rounded(places: 1) }
+        high = ranges.map { $0.upperBound.rounded(places: 1) }
+        self.group = group.id
+        method = result.method?.rawValue
         errors = Dictionary(uniqueKeysWithValues: result.errors.map { ($0.rawValue, (100 * $1).rounded(places: 2)) })
         notes =
             result.outliers.isEmpty
@@ -184,12 +186,11 @@ extension PlanningUnit {
                     abandonRate: Double(abandons ?? 100) / 100)
                 workload.targetSeconds = Double(goal.withinSeconds)
             }
-            (workload.patienceSeconds, workload.concurrency) = (
-                group.patienceSeconds.map(Double.init), group.concurrency
-            )
-            (workload.shrinkage, workload.maximumOccupancy, workload.backlog) = (
-                Double(group.shrinkagePercent) / 100, Double(occupancy) / 100, Double(backlog[id] ?? 0)
-            )
+            workload.patienceSeconds = group.patienceSeconds.map(Double.init)
+            workload.concurrency = group.concurrency
+            workload.shrinkage = Double(group.shrinkagePercent) / 100
+            workload.maximumOccupancy = Double(occupancy) / 100
+            workload.backlog = Double(backlog[id] ?? 0)
             return workload
         }
     }

@@ -39,7 +39,8 @@ struct Adherence: APIModel {
         of agent: String, date: LocalDate, period: Range<Date>, known: Range<Date>, _ entries: [AgendaEntry],
         _ statuses: [RecordedDemand.Status], _ settings: ManagementUnit.Adherence
     ) {
-        (self.agent, self.date) = (agent, date)
+        self.agent = agent
+        self.date = date
         let pieces = Self.pieces(in: known, entries, statuses, ignoring: settings.ignoredCategories)
         let counted = Self.deviations(in: pieces).filter {
             $0.end.timeIntervalSince($0.start) > 60 * Double(settings.thresholdMinutes)

@@ -63,7 +63,8 @@ struct ShiftExchange {
     init(
         _ trade: ShiftTrade, with partner: String, _ unit: PlanningUnit, now: Date, in transaction: Transaction
     ) async throws {
-        (self.trade, self.unit) = (trade, unit)
+        self.trade = trade
+        self.unit = unit
         for case (let shift?, let receiver) in [(trade.offered, partner), (trade.returned, trade.agent)] {
             guard shift.start > now else { throw Problem.conflict("The shift of \(shift.date) has begun.") }
             guard

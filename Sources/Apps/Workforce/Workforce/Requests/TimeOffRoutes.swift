@@ -247,7 +247,8 @@ enum TimeOffRoutes {
         if let id = call.query["unit"] {
             try user.require(.readWorkforce)
             let settings = try await ConfigurationStore<ManagementUnit>(services).document(id, for: user)
-            (unit, management) = (try await PlanningUnit(settings.businessUnit, services, in: database), id)
+            unit = try await PlanningUnit(settings.businessUnit, services, in: database)
+            management = id
         } else {
             (unit, management) = try await self.unit(of: agent, for: user, services)
         }

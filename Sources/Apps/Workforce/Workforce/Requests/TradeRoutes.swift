@@ -67,7 +67,8 @@ enum TradeRoutes {
                         throw Problem.forbidden("This is not your trade.")
                     }
                     guard user.id == trade.partner else { return (.cancelled, []) }
-                    (trade.partner, trade.returned) = (nil, nil)
+                    trade.partner = nil
+                    trade.returned = nil
                     return (.offered, [])
                 }
             },

@@ -94,7 +94,8 @@ struct Agenda: Sendable {
                     [overlay]
                     + entries.flatMap { entry in
                         var (before, after) = (entry, entry)
-                        (before.end, after.start) = (min(entry.end, overlay.start), max(entry.start, overlay.end))
+                        before.end = min(entry.end, overlay.start)
+                        after.start = max(entry.start, overlay.end)
                         return [before, after].filter { $0.start < $0.end }
                     }
             }

@@ -23,7 +23,9 @@ package struct Bookings: Sendable {
     /// Returns nil for an agent without a management unit.
     package init?(agent: String, facilitator: String, _ services: Services) async throws {
         guard let unit = try await PlanningUnit.of(agent: agent, services, in: services.database) else { return nil }
-        (self.services, self.unit, people) = (services, unit, [agent, facilitator])
+        self.services = services
+        self.unit = unit
+        people = [agent, facilitator]
     }
 
     package var zone: TimeZone { unit.zone }

@@ -13,7 +13,8 @@ struct CalendarFile {
 
     /// - Parameter owner: makes the events' ids unique.
     init(name: String, owner: String, now: Date) {
-        (self.owner, self.now) = (String(owner.prefix(16)), now)
+        self.owner = String(owner.prefix(16))
+        self.now = now
         lines = [
             "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Tandem//Schedule//EN", "X-WR-CALNAME:\(Self.escaped(name))",
             "REFRESH-INTERVAL;VALUE=DURATION:PT1H",

@@ -22,7 +22,8 @@ struct WorkHistory: Sendable {
         around schedule: Schedule, isPublished: Bool, agents: [String], _ unit: PlanningUnit,
         in database: some SQLExecutor
     ) async throws {
-        (self.unit, timeline) = (unit, unit.timeline(from: schedule.start, weeks: schedule.weeks))
+        self.unit = unit
+        timeline = unit.timeline(from: schedule.start, weeks: schedule.weeks)
         let dates = schedule.start - 7 * Self.weeksBack..<schedule.dates.upperBound + 7
         agenda = try await Agenda(of: agents, dates: dates, zone: unit.zone, codes: unit.codes, in: database)
         var sources = try await Schedule.published(in: unit.id, during: dates, database).map { ($0, true) }

@@ -21,7 +21,8 @@ struct ScheduleDraft: Sendable {
         _ schedule: Schedule, _ request: SolveRequest, _ unit: PlanningUnit, _ staff: Staff, in database: Database
     ) async throws {
         let teams = Teams(staff.abilities(in: unit))
-        (self.teams, from) = (teams, max(request.from ?? schedule.start, schedule.start))
+        self.teams = teams
+        from = max(request.from ?? schedule.start, schedule.start)
         agents = (request.agents ?? Array(unit.members.keys)).filter {
             teams.team[$0] != nil && unit.members[$0]?.plan != nil
         }.sorted()
@@ -103,9 +104,8 @@ struct ScheduleDraft: Sendable {
     private func planner(from firstDay: LocalDate, need: [[Int]]) -> WeekPlanner {
         let planned = agents.map { id in
             var agent = PlannedAgent(plan: history.unit.members[id]?.plan ?? 0, team: teams.team[id] ?? 0)
-            (agent.record, agent.timeOff) = (
-                history.review(id, until: firstDay).record, history.agenda.daysOff[id] ?? []
-            )
+            agent.record = history.review(id, until: firstDay).record
+            agent.timeOff = history.agenda.daysOff[id] ?? []
             agent.blocked = Set((history.agenda.overlays[id] ?? []).flatMap { timeline.slots(in: $0.start..<$0.end) })
             agent.fixed = (firstDay..<max(firstDay, from)).map {
                 agent.timeOff.contains($0) ? nil : history.shifts[id]?[$0]?.slots(on: timeline, history.unit.codes)
@@ -120,9 +120,8 @@ struct ScheduleDraft: Sendable {
             }
             if let wishes = preferences[id] {
                 agent.preferences.daysOff = Set((wishes.daysOff ?? []).map(\.number))
-                (agent.preferences.earliestStart, agent.preferences.latestEnd) = (
-                    wishes.earliestStart?.quarter ?? 0, wishes.latestEnd?.quarter ?? .max
-                )
+                agent.preferences.earliestStart = wishes.earliestStart?.quarter ?? 0
+                agent.preferences.latestEnd = wishes.latestEnd?.quarter ?? .max
             }
             return agent
         }

@@ -105,7 +105,8 @@ struct SolveJob: Sendable {
             }
         }
         if let best = rounds.min(by: { ($0.miss, $0.paidMinutes) < ($1.miss, $1.paidMinutes) }) {
-            (draft, corrections) = (best.draft, best.corrections)
+            draft = best.draft
+            corrections = best.corrections
         }
         // The chosen round was lucky with its traffic, so the figures come from new traffic.
         let isChecked = !request.generates || request.replays > 0

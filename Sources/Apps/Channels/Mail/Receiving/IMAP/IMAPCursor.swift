@@ -53,14 +53,20 @@ struct IMAPCursor {
     /// Starts again if the server has renumbered the folder. Mail that is fetched twice is recognized by its content.
     mutating func adopt(_ folder: IMAPSyntax.FolderState) {
         guard folder.validity != validity else { return }
-        (validity, firstNew, last, failures) = (folder.validity, folder.nextUID ?? .max, 0, 0)
+        validity = folder.validity
+        firstNew = folder.nextUID ?? .max
+        last = 0
+        failures = 0
     }
 
     func wants(_ mail: IMAPSyntax.Summary) -> Bool {
         mail.uid > last && (mail.uid >= firstNew || mail.arrival ?? since >= since)
     }
 
-    mutating func pass(_ uid: Int) { (last, failures) = (max(last, uid), 0) }
+    mutating func pass(_ uid: Int) {
+        last = max(last, uid)
+        failures = 0
+    }
 
     /// Records that everything that was in the folder at this time has been read.
     mutating func complete(upTo uid: Int, at time: Date) {

@@ -16,7 +16,10 @@ struct IMAPPoller {
     private let context: ChannelContext
     private var services: Services { context.services }
 
-    init(_ mailbox: Mailbox, _ context: ChannelContext) { (self.mailbox, self.context) = (mailbox, context) }
+    init(_ mailbox: Mailbox, _ context: ChannelContext) {
+        self.mailbox = mailbox
+        self.context = context
+    }
 
     func test() async throws -> String {
         let count = try await IMAPClient.using(mailbox, context) { $1.count }

@@ -16,7 +16,9 @@ struct DataDecoder {
 
     /// - Parameter trace: header fields that precede the content and do not count towards its size.
     init(trace: String, sizeLimit: Int) {
-        (content, traceLength, self.sizeLimit) = (Array(trace.utf8), trace.utf8.count, sizeLimit)
+        content = Array(trace.utf8)
+        traceLength = trace.utf8.count
+        self.sizeLimit = sizeLimit
     }
 
     static func tooLarge(_ limit: Int) -> String { "552 5.3.4 The mail is larger than \(limit) bytes" }
@@ -42,7 +44,8 @@ struct DataDecoder {
                 start = offset
             }
             guard let feed = input.offset(of: "\n", from: offset) else {
-                (offset, isAtLineStart) = (input.last == 13 ? input.count - 1 : input.count, false)
+                offset = input.last == 13 ? input.count - 1 : input.count
+                isAtLineStart = false
                 break
             }
             (offset, isAtLineStart) = (feed + 1, feed > offset && input[feed - 1] == 13)

@@ -28,7 +28,8 @@ actor MailSpool {
     private var isWriting = false
 
     init(directory: MailboxDirectory, intake: MailIntake) {
-        (self.directory, self.intake) = (directory, intake)
+        self.directory = directory
+        self.intake = intake
         database = Database(url: intake.services.database.url, connections: 1)
     }
 

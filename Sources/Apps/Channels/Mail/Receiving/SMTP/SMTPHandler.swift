@@ -26,7 +26,10 @@ final class SMTPHandler: ChannelDuplexHandler {
     private var (isBusy, isClosed, isReadWanted, hasInputEnded) = (false, false, false, false)
 
     init(_ options: SMTPSession.Options, client: String, spool: MailSpool, tls: (any TLSAcceptor)?) {
-        (self.spool, self.tls, self.client, session) = (spool, tls, client, SMTPSession(options, client: client))
+        self.spool = spool
+        self.tls = tls
+        self.client = client
+        session = SMTPSession(options, client: client)
     }
 
     func channelActive(context: ChannelHandlerContext) {

@@ -10,7 +10,10 @@ package struct SMTPSession {
         let offersTLS: Bool
 
         package init(hostname: String, sizeLimit: Int, isLMTP: Bool, offersTLS: Bool) {
-            (self.hostname, self.sizeLimit, self.isLMTP, self.offersTLS) = (hostname, sizeLimit, isLMTP, offersTLS)
+            self.hostname = hostname
+            self.sizeLimit = sizeLimit
+            self.isLMTP = isLMTP
+            self.offersTLS = offersTLS
         }
     }
 
@@ -49,7 +52,10 @@ package struct SMTPSession {
     private var (commands, errors) = (0, 0)
 
     /// - Parameter client: its IP address.
-    package init(_ options: Options, client: String) { (self.options, self.client) = (options, client) }
+    package init(_ options: Options, client: String) {
+        self.options = options
+        self.client = client
+    }
 
     var greeting: String { "220 \(options.hostname) \(options.isLMTP ? "LMTP" : "ESMTP") Tandem" }
     var contentSize: Int { data?.content.count ?? 0 }
@@ -90,7 +96,8 @@ package struct SMTPSession {
 
     /// Takes the mailboxes for which the mail is committed, and returns the reply.
     package mutating func didDeliver(to committed: Set<String>) -> String {
-        (commands, errors) = (0, 0)
+        commands = 0
+        errors = 0
         return finish(mailboxes.map { committed.contains($0) ? "250 2.0.0 Accepted" : Self.deferral })
     }
 
@@ -109,7 +116,10 @@ package struct SMTPSession {
         return options.isLMTP ? replies.joined(separator: "\r\n") : replies.max() ?? Self.deferral
     }
 
-    private mutating func reset() { (sender, mailboxes) = (nil, []) }
+    private mutating func reset() {
+        sender = nil
+        mailboxes = []
+    }
 
     private mutating func fail(_ reply: String) -> Step {
         errors += 1
@@ -134,7 +144,10 @@ package struct SMTPSession {
             return .reply("354 End the mail with <CRLF>.<CRLF>")
         case "STARTTLS" where options.offersTLS && !isEncrypted:
             // Commands that came in clear must not count as encrypted (RFC 3207, 4.2).
-            (input, offset, clientName, isEncrypted) = ([], 0, nil, true)
+            input = []
+            offset = 0
+            clientName = nil
+            isEncrypted = true
             reset()
             return .startTLS(after: "220 2.0.0 Ready for TLS")
         case "RSET":
