@@ -71,9 +71,7 @@ def test_a_moved_file_counts_only_the_lines_that_changed(tmp_path):
 def test_every_source_folder_has_an_area():
     listed = {folder for area in share.read_areas(ROOT) for folder in area.sources}
     parents = ("Sources", "Sources/Apps", "web/src", "web/src/features")
-    present = {
-        f"{path.relative_to(ROOT)}/" for parent in parents for path in (ROOT / parent).iterdir() if path.is_dir()
-    }
+    present = {f"{parent}/{path.name}/" for parent in parents for path in (ROOT / parent).iterdir() if path.is_dir()}
     assert present - listed == {"Sources/Apps/", "web/src/features/"}
 
 

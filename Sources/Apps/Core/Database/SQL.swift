@@ -62,6 +62,10 @@ package protocol SQLParameter {
     var sqlText: String { get }
 }
 
+extension SQLParameter where Self: RawRepresentable<String> {
+    package var sqlText: String { rawValue }
+}
+
 extension String: SQLParameter {
     package var sqlText: String { self }
 }
