@@ -161,8 +161,7 @@ let package = Package(
         library(
             "Node", "HTTPAPI",
             [
-                "ConfigurationBatches",
-                "PhoneNumbers", "DecisionTables", "DecisionDocuments",
+                "ConfigurationBatches", "PhoneNumbers", "DecisionTables", "DecisionDocuments",
                 "Primitives", "JSONDocuments", "RuleDocuments", "Membership", "NodeLog", "Routing", "Cluster",
                 "ContactCentre", "Cryptography", "SecureTransport", hummingbirdCore, httpTypes, lifecycle, nio,
                 nioPosix, nioHTTP1, nioHTTPTypes, "HTTPServing",
@@ -218,7 +217,8 @@ let package = Package(
         library("Apps/Libraries", "PhoneAudio"),
         system("Apps/Libraries", "CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
         system("Apps/Libraries", "CGumbo", pkgConfig: "gumbo", apt: "libgumbo-dev"),
-        library("Apps/Libraries", "MailFormat", ["CGMime", "CGumbo", "COpenSSL", "MailAddresses"]),
+        library("Apps/Libraries", "HTMLText", ["CGumbo"]),
+        library("Apps/Libraries", "MailFormat", ["CGMime", "COpenSSL", "HTMLText", "MailAddresses"]),
         library("Apps/Libraries", "Sentiment", []),
         library("Apps/Core", "Database", ["CPostgres", "CSpawn", logging]),
         library("Apps/Core", "FileStorage", ["CCurl", "Cryptography", nioPosix]),
@@ -248,7 +248,7 @@ let package = Package(
             "Apps/Automation", "FlowEngine",
             ["Expressions", "JSONDocuments", "MailAddresses", "PhoneNumbers", "TextAnalysis"]),
         feature("Automation", "LanguageModels", ["PhoneAudio", "TextAnalysis"]),
-        feature("Automation", "Knowledge", ["LanguageModels", "MailFormat", "TextFiles"]),
+        feature("Automation", "Knowledge", ["HTMLText", "LanguageModels", "TextFiles"]),
         feature("Automation", "Bots", ["FlowEngine", "Knowledge", hummingbird]),
         feature("Automation", "DataActions", ["Alerts", "CPostgres", "Expressions", hummingbird]),
         feature(
@@ -271,7 +271,7 @@ let package = Package(
         feature("Channels", "SMS", ["Channels", "PhoneNumbers", nio, nioPosix]),
         feature("Channels", "Messengers", ["Channels", "Webhooks"]),
         feature("Channels", "Social", ["Channels", "Messengers", "Reporting", "Sentiment"]),
-        feature("Channels", "SocialNetworks", ["MailFormat", "Social"]),
+        feature("Channels", "SocialNetworks", ["HTMLText", "Social"]),
         feature("Channels", "MetaChannels", ["Social"]),
         feature("Website", "WebChat", ["FlowEngine", "FlowRuns", "MessageStore"]),
         feature("Website", "CoBrowse", ["Reporting", "WebChat"]),

@@ -104,7 +104,7 @@ enum ImportTable {
         "TextAnalysis": Row(4, "Primitives Foundation"),
         "PhoneAudio": Row(4, "Foundation"),
         "LanguageModels": Row(8, feature + " PhoneAudio TextAnalysis"),
-        "Knowledge": Row(9, feature + " LanguageModels MailFormat Primitives TextAnalysis TextFiles"),
+        "Knowledge": Row(9, feature + " HTMLText LanguageModels Primitives TextAnalysis TextFiles"),
         "Bots": Row(10, feature + " Dispatch Expressions FlowEngine Hummingbird Knowledge LanguageModels TextAnalysis"),
         "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
@@ -141,7 +141,8 @@ enum ImportTable {
         "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
-        "MailFormat": Row(4, "CGMime CGumbo COpenSSL MailAddresses Foundation"),
+        "HTMLText": Row(1, "CGumbo Foundation"),
+        "MailFormat": Row(4, "CGMime COpenSSL HTMLText MailAddresses Foundation"),
         "Channels": Row(13, feature + " Alerts Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore"),
         "Mail": Row(
             14,
@@ -150,7 +151,7 @@ enum ImportTable {
         "Messengers": Row(14, adapter + " Webhooks"),
         "Sentiment": Row(4, ""),
         "Social": Row(15, adapter + " Alerts FlowRuns Messengers Reporting Sentiment"),
-        "SocialNetworks": Row(16, adapter + " MailFormat Social"),
+        "SocialNetworks": Row(16, adapter + " HTMLText Social"),
         "MetaChannels": Row(16, adapter + " PhoneNumbers Social"),
         "CallControl": Row(4, "Foundation"),
         "Asterisk": Row(

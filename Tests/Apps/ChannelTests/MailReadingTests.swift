@@ -1,4 +1,5 @@
 import Foundation
+import HTMLText
 import MailFormat
 import Primitives
 import Testing

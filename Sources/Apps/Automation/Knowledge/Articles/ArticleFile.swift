@@ -1,7 +1,7 @@
 import AppCore
 import Foundation
+import HTMLText
 import JSONDocuments
-import MailFormat
 import Primitives
 import TextAnalysis
 import TextFiles

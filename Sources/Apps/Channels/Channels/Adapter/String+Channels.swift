@@ -2,12 +2,6 @@ import Cryptography
 import Foundation
 
 extension String {
-    /// The text without surrounding white space, or nil if nothing remains.
-    package var nonBlank: String? {
-        let text = trimmingCharacters(in: .whitespacesAndNewlines)
-        return text.isEmpty ? nil : text
-    }
-
     /// The SHA-256 of the text, as 64 hexadecimal digits.
     package var digest: String { Secrets.hex(Secrets.sha256(Array(utf8))) }
 

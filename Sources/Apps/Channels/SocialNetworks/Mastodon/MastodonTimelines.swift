@@ -1,8 +1,8 @@
 import AppCore
 import Channels
 import Foundation
+import HTMLText
 import JSONDocuments
-import MailFormat
 import Social
 
 /// Reads mentions, hashtags and search results as posts.

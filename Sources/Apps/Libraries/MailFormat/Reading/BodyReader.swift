@@ -1,5 +1,6 @@
 import CGMime
 import Foundation
+import HTMLText
 
 /// Sorts the parts of GMime's tree into the body and the attachments.
 struct BodyReader {

@@ -1,5 +1,6 @@
 import CGMime
 import Foundation
+import HTMLText
 
 /// A received mail. Reading never fails: whatever the bytes are, it returns what can be understood.
 package struct ParsedMail: Sendable {

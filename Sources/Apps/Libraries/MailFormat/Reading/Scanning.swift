@@ -1,26 +1,7 @@
 import Foundation
+import HTMLText
 
 extension [UInt8] {
-    /// Returns the offset of the next such byte. It uses `memchr`, because mails have millions of bytes.
-    package func offset(of byte: Unicode.Scalar, from start: Int) -> Int? {
-        withUnsafeBytes { bytes in
-            guard start < bytes.count, let base = bytes.baseAddress,
-                let found = memchr(base + start, Int32(byte.value), bytes.count - start)
-            else { return nil }
-            return UnsafeRawPointer(found) - base
-        }
-    }
-
-    /// Whether this ASCII text stands at the offset, in any case.
-    package func has(_ text: String, at offset: Int) -> Bool {
-        withUnsafeBytes { bytes in
-            guard offset >= 0, offset + text.utf8.count <= bytes.count, let base = bytes.baseAddress else {
-                return false
-            }
-            return strncasecmp(base.assumingMemoryBound(to: CChar.self) + offset, text, text.utf8.count) == 0
-        }
-    }
-
     /// Returns the offset after the line that contains this offset.
     func lineEnd(from offset: Int) -> Int { (self.offset(of: "\n", from: offset) ?? count - 1) + 1 }
 

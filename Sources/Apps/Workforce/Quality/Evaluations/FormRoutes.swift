@@ -1,5 +1,4 @@
 import AppCore
-import Channels
 import Database
 import Foundation
 import JSONDocuments

@@ -37,7 +37,7 @@ package struct HTMLText {
     }
 
     /// Returns the charset of a `meta` element.
-    static func declaredCharset(in html: [UInt8]) -> String? {
+    package static func declaredCharset(in html: [UInt8]) -> String? {
         let key = "charset="
         guard let start = html.indices.prefix(1_024).first(where: { html.has(key, at: $0) }) else { return nil }
         let rest = String(decoding: html.dropFirst(start + key.count).prefix(40), as: UTF8.self)
@@ -103,7 +103,10 @@ package struct HTMLText {
         guard (1...Self.linkLimit).contains(output.count - linkStart),
             let value = gumbo_get_attribute(&attributes, "href")?.pointee.value, strlen(value) <= Self.linkLimit
         else { return }
-        let (target, label) = (String(cString: value), String(decoding: output[linkStart...], as: UTF8.self).trimmed)
+        let (target, label) = (
+            String(cString: value),
+            String(decoding: output[linkStart...], as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
+        )
         let isShown = label.contains(".") && (target.hasSuffix(label) || target.hasSuffix(label + "/"))
         if target.hasPrefix("http"), !isShown { write(" (\(target))") }
     }
