@@ -68,7 +68,6 @@ struct TandemApps: AsyncParsableCommand {
         MessageStore.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
         CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
         Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
-        // Mail, Social and ContactLists erase by the addresses that Channels stores, and Dialer by those of Calls.
         Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
         MailReplies.self, SocialNetworks.self,
         MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,

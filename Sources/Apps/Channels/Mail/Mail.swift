@@ -56,6 +56,11 @@ package enum Mail: ChannelFeature {
         """,
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ChannelFeature.Type).self, by: Self.self)
+        declarations.erase(Self.self, before: Channels.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? {
         FilteredMailData(services: services)
     }

@@ -41,6 +41,10 @@ package enum SMS: ChannelFeature {
         "ALTER TABLE smpp_requests ADD COLUMN is_once boolean NOT NULL DEFAULT false",
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ChannelFeature.Type).self, by: Self.self)
+    }
+
     package static func install(in registry: inout Registry, _ services: Services) {
         let store = ConfigurationStore<SMPPNumber>(services)
         registry.jobs.append(FragmentStore(services: services).expiryJob(store))

@@ -13,7 +13,7 @@ struct SocialData: PersonalData {
 
     init(_ services: Services) {
         database = services.database
-        for kind in services.features.flatMap({ ($0 as? any ChannelFeature.Type)?.accountKinds ?? [] }) {
+        for kind in services.providers(of: (any ChannelFeature.Type).self).flatMap({ $0.accountKinds }) {
             platforms[kind.info.path] = SocialPlatform(rawValue: kind.channel)
         }
     }

@@ -7,4 +7,8 @@ package enum SocialNetworks: ChannelFeature {
     package static let accountKinds: [any ChannelAccount.Type] = [
         MastodonAccount.self, BlueskyAccount.self, XAccount.self, GoogleBusinessLocation.self,
     ]
+
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ChannelFeature.Type).self, by: Self.self)
+    }
 }

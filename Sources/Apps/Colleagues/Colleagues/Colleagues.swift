@@ -22,6 +22,10 @@ package enum Colleagues: PersonalRecordingFeature {
         """
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any PersonalRecordingFeature.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? {
         CallerRecordings(services: services)
     }

@@ -29,6 +29,10 @@ package enum Alerts: Feature {
         "ALTER TABLE alerts ADD COLUMN occurrences bigint NOT NULL DEFAULT 1",
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any FeedFailureReporter.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func install(in registry: inout Registry, _ services: Services) async throws {

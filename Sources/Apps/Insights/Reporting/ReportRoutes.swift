@@ -51,7 +51,7 @@ struct ReportRoutes {
 
     private func detail(_ call: Call, _ user: Principal) async throws -> Response {
         let id = call["id"]
-        let sources = call.services.features.compactMap { $0 as? any TimelineSource.Type }
+        let sources = call.services.providers(of: (any TimelineSource.Type).self)
         let detail = try await reports.read(ReportQuery(view: ReportView.interactions.id), as: user, budget: .request) {
             try await Timeline.detail(of: id, $0, sources: sources)
         }

@@ -23,7 +23,7 @@ package struct CampaignStores: Sendable {
     }
 
     var runners: [any CampaignRunner] {
-        services.features.compactMap { ($0 as? any CampaignFeature.Type)?.runner(self) }
+        services.providers(of: (any CampaignFeature.Type).self).map { $0.runner(self) }
     }
 
     /// Returns nil if there is no such campaign.

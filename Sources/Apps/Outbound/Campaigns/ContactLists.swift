@@ -1,4 +1,5 @@
 import AppCore
+import Channels
 import Database
 
 /// Contact lists, do-not-contact lists, callable times and rules.
@@ -47,6 +48,10 @@ package enum ContactLists: Feature {
         CREATE INDEX ON do_not_contact (list, id);
         """
     ]
+
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.erase(Self.self, before: Channels.self)
+    }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { ContactData(services: services) }
 

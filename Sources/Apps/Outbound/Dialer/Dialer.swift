@@ -9,6 +9,12 @@ package enum Dialer: DialingFeature, CampaignFeature {
     package static let name = "dialer"
     package static let migrations: [String] = []
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any DialingFeature.Type).self, by: Self.self)
+        declarations.provide((any CampaignFeature.Type).self, by: Self.self)
+        declarations.erase(Self.self, before: Calls.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { CalledContacts(services: services) }
     package static func install(in registry: inout Registry, _ services: Services) {}
     package static func runner(_ stores: CampaignStores) -> any CampaignRunner { StartCheck(services: stores.services) }

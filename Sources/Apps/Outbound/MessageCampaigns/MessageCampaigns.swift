@@ -21,6 +21,10 @@ package enum MessageCampaigns: CampaignFeature {
         """
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any CampaignFeature.Type).self, by: Self.self)
+    }
+
     /// The outbox is encrypted, and drops a message whose attempt has lost its address.
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
     package static func runner(_ stores: CampaignStores) -> any CampaignRunner { CampaignSender(Outbox(stores)) }

@@ -30,6 +30,10 @@ package enum Calls: Feature, TimelineSource {
     /// Nil on an instance whose `parts:` leave this feature out.
     static let installedRelay = Mutex<PhoneRelay?>(nil)
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any TimelineSource.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { CallLog(services: services) }
 
     /// Lists the parties whom the cluster does not know.

@@ -142,7 +142,7 @@ package struct RecordingIntake: Sendable {
         switch finished.owner {
         case .conversation(let id): try await store(tracks, as: finished.part, of: id)
         case .user(let owner):
-            for case let feature as any PersonalRecordingFeature.Type in services.features {
+            for feature in services.providers(of: (any PersonalRecordingFeature.Type).self) {
                 try await feature.store(tracks, as: finished.part, of: owner, services)
             }
         case nil: break
@@ -180,7 +180,7 @@ package struct RecordingIntake: Sendable {
                         \(part.id), \(conversation), \(part.kind.rawValue), \(part.startedAt), \(length),
                         \(String(decoding: waveforms, as: UTF8.self))) ON CONFLICT DO NOTHING
                     """)
-                for case let observer as any RecordingObserver.Type in services.features {
+                for observer in services.providers(of: (any RecordingObserver.Type).self) {
                     try await observer.didStoreRecording(of: conversation, services, in: transaction)
                 }
             }

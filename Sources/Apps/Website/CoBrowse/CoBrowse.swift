@@ -26,6 +26,10 @@ package enum CoBrowse: TimelineSource {
         """
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any TimelineSource.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { CoBrowseData() }
 
     package static func install(in registry: inout Registry, _ services: Services) {

@@ -64,6 +64,10 @@ package enum Engagement: ReferralSource {
             }.joined()
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ReferralSource.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { VisitorData(services: services) }
 
     package static func install(in registry: inout Registry, _ services: Services) {

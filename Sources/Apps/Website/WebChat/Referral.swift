@@ -43,7 +43,7 @@ extension Visitor {
     func referral(_ services: Services) async throws -> Referral? {
         let details = session.details
         guard let token = details.visit,
-            let source = services.features.lazy.compactMap({ $0 as? any ReferralSource.Type }).first
+            let source = services.providers(of: (any ReferralSource.Type).self).first
         else { return nil }
         return try await source.referral(
             of: token, deployment: session.deployment, name: details.name?.trimmed, email: details.email?.trimmed,

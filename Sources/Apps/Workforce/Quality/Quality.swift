@@ -13,6 +13,10 @@ package enum Quality: RecordingObserver {
     package static let automaticTables = ["quality_interactions", "quality_transcripts"]
     package static let migrations = [schema]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RecordingObserver.Type).self, by: Self.self)
+    }
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { QualityData(services: services) }
 
     package static func didStoreRecording(

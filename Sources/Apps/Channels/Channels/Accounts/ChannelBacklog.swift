@@ -26,7 +26,7 @@ package struct ChannelBacklog: Sendable {
     static func all(_ services: Services) async throws -> [String: Self] {
         var backlogs: [String: Self] = [:]
         // The stages are read in a message's order, so that one that moves on meanwhile is not missed.
-        for case let feature as any ChannelFeature.Type in services.features {
+        for feature in services.providers(of: (any ChannelFeature.Type).self) {
             backlogs.merge(try await feature.backlogs(services), uniquingKeysWith: combined)
         }
         let inbox = try await read(

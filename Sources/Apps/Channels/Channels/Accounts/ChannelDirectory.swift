@@ -29,7 +29,7 @@ package struct ChannelDirectory: Sendable {
 
     package init(_ services: Services) {
         self.services = services
-        let types = services.features.flatMap { ($0 as? any ChannelFeature.Type)?.accountKinds ?? [] }
+        let types = services.providers(of: (any ChannelFeature.Type).self).flatMap { $0.accountKinds }
         kinds = types.map { Kind($0, services) }
     }
 

@@ -24,6 +24,6 @@ extension Transaction {
 
 extension Services {
     var addressKeyedData: [any AddressKeyedData] {
-        features.compactMap { $0.personalData(self) as? any AddressKeyedData }
+        personalData.compactMap { $0 as? any AddressKeyedData }
     }
 }

@@ -42,7 +42,7 @@ package struct DeferredEvents: Sendable {
 
     private var isOwn: SQL { "consumer = \(consumer.name)" }
     private var reporters: [any FeedFailureReporter.Type] {
-        services.features.compactMap { $0 as? any FeedFailureReporter.Type }
+        services.providers(of: (any FeedFailureReporter.Type).self)
     }
 
     /// Returns a query for the number of deferred events whose record has this prefix.

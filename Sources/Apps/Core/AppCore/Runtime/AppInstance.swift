@@ -86,7 +86,7 @@ package struct AppInstance: Service {
         for feature in features where feature.isRequired || settings.parts?.contains(feature.name) ?? true {
             try await feature.install(in: &registry, services)
         }
-        let erasure = ErasureConsumer(services: services, features: features.compactMap { $0.personalData(services) })
+        let erasure = ErasureConsumer(services: services, features: services.personalData)
         registry.feedConsumers.append(erasure)
         registry.jobs.append(erasure.confirmJob)
         registry.routes.append(CustomerExport.route(erasure.features))

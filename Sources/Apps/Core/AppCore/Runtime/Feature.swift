@@ -16,6 +16,10 @@ package protocol Feature: SendableMetatype {
     /// Tables whose column `id` is a key in the file store. Backups include these files.
     static var fileTables: [String] { get }
 
+    /// Declares the interfaces that it provides to other features, and those that must erase after it. Every instance
+    /// uses this, whatever `parts:` says.
+    static func declare(in declarations: inout Registry.Declarations)
+
     /// Returns how to erase and export the feature's data about customers, or nil if it stores none. Every instance uses
     /// this, whatever `parts:` says.
     static func personalData(_ services: Services) -> (any PersonalData)?
@@ -34,6 +38,7 @@ extension Feature {
     package static var transientTables: [String] { [] }
     package static var automaticTables: [String] { [] }
     package static var fileTables: [String] { [] }
+    package static func declare(in declarations: inout Registry.Declarations) {}
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {}
 }
 

@@ -29,7 +29,8 @@ package final class Services: Sendable {
     let limiter: ClientLimiter
     /// Set once, after all features are installed.
     let batchKinds = Mutex<[any BatchKind]>([])
-    package let features: [any Feature.Type]
+    private let features: [any Feature.Type]
+    private let declarations: Registry.Declarations
     private let authenticator = Mutex<(any SessionAuthenticator)?>(nil)
 
     init(
@@ -39,6 +40,7 @@ package final class Services: Sendable {
         self.settings = settings
         self.database = database
         self.features = features
+        declarations = Registry.Declarations(features)
         self.permissions = permissions
         policy = settings.api.policy
         limiter = ClientLimiter(policy)
@@ -65,6 +67,14 @@ package final class Services: Sendable {
         }
         set { authenticator.withLock { $0 = newValue } }
     }
+
+    /// Returns the features that have declared this interface, including those that this instance does not run.
+    package func providers<Interface>(of interface: Interface.Type) -> [Interface] {
+        declarations.providers(of: interface)
+    }
+
+    /// The personal data of all features, in the order of erasure.
+    var personalData: [any PersonalData] { declarations.inErasureOrder(features).compactMap { $0.personalData(self) } }
 
     package func didDeleteUser(_ id: String, in transaction: Transaction) async throws {
         for feature in features { try await feature.didDeleteUser(id, self, in: transaction) }

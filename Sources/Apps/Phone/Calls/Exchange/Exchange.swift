@@ -75,7 +75,7 @@ final class Exchange: Sendable {
     var dialer: any CallSource {
         source.withLock { source in
             if let source { return source }
-            guard let feature = services.features.lazy.compactMap({ $0 as? any DialingFeature.Type }).first else {
+            guard let feature = services.providers(of: (any DialingFeature.Type).self).first else {
                 preconditionFailure("No feature provides the dialer")
             }
             let made = feature.source(for: OutboundLine(exchange: self), services)
