@@ -1,7 +1,8 @@
 extension TandemClient {
     private struct PresenceChange: Encodable {
-        let presence: String
+        let presence: Presence
         let onQueue: Bool
+        let reason: String?
     }
 
     private struct WrapUp: Encodable {
@@ -13,8 +14,19 @@ extension TandemClient {
 
     /// - Parameter presence: `available`, `busy`, `away`, `break`, `meal`, `meeting`, `training` or `offline`.
     public func setPresence(of agent: String, to presence: String, onQueue: Bool) async throws {
-        try await put(
-            ["agents", agent, "presence"], PresenceChange(presence: presence, onQueue: onQueue), as: Empty.self)
+        try await setPresence(of: agent, to: Presence(rawValue: presence), onQueue: onQueue)
+    }
+
+    /// - Parameter reason: for the audit log, when the caller is not the agent.
+    public func setPresence(of agent: String, to presence: Presence, onQueue: Bool, reason: String? = nil) async throws
+    {
+        let change = PresenceChange(presence: presence, onQueue: onQueue, reason: reason)
+        try await put(["agents", agent, "presence"], change, as: Empty.self)
+    }
+
+    /// Reports whether the agent is in a call that the cluster did not route.
+    public func setDirectCall(of agent: String, isActive: Bool) async throws {
+        try await put(["agents", agent, "direct-call"], ["active": isActive], as: Empty.self)
     }
 
     public func offers(to agent: String) async throws -> [Offer] {

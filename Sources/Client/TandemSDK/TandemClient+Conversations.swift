@@ -1,4 +1,12 @@
+import APIClient
+public import Foundation
+
 extension TandemClient {
+    private struct Assignment: Encodable {
+        let agent: String
+        let force: Bool
+    }
+
     /// Creates a conversation, or returns the one that its `externalId` or `threadKey` names.
     public func createConversation(_ request: NewConversation, key: String? = nil) async throws -> Conversation {
         try await post(["conversations"], request, key: key)
@@ -8,11 +16,64 @@ extension TandemClient {
 
     /// Returns nil if the cluster no longer has the conversation.
     public func conversationIfPresent(_ id: String) async throws -> Conversation? {
-        do {
-            return try await conversation(id)
-        } catch let error as TandemError where error.status == 404 {
-            return nil
+        try await ifPresent { try await $0.conversation(id) }
+    }
+
+    /// Returns a page of the conversations that match all the given filters.
+    public func conversations(
+        queue: String? = nil, state: ConversationState? = nil, agent: String? = nil, customer: String? = nil,
+        externalId: String? = nil, from: Date? = nil, after cursor: String? = nil, limit: Int? = nil
+    ) async throws -> Page<Conversation> {
+        try await get(
+            ["conversations"],
+            query: [
+                "queue": queue, "state": state?.rawValue, "agent": agent, "customer": customer,
+                "externalId": externalId,
+                "from": from.map(TandemJSON.text), "cursor": cursor, "limit": limit?.description,
+            ])
+    }
+
+    @discardableResult
+    public func changeConversation(_ id: String, _ change: ConversationChange) async throws -> Conversation {
+        try await patch(["conversations", id], change)
+    }
+
+    /// Acts on a conversation. Refused with 409 if its state does not allow the action.
+    @discardableResult
+    public func perform(
+        _ action: ConversationAction, onConversation id: String, key: String? = nil
+    ) async throws -> Conversation {
+        func command(_ path: String..., body: some Encodable = Empty()) async throws -> Conversation {
+            try await post(["conversations", id] + path, body, key: key)
         }
+        switch action {
+        case .hold: return try await command("hold")
+        case .resume: return try await command("resume")
+        case .park: return try await command("park")
+        case .unpark: return try await command("unpark")
+        case .connectFailed: return try await command("connect-failed")
+        case .assign(let agent, let force):
+            return try await command("assign", body: Assignment(agent: agent, force: force))
+        case .transferOut(let number): return try await command("transfer", body: ["external": number])
+        case .consult(let target): return try await command("consult", body: target.body)
+        case .completeConsult: return try await command("consult", "complete")
+        case .cancelConsult: return try await command("consult", "cancel")
+        case .swapConsult: return try await command("consult", "swap")
+        case .addParticipant(let agent, let role):
+            return try await command(
+                "participants", body: ["agent": agent, "role": role?.rawValue].compactMapValues(\.self))
+        case .removeParticipant(let segment):
+            let target = Self.target(["conversations", id, "participants", segment])
+            return try Self.decode(try await send("DELETE", target, headers: [Self.keyHeader(key)]))
+        }
+    }
+
+    public func names(inConversation id: String) async throws -> ConversationNames {
+        try await get(["conversations", id, "names"])
+    }
+
+    public func wrapUpChoices(inConversation id: String) async throws -> WrapUpChoices {
+        try await get(["conversations", id, "wrap-up-codes"])
     }
 
     /// Ends a conversation, connected or not.
@@ -33,12 +94,7 @@ extension TandemClient {
     ) async throws
         -> Conversation
     {
-        let body =
-            switch target {
-            case .queue(let queue): ["queue": queue]
-            case .agent(let agent): ["agent": agent]
-            }
-        return try await post(["conversations", id, "transfer"], body, key: key)
+        try await post(["conversations", id, "transfer"], target.body, key: key)
     }
 
     /// Appends a message. Refused with 409 once the conversation has ended.

@@ -1,18 +1,71 @@
-/// The searchable part of a customer, without the records that are merged into it.
-public struct CustomerRecord: Decodable, Sendable {
-    /// The most ids in one request.
-    public static let batchLimit = 50
-
-    public let id: String
-    public let name: String?
-    public let mergedInto: String?
-    public let identifiers: [String]
-    public let divisions: [String]
-    /// The divisions of its queues and conversations, with an empty text for those that have none.
-    public let contactDivisions: [String]
-}
-
 extension TandemClient {
+    private struct CustomerLink: Encodable {
+        let customer: String
+        let unverified: Bool?
+    }
+
+    public func customer(_ id: String) async throws -> Customer { try await get(["customers", id]) }
+
+    /// Returns the records that have an identifier, including those that are merged into another.
+    public func customers(with identifier: CustomerIdentifier) async throws -> [Customer] {
+        let query: KeyValuePairs<String, String?> =
+            switch identifier {
+            case .email(let value): ["email": value]
+            case .phone(let value): ["phone": value]
+            case .handle(let value): ["handle": value]
+            case .externalId(let value): ["externalId": value]
+            }
+        return try await get(["customers"], query: query, as: Page<Customer>.self).items
+    }
+
+    /// Finds the customer with these identifiers, without creating one.
+    public func resolveCustomer(_ contact: NewConversation.Contact) async throws -> ResolvedCustomer {
+        try await post(["customers", "resolve"], contact)
+    }
+
+    @discardableResult
+    public func createCustomer(_ fields: CustomerFields, key: String? = nil) async throws -> Customer {
+        try await post(["customers"], fields, key: key)
+    }
+
+    @discardableResult
+    public func changeCustomer(_ id: String, _ fields: CustomerFields) async throws -> Customer {
+        try await patch(["customers", id], fields)
+    }
+
+    @discardableResult
+    public func mergeCustomer(_ id: String, into primary: String, key: String? = nil) async throws -> Customer {
+        try await post(["customers", primary, "merge"], ["customer": id], key: key)
+    }
+
+    @discardableResult
+    public func unmergeCustomer(_ id: String, from primary: String, key: String? = nil) async throws -> Customer {
+        try await post(["customers", primary, "unmerge"], ["customer": id], key: key)
+    }
+
+    /// Refused with 404 if the conversation has no customer that the caller may see.
+    public func customer(ofConversation id: String) async throws -> Customer {
+        try await get(["conversations", id, "customer"])
+    }
+
+    /// - Parameter unverified: true if the person has only claimed to be this customer. Needs version floor 3.
+    @discardableResult
+    public func linkCustomer(
+        _ customer: String, toConversation id: String, unverified: Bool? = nil
+    ) async throws -> Conversation {
+        try await put(["conversations", id, "customer"], CustomerLink(customer: customer, unverified: unverified))
+    }
+
+    /// Returns the customers among `ids`, or with an identifier, that the caller may see.
+    /// - Parameter conversation: the conversation for which an agent searches.
+    public func customerMatches(
+        ids: [String]? = nil, identifier: String? = nil, conversation: String? = nil
+    ) async throws -> CustomerMatches {
+        try await get(
+            ["customer-matches"],
+            query: ["ids": ids?.joined(separator: ","), "identifier": identifier, "conversation": conversation])
+    }
+
     /// Returns those of the customers that exist. Needs a token for all divisions.
     public func customerRecords(_ ids: [String]) async throws -> [CustomerRecord] {
         var records: [CustomerRecord] = []

@@ -13,6 +13,18 @@ public struct ErasedCustomer: Decodable, Sendable {
 }
 
 extension TandemClient {
+    /// Starts to erase a customer. Follow its progress with ``operation(_:)``.
+    /// - Parameter includesMerged: if false, it is refused with 409 when other records are merged with this one.
+    @discardableResult
+    public func eraseCustomer(_ id: String, includesMerged: Bool = true) async throws -> ClusterOperation {
+        let target = Self.target(["customers", id], query: ["merged": includesMerged ? nil : "false"])
+        return try Self.decode(try await send("DELETE", target))
+    }
+
+    public func legalHold(onCustomer id: String) async throws -> LegalHold {
+        try await get(["customers", id, "legal-hold"])
+    }
+
     /// Registers a participant, or returns the existing registration.
     @discardableResult
     public func registerErasureParticipant(_ id: String) async throws -> ErasureParticipant {

@@ -14,6 +14,7 @@ public struct TableDecision: Codable, Sendable, Equatable {
 public struct TableEvaluation<Outputs: Decodable & Sendable>: Decodable, Sendable {
     public let table: String
     public let version: Int
+    public let division: String?
     public let rows: [Int]
     /// The first result. Nil if no row matched and the table has no default outputs.
     public let outputs: Outputs?

@@ -25,13 +25,8 @@ extension TandemClient {
     public func createWorkItems(
         _ items: [NewWorkItem], key: String? = nil, dryRun: Bool = false
     ) async throws -> [WorkItemResult] {
-        let newline = UInt8(ascii: "\n")
-        let response = try await send(
-            "POST", Self.target(["workitems", "batch"], query: ["dryRun": dryRun ? "true" : nil]),
-            body: try items.flatMap { try TandemJSON.encode($0) + [newline] },
-            headers: [Self.keyHeader(key), ("Content-Type", Self.jsonLines), ("Accept", Self.jsonLines)])
-        guard response.status == 200 else { throw TandemError(response) }
-        return try response.body.split(separator: newline).map { try TandemJSON.decode(from: Array($0)) }
+        let target = Self.target(["workitems", "batch"], query: ["dryRun": dryRun ? "true" : nil])
+        return try await post(lines: items.map { try TandemJSON.encode($0) }, to: target, key: key)
     }
 
     public func workItem(_ id: String) async throws -> WorkItem { try await get(["workitems", id]) }
@@ -69,6 +64,4 @@ extension TandemClient {
             }
         return try await post(["workitems", id, name], body, key: key)
     }
-
-    private static let jsonLines = "application/x-ndjson"
 }

@@ -110,6 +110,32 @@ public struct TandemClient: Sendable {
             try await send("POST", Self.target(path), body: try TandemJSON.encode(body), headers: headers))
     }
 
+    /// Returns what `read` returns, or nil if it is refused with 404.
+    public func ifPresent<Value>(
+        isolation: isolated (any Actor)? = #isolation, _ read: (TandemClient) async throws -> Value
+    ) async throws -> Value? {
+        do {
+            return try await read(self)
+        } catch let error as TandemError where error.status == 404 {
+            return nil
+        }
+    }
+
+    func patch<Output: Decodable>(_ path: [String], _ body: some Encodable) async throws -> Output {
+        try Self.decode(try await send("PATCH", Self.target(path), body: try TandemJSON.encode(body)))
+    }
+
+    /// Posts a batch as JSON lines, and returns the lines of the response.
+    func post<Output: Decodable>(lines: [[UInt8]], to target: String, key: String?) async throws -> [Output] {
+        let newline = UInt8(ascii: "\n")
+        let type = "application/x-ndjson"
+        let response = try await send(
+            "POST", target, body: lines.flatMap { $0 + [newline] },
+            headers: [Self.keyHeader(key), ("Content-Type", type), ("Accept", type)])
+        guard response.status == 200 else { throw TandemError(response) }
+        return try response.body.split(separator: newline).map { try TandemJSON.decode(from: Array($0)) }
+    }
+
     static func keyHeader(_ key: String?) -> (String, String) { ("Idempotency-Key", key ?? UUID().uuidString) }
 
     func authorization() throws -> [(String, String)] {

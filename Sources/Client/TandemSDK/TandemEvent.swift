@@ -32,6 +32,8 @@ public struct TandemEvent: Sendable {
     public let position: String?
     package let document: JSONValue
 
+    public var typeValue: EventType { EventType(rawValue: type) }
+
     /// The whole event.
     public var json: String { String(decoding: document.encoded, as: UTF8.self) }
 

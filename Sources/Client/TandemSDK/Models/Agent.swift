@@ -9,16 +9,25 @@ public struct Agent: Decodable, Sendable {
         /// `alerting`, `connected`, `held`, `parked` or `wrapUp`.
         public let state: String
         public let segment: String?
+
+        public var stateValue: AssignmentState { AssignmentState(rawValue: state) }
+        public var mediaTypeValue: MediaType { MediaType(rawValue: mediaType) }
     }
 
     public let id: String
     public let name: String
+    public let division: String?
+    public let skills: [AgentSkill]?
+    public let groups: [String]?
     public let queues: [String]
     public let presence: String
     public let onQueue: Bool
     /// `offQueue`, `idle`, `interacting`, `communicating` or `notResponding`.
     public let routingStatus: String
     public let inHand: [Assignment]
+
+    public var presenceValue: Presence { Presence(rawValue: presence) }
+    public var routingStatusValue: RoutingStatus { RoutingStatus(rawValue: routingStatus) }
 }
 
 /// Work that alerts at an agent.
@@ -29,6 +38,8 @@ public struct Offer: Decodable, Sendable {
     public let mediaType: String
     public let alertUntil: Date
     public let agentMessage: String?
+
+    public var mediaTypeValue: MediaType { MediaType(rawValue: mediaType) }
 }
 
 public struct AcceptedOffer: Decodable, Sendable {

@@ -1,6 +1,6 @@
 public import Foundation
 
-/// A conversation. States and reasons are text, because later releases may add values.
+/// A conversation. `stateValue` and `mediaTypeValue` give the text fields as open types.
 public struct Conversation: Decodable, Sendable {
     /// An estimated wait time with its likely range.
     public struct EstimatedWait: Decodable, Sendable {
@@ -15,6 +15,15 @@ public struct Conversation: Decodable, Sendable {
         /// The greeting for the customer.
         public let message: String?
         public let agentMessage: String?
+    }
+
+    /// An agent who alerts or is connected.
+    public struct Participant: Decodable, Sendable, Equatable {
+        public let segment: String
+        /// Nil while a consultation waits in a queue.
+        public let agent: String?
+        public let role: SegmentRole
+        public let state: SegmentState
     }
 
     public let id: String
@@ -46,35 +55,50 @@ public struct Conversation: Decodable, Sendable {
     public let attributes: [String: String]
     public let skills: [SkillRequest]?
     public let segments: [Segment]
+    public let priority: Int?
+    public let externalId: String?
+    public let waitingSince: Date?
+    /// `alerting`, `talking` or `held`, during a consultation.
+    public let consult: String?
+    public let participants: [Participant]?
+    public let callback: Callback?
+    /// The outside number that the conversation was transferred to.
+    public let transferredTo: String?
     private let identification: String?
+
+    public var stateValue: ConversationState { ConversationState(rawValue: state) }
+    public var mediaTypeValue: MediaType { MediaType(rawValue: mediaType) }
 
     /// Whether its content was erased together with its customer.
     public var isErased: Bool { identification == "forgotten" }
 }
 
 /// One agent's part in a conversation.
-public struct Segment: Decodable, Sendable {
+public struct Segment: Decodable, Sendable, Equatable {
     public let id: String
     public let queue: String
     public let agent: String
     public let role: String
     public let state: String
+    public let offeredAt: Date?
     public let connectedAt: Date?
     public let endedAt: Date?
     public let wrapUpCode: String?
     /// Whether the queue set the code because the agent chose none in time.
     public let wrapUpByDefault: Bool?
+
+    public var roleValue: SegmentRole { SegmentRole(rawValue: role) }
+    public var stateValue: SegmentState { SegmentState(rawValue: state) }
 }
 
 public enum TransferTarget: Sendable {
     case queue(String)
     case agent(String)
-}
 
-/// How a service line receives customers at one moment.
-public struct Reception: Decodable, Sendable {
-    /// `open`, `closed`, `specialDay` or `emergency`.
-    public let state: String
-    /// When the state changes next.
-    public let until: Date?
+    var body: [String: String] {
+        switch self {
+        case .queue(let queue): ["queue": queue]
+        case .agent(let agent): ["agent": agent]
+        }
+    }
 }

@@ -35,6 +35,8 @@ public struct NewConversation: Encodable, Sendable {
     public var routing: Targets?
     public var queue: String?
     public var serviceLine: String?
+    /// The digits that the caller chose in the service line's menu.
+    public var menuKeys: String?
     public var skills: [SkillRequest]?
     public var language: String?
     public var priority: Int?

@@ -43,6 +43,8 @@ public struct WorkItem: Decodable, Sendable {
     public let category: String?
     public let segment: String?
     public let source: String?
+
+    public var routingStateValue: WorkItemState { WorkItemState(rawValue: routingState) }
 }
 
 /// A request to create a work item. The worktype supplies the fields that are nil.

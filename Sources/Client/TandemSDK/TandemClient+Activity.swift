@@ -1,0 +1,41 @@
+extension TandemClient {
+    private struct WaitEstimate: Decodable {
+        let ewt: Conversation.EstimatedWait?
+    }
+
+    /// Returns what the agents are doing now: all of them, or the members of a queue.
+    public func agentActivity(queue: String? = nil) async throws -> ActivityList<AgentActivity> {
+        try await get(["activity", "agents"], query: ["queue": queue])
+    }
+
+    /// - Parameter from: the RFC 3339 time at which the statistics start.
+    public func queueActivity(
+        queue: String? = nil, mediaType: MediaType? = nil, from: String? = nil
+    ) async throws -> [QueueActivity] {
+        try await get(
+            ["activity", "queues"], query: ["queue": queue, "mediaType": mediaType?.rawValue, "from": from],
+            as: Page<QueueActivity>.self
+        ).items
+    }
+
+    /// Returns the open interactions in one state, by default those that wait.
+    public func interactionActivity(
+        queue: String? = nil, mediaType: MediaType? = nil, state: ConversationState? = nil, limit: Int? = nil
+    ) async throws -> ActivityList<Conversation> {
+        try await get(
+            ["activity", "interactions"],
+            query: [
+                "queue": queue, "mediaType": mediaType?.rawValue, "state": state?.rawValue, "limit": limit?.description,
+            ])
+    }
+
+    /// Returns the wait that new work can expect, or nil if the queue has no estimate.
+    public func estimatedWait(
+        inQueue id: String, mediaType: MediaType, skills: [String] = []
+    ) async throws -> Conversation.EstimatedWait? {
+        let skills = skills.isEmpty ? nil : skills.joined(separator: ",")
+        return try await get(
+            ["queues", id, "ewt"], query: ["mediaType": mediaType.rawValue, "skills": skills], as: WaitEstimate.self
+        ).ewt
+    }
+}

@@ -1,0 +1,30 @@
+extension TandemClient {
+    /// Reads a configuration document into the caller's type.
+    public func configuration<Model: Decodable>(
+        _ kind: DocumentKind, _ id: String, as type: Model.Type = Model.self
+    ) async throws -> Model {
+        try await get([kind.rawValue, id])
+    }
+
+    /// Returns a page of the configuration documents of one kind.
+    public func configurations<Model>(
+        _ kind: DocumentKind, after cursor: String? = nil, limit: Int = 500, as type: Model.Type = Model.self
+    ) async throws -> Page<Model> {
+        try await get([kind.rawValue], query: ["limit": "\(limit)", "cursor": cursor])
+    }
+
+    public func queue(_ id: String) async throws -> Queue { try await configuration(.queues, id) }
+    public func serviceLine(_ id: String) async throws -> ServiceLine { try await configuration(.serviceLines, id) }
+    public func worktype(_ id: String) async throws -> Worktype { try await configuration(.worktypes, id) }
+    public func workbin(_ id: String) async throws -> Workbin { try await configuration(.workbins, id) }
+    public func skill(_ id: String) async throws -> DocumentSummary { try await configuration(.skills, id) }
+    public func organization() async throws -> Organization { try await get(["organization"]) }
+
+    public func queues(after cursor: String? = nil, limit: Int = 500) async throws -> Page<Queue> {
+        try await configurations(.queues, after: cursor, limit: limit)
+    }
+
+    public func agents(after cursor: String? = nil, limit: Int = 500) async throws -> Page<AgentSummary> {
+        try await configurations(.agents, after: cursor, limit: limit)
+    }
+}

@@ -1,0 +1,21 @@
+extension TandemClient {
+    private struct JourneyLine: Encodable {
+        let customer: String
+        let event: NewJourneyEvent
+
+        func encode(to encoder: any Encoder) throws {
+            try event.encode(to: encoder)
+            try ["customer": customer].encode(to: encoder)
+        }
+    }
+
+    /// Adds events to the journeys of several customers, and returns a result for each.
+    ///
+    /// If a result has the status 429, 503 or 504, repeat the call with the same key.
+    public func addJourneyEvents(
+        _ events: [(customer: String, event: NewJourneyEvent)], key: String? = nil
+    ) async throws -> [LineResult] {
+        let lines = try events.map { try TandemJSON.encode(JourneyLine(customer: $0.customer, event: $0.event)) }
+        return try await post(lines: lines, to: Self.target(["journey-events", "batch"]), key: key)
+    }
+}
