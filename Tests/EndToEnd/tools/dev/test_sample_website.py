@@ -41,6 +41,7 @@ def test_a_doubting_shopper_gets_a_chat_buys_and_is_forgotten(stack, people):
     shop.accept()
     shop.widget.start("Robin Visitor").send("Can I exchange boots?")
     desktop.accept_offer()
+    desktop.page.get_by_role("tab", name="Customer").click()
     expect(desktop.page.get_by_role("region", name="Site visit")).to_contain_text("Cart abandoner")
 
     shop.widget.minimise()
