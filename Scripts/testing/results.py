@@ -1,5 +1,6 @@
 """Counts of tests, read from the JUnit XML reports that Swift Testing and pytest write."""
 
+import re
 from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
@@ -7,6 +8,8 @@ from xml.etree import ElementTree
 # The reasons with which `testing.partial_runs` skips a test.
 LEFT_OUT = "left out for lack of time"
 PASSED_EARLIER = "passed before the interruption"
+# The characters of a failure's message that the summary shows.
+MESSAGE_LIMIT = 300
 
 
 @dataclass(frozen=True)
@@ -45,8 +48,12 @@ def read_report(path: Path, status: int) -> Result:
 
 
 def read_case(case: ElementTree.Element) -> Result:
-    if case.find("failure") is not None or case.find("error") is not None:
-        return Result(failures=(f"{case.get('classname', '')} {case.get('name', '')}".strip(),))
+    if faults := case.findall("failure") + case.findall("error"):
+        name = f"{case.get('classname', '')} {case.get('name', '')}".strip()
+        # The summary must be enough to find the cause where only the end of the output is kept.
+        place = re.findall(r"^\S+\.py:\d+", faults[0].text or "", re.MULTILINE)[:1]
+        message = " ".join(faults[0].get("message", "").split())[:MESSAGE_LIMIT]
+        return Result(failures=(": ".join(filter(None, [name, *place, message])),))
     if (skip := case.find("skipped")) is not None:
         reason = skip.get("message") or (skip.text or "").strip() or "no reason given"
         if reason == LEFT_OUT:

@@ -44,6 +44,13 @@ def test_the_last_line_and_the_exit_status_follow_the_report(runner, capfd, xml,
     assert capfd.readouterr().out.splitlines()[-1] == f"{passed} passed, {failed} failed, {skipped} skipped"
 
 
+def test_the_summary_says_where_and_why_a_test_failed(runner, capfd):
+    failure = '<failure message="Waited 60 s&#10;for an offer">test_a.py:12: in b\nc.py:3: in d</failure>'
+    runner.run(reporting(f'<testsuite><testcase classname="A" name="b">{failure}</testcase></testsuite>', 1))
+    runner.summarize()
+    assert "    A b: test_a.py:12: Waited 60 s for an offer\n" in capfd.readouterr().out
+
+
 def test_the_summary_says_why_tests_were_skipped(runner, capfd):
     case = '<testcase name="call"><skipped message="Asterisk is not installed"/></testcase>'
     assert runner.run(reporting(f"<testsuite>{PASSED}{case}{case}</testsuite>", 0))
