@@ -1,0 +1,31 @@
+/// Rules that keep the applications' boundaries to PostgreSQL and the cluster typed.
+enum BoundaryRules {
+    /// Finds statements, fragments and rows in a file that declares routes. They belong in a store.
+    static func sqlInRoutes(in file: ProjectFile) -> [Finding] {
+        let declaresRoutes = file.codeLines(mentioning: "Route(").contains { $0.line.contains(/\bRoute\(/) }
+        guard declaresRoutes || file.path.hasSuffix("Routes.swift") || file.path.contains("Routes+") else { return [] }
+        return file.codeLines(mentioning: "SQL", "Row", ".query(").compactMap { index, line in
+            line.contains(/\b(?:SQL|Row)\b|\.query\(/.wordBoundaryKind(.simple))
+                ? Finding(file.path, index + 1, "a route file may not hold SQL or rows: use a store") : nil
+        }
+    }
+
+    /// Finds requests that name a path of the cluster's API. They belong in TandemSDK.
+    static func clusterPaths(in file: ProjectFile) -> [Finding] {
+        // The gateway passes a client's request on as it is.
+        guard !file.path.hasSuffix("/Forwarder.swift"), file.mentions("basePath", ".send(") else { return [] }
+        let lines = file.lines
+        return file.codeLines(mentioning: "basePath", ".send(").compactMap { index, line in
+            let call = lines[index...].prefix(2).joined()
+            let isBare = line.contains("TandemClient.basePath") || call.contains(/\.send\(\s*"[A-Z]+", "\/api\/v1/)
+            return isBare ? Finding(file.path, index + 1, "call the cluster through a typed method of TandemSDK") : nil
+        }
+    }
+
+    /// Finds `(a, b) = (x, y)`, in which swapped values of one type still compile.
+    static func tupleAssignments(in file: ProjectFile) -> [Finding] {
+        file.codeLines(mentioning: ") = (").compactMap { index, line in
+            line.contains(/\([^()]+,[^()]+\) = \(/) ? Finding(file.path, index + 1, "assign one value on a line") : nil
+        }
+    }
+}
