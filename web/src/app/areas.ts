@@ -18,7 +18,7 @@ import { engagementArea } from "../features/website/engagement";
 import { activityArea } from "../features/workforce/activity";
 import { qualityArea } from "../features/workforce/quality";
 import { workforceArea } from "../features/workforce/workforce";
-import type { Area } from "./shell";
+import type { Area } from "../shared/shell";
 
 /** Every feature's area, in the order of the rail. */
 export const areas: readonly Area[] = [

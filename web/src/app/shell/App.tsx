@@ -1,10 +1,10 @@
 import { type ComponentType, useEffect } from "react";
 import { refreshSession, sessionState, useLoad } from "../../shared/api";
 import { Redirect, usePath, useQueryParameter } from "../../shared/router";
+import type { Area } from "../../shared/shell/area";
+import { CrashBoundary } from "../../shared/shell/CrashBoundary";
 import { useStore } from "../../shared/state";
 import { ErrorState, Spinner, Toasts } from "../../shared/ui";
-import type { Area } from "./area";
-import { CrashBoundary } from "./CrashBoundary";
 import { SetupPage } from "./SetupPage";
 import { Shell } from "./Shell";
 import { SignedInPage, SignInAgain, SignInPage, signedInPath } from "./SignIn";

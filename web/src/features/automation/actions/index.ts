@@ -1,7 +1,7 @@
 import actionsIcon from "icons/arrow-left-right.svg";
 import integrationsIcon from "icons/plug.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { listPaths, managePermission } from "./documents";
 import { t } from "./texts";
 import "./actions.css";

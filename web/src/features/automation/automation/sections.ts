@@ -1,4 +1,4 @@
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { copilotsSection } from "../../desktop/copilots";
 import { scriptsSection } from "../../desktop/scripts";
 import { capturePointsSection } from "../../tasks/capture";

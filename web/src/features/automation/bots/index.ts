@@ -1,7 +1,7 @@
 import reportIcon from "icons/graph-up.svg";
 import botIcon from "icons/robot.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { defineTexts } from "../../../shared/text";
 import { botsPath, reportsPath } from "./paths";
 

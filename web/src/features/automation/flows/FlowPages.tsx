@@ -1,7 +1,7 @@
 import type { ComponentType } from "react";
-import { NotFoundPage } from "../../../app/shell";
 import { api, hasStatus, useLoad } from "../../../shared/api";
 import { matchPath, usePath } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { WhenLoaded } from "../../../shared/ui";
 import { FlowEditor } from "./editor/FlowEditor";
 import { FlowList } from "./list/FlowList";

@@ -1,7 +1,7 @@
 import flowIcon from "icons/diagram-3.svg";
 import reportIcon from "icons/graph-up.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { defineTexts } from "../../../shared/text";
 import { flowsPath, reportsPath } from "./paths";
 

@@ -2,7 +2,6 @@ import withdrawIcon from "icons/eye-slash.svg";
 import moreIcon from "icons/three-dots.svg";
 import deleteIcon from "icons/trash.svg";
 import { useState } from "react";
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { api, hasStatus, useLoad, useSession } from "../../../shared/api";
 import type { Article, KnowledgeBase } from "../../../shared/api/generated";
 import {
@@ -16,6 +15,7 @@ import {
   TextField,
 } from "../../../shared/editing";
 import { useQueryParameter } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import {
   Badge,
   Button,

@@ -1,5 +1,5 @@
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { bases } from "./documents";
 
 export const knowledgeSection: AreaSection = {

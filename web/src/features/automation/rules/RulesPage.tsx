@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
-import { NotFoundPage } from "../../../app/shell";
 import { hasStatus, useLoad } from "../../../shared/api";
 import { matchPath, usePath } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { ErrorState, Page, Skeleton } from "../../../shared/ui";
 import { type Kind, readStored, schemas, tables } from "./kinds";
 import { DocumentList } from "./list/DocumentList";

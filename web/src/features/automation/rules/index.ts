@@ -1,5 +1,5 @@
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { schemaPlace, tablePlace } from "./places";
 
 const Page = lazy(async () => ({ default: (await import("./RulesPage")).RulesPage }));

@@ -1,6 +1,6 @@
 import listeningIcon from "icons/megaphone.svg";
-import type { Area } from "../../../app/shell";
 import type { ChannelExtension } from "../../../shared/channels";
+import type { Area } from "../../../shared/shell";
 import { ListeningPage } from "./ListeningPage";
 import { SubscriptionList } from "./SubscriptionList";
 import { t } from "./texts";

@@ -1,6 +1,6 @@
 import icon from "icons/envelope-check.svg";
-import type { Area } from "../../../app/shell";
 import type { ChannelExtension } from "../../../shared/channels";
+import type { Area } from "../../../shared/shell";
 import { MailFields } from "./composer/MailFields";
 import { MailFooter } from "./composer/MailFooter";
 import { mailRefusal } from "./composer/recipients";

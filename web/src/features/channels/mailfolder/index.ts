@@ -1,5 +1,5 @@
 import icon from "icons/envelope-slash.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { FilteredMailPage } from "./FilteredMailPage";
 import { t } from "./texts";
 

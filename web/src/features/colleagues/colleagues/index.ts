@@ -1,5 +1,5 @@
 import icon from "icons/person-lines-fill.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { ColleaguesPage } from "./ColleaguesPage";
 import { ColleaguesProvider, UnheardBadge } from "./context";
 import { paths } from "./paths";

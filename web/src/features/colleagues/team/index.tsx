@@ -1,6 +1,6 @@
 import icon from "icons/chat-left-dots.svg";
 import { Suspense } from "react";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { Skeleton } from "../../../shared/ui";
 import { TeamScreen } from "./lazy";
 import { teamPath } from "./paths";

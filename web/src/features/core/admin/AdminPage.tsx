@@ -1,6 +1,6 @@
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { useLoad, useSession } from "../../../shared/api";
 import { isWithin, matchPath, navigate, Redirect, usePath } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import { SideNavigation, useCommands, WhenLoaded } from "../../../shared/ui";
 import { AgentList } from "./agents/AgentList";
 import { designs } from "./designs";

@@ -1,9 +1,9 @@
 import trashIcon from "icons/trash3.svg";
 import { Fragment, type ReactNode, useId, useState } from "react";
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { type Action, hasStatus, useAction, useLoad } from "../../../shared/api";
 import { ConflictBanner, LeaveGuard } from "../../../shared/editing";
 import { navigate } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import { Banner, Button, Form, IconButton, Page, toast, toastError, WhenLoaded } from "../../../shared/ui";
 import { t } from "./texts";
 import "./Editor.css";

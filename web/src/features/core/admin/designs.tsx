@@ -1,5 +1,3 @@
-import { colleagueDesigns } from "../../phone/telephony/colleagueDesigns";
-import { telephonyDesigns } from "../../phone/telephony/designs";
 import { ClientSecrets } from "./access/ClientSecrets";
 import { EmbedAddress } from "./access/EmbedAddress";
 import { ProviderSetup } from "./access/ProviderSetup";
@@ -14,6 +12,8 @@ import { WidgetSnippet } from "./kinds/WidgetSnippet";
 import { ModelTest } from "./ModelTest";
 import { memberListDesign, queueDesign } from "./queues/queueDesign";
 import { roleDesign } from "./roles/roleDesign";
+import { colleagueDesigns } from "./telephony/colleagueDesigns";
+import { telephonyDesigns } from "./telephony/designs";
 import { Deliveries } from "./webhooks/Deliveries";
 
 /** A kind that is not listed gets the default list and form. */

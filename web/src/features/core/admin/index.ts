@@ -1,5 +1,5 @@
 import icon from "icons/sliders.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { AdminPage } from "./AdminPage";
 import { t } from "./texts";
 

@@ -6,8 +6,6 @@ import consentsIcon from "icons/person-check.svg";
 import telephonyIcon from "icons/telephone.svg";
 import type { ComponentType } from "react";
 import type { Session } from "../../../shared/api/generated";
-import { TelephonyPage } from "../../phone/telephony/TelephonyPage";
-import { t as telephonyText } from "../../phone/telephony/texts";
 import { AuditPage } from "./audit/AuditPage";
 import { t as auditText } from "./audit/texts";
 import { ChannelPages } from "./channels/ChannelPages";
@@ -18,6 +16,8 @@ import { t as checklistText } from "./checklist/texts";
 import { ClusterPage } from "./cluster/ClusterPage";
 import { t as clusterText } from "./cluster/texts";
 import type { Kind } from "./kinds/kind";
+import { TelephonyPage } from "./telephony/TelephonyPage";
+import { t as telephonyText } from "./telephony/texts";
 
 /** The groups of the navigation, in order. The first has no heading. */
 export const groups = [

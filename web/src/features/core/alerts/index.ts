@@ -1,5 +1,5 @@
 import icon from "icons/bell.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { AlertsPage } from "./AlertsPage";
 import { OpenCount } from "./OpenCount";
 import { t } from "./texts";

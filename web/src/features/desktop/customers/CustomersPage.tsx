@@ -1,7 +1,7 @@
 import searchIcon from "icons/search.svg";
 import callbackIcon from "icons/telephone-outbound.svg";
-import { NotFoundPage } from "../../../app/shell";
 import { matchPath, navigate, usePath } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { Page, Tabs, useCommands } from "../../../shared/ui";
 import { CustomerPage } from "./CustomerPage";
 import { CustomerSearch } from "./CustomerSearch";

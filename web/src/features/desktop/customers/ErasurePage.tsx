@@ -1,7 +1,7 @@
-import { NotFoundPage } from "../../../app/shell";
 import { api, errorMessage, usePolled } from "../../../shared/api";
 import type { Erasure } from "../../../shared/api/generated";
 import { Facts } from "../../../shared/conversation";
+import { NotFoundPage } from "../../../shared/shell";
 import { formatDateTime, formatList } from "../../../shared/text";
 import { Banner, Page, ProgressBar, Section, WhenLoaded } from "../../../shared/ui";
 import { t } from "./texts";

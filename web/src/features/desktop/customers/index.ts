@@ -1,5 +1,5 @@
 import icon from "icons/person-vcard.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { CustomersPage } from "./CustomersPage";
 import { t } from "./texts";
 

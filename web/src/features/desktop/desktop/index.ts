@@ -1,5 +1,5 @@
 import inboxIcon from "icons/inbox.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { DesktopPage } from "./DesktopPage";
 import { DesktopProvider } from "./DesktopProvider";
 import { desktopPath } from "./paths";

@@ -1,10 +1,10 @@
 import scriptIcon from "icons/card-checklist.svg";
 import plusIcon from "icons/plus-lg.svg";
 import { useState } from "react";
-import { NotFoundPage } from "../../../app/shell";
 import { api, hasStatus, largestPage, readPages, useLoad } from "../../../shared/api";
 import type { AgentScript } from "../../../shared/api/generated";
 import { matchPath, usePath, useQueryParameter } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { useDebounced } from "../../../shared/state";
 import { Button, type Column, EmptyState, Page, SearchInput, Table, WhenLoaded } from "../../../shared/ui";
 import { scriptsPath } from "./document";

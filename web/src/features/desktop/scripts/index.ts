@@ -1,6 +1,6 @@
 import icon from "icons/card-checklist.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { scriptsPath } from "./document";
 import { t } from "./texts";
 

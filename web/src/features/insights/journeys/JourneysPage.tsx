@@ -1,6 +1,6 @@
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { api, hasStatus, useLoad, useSession } from "../../../shared/api";
 import { matchPath, usePath } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import { WhenLoaded } from "../../../shared/ui";
 import { JourneyEditor } from "./editor/JourneyEditor";
 import { JourneyList } from "./JourneyList";

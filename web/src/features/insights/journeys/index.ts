@@ -1,5 +1,5 @@
 import icon from "icons/funnel.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { JourneysPage } from "./JourneysPage";
 import { t } from "./texts";
 

@@ -1,5 +1,5 @@
 import reportsIcon from "icons/bar-chart.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { ReportsPage } from "./ReportsPage";
 import { t } from "./texts";
 

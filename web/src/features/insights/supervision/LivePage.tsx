@@ -1,10 +1,10 @@
 import fullScreenIcon from "icons/arrows-fullscreen.svg";
 import emergencyIcon from "icons/exclamation-octagon.svg";
 import { useState } from "react";
-import { NotFoundPage } from "../../../app/shell";
 import { api, usePolled, useSession } from "../../../shared/api";
 import type { Wallboard } from "../../../shared/api/generated";
 import { navigate, usePath, useQueryParameter } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { Banner, Button, IconButton, LinkButton, Page, Tabs, WhenLoaded } from "../../../shared/ui";
 import { AgentsView } from "./AgentsView";
 import { ContinuityView } from "./ContinuityView";

@@ -1,5 +1,5 @@
 import icon from "icons/broadcast.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { LivePage } from "./LivePage";
 import { t } from "./texts";
 

@@ -1,5 +1,5 @@
 import icon from "icons/signpost-split.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { t } from "./texts";
 import { WhatIfPage } from "./WhatIfPage";
 

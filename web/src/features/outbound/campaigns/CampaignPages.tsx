@@ -1,7 +1,7 @@
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { useSession } from "../../../shared/api";
 import { EditorLoader, newId } from "../../../shared/editing";
 import { matchPath, Redirect, usePath } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import { Dashboard } from "./Dashboard";
 import { campaigns, type Draft, dashboardPath, type References } from "./documents";
 import { blankCampaign } from "./editor/drafts";

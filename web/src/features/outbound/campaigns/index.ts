@@ -1,6 +1,6 @@
 import attemptsIcon from "icons/list-check.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { campaigns, dashboardPath } from "./documents";
 import { t } from "./texts";
 

@@ -1,6 +1,6 @@
 import { type ComponentType, lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
 import type { ListedKind } from "../../../shared/editing";
+import type { AreaSection } from "../../../shared/shell";
 import { callableTimes, contactLists, doNotContactLists, ruleSets, templates } from "./kinds";
 import "./contacts.css";
 

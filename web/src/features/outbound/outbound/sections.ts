@@ -1,4 +1,4 @@
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { attemptsSection, campaignsSection } from "../campaigns";
 import { contactSections } from "../contacts/sections";
 

@@ -2,7 +2,7 @@ import pointIcon from "icons/box-arrow-in-right.svg";
 import logIcon from "icons/inbox.svg";
 import importIcon from "icons/upload.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { importPath, logPath, mayCapture, pointKind } from "./points";
 import { t } from "./texts";
 

@@ -1,10 +1,10 @@
 import icon from "icons/lightning-charge.svg";
 import addIcon from "icons/plus-lg.svg";
-import { NoAccessPage } from "../../../app/shell";
 import { api, useLoad, usePolled, useSession } from "../../../shared/api";
 import type { TriggerBacklog } from "../../../shared/api/generated";
 import { newId } from "../../../shared/editing";
 import { matchPath, usePath, useQueryParameter } from "../../../shared/router";
+import { NoAccessPage } from "../../../shared/shell";
 import {
   Badge,
   type Column,

@@ -1,6 +1,6 @@
 import icon from "icons/lightning-charge.svg";
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { triggers } from "./documents";
 
 export const triggersSection: AreaSection = {

@@ -1,7 +1,7 @@
 import { Suspense, useState } from "react";
-import { NoAccessPage, NotFoundPage } from "../../../app/shell";
 import { useSession } from "../../../shared/api";
 import { matchPath, navigate, Redirect, usePath, useSearch } from "../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../shared/shell";
 import { Page, Skeleton, Tabs, useCommands } from "../../../shared/ui";
 import { DirectoryProvider } from "./directory";
 import { ItemPage } from "./item/ItemPage";

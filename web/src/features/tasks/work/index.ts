@@ -1,5 +1,5 @@
 import icon from "icons/clipboard-check.svg";
-import type { Area } from "../../../app/shell";
+import type { Area } from "../../../shared/shell";
 import { sections } from "./sections";
 import { TasksPage } from "./TasksPage";
 import { t } from "./texts";

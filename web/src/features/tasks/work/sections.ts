@@ -1,7 +1,7 @@
 import backlogIcon from "icons/bar-chart.svg";
 import binIcon from "icons/inboxes.svg";
 import listIcon from "icons/list-task.svg";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { captureSections } from "../capture";
 import { Backlog } from "./backlog/Backlog";
 import { Bins } from "./backlog/Bins";

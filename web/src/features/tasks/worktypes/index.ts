@@ -1,6 +1,6 @@
 import { lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
 import type { Session } from "../../../shared/api/generated";
+import type { AreaSection } from "../../../shared/shell";
 import { workbins, worktypes } from "./documents";
 
 const allows = ({ clusterRoles }: Session) =>

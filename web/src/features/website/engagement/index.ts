@@ -3,7 +3,7 @@ import scoresIcon from "icons/graph-up-arrow.svg";
 import icon from "icons/magnet.svg";
 import visitorsIcon from "icons/people.svg";
 import { type ComponentType, lazy } from "react";
-import { type AreaSection, sectionedArea } from "../../../app/shell";
+import { type AreaSection, sectionedArea } from "../../../shared/shell";
 import { actionMaps, outcomes, paths, segments, sites } from "./kinds";
 import { t } from "./texts";
 

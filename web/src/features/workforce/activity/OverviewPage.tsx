@@ -1,6 +1,6 @@
-import { NotFoundPage } from "../../../app/shell";
 import { bearerToken, useSession } from "../../../shared/api";
 import { Link, matchPath, usePath } from "../../../shared/router";
+import { NotFoundPage } from "../../../shared/shell";
 import { LinkButton, Page, StaleBanner, WhenLoaded } from "../../../shared/ui";
 import { OwnAppointments } from "./coaching/Appointments";
 import { OwnAssignments } from "./learning/OwnAssignments";

@@ -1,5 +1,5 @@
 import icon from "icons/person-badge.svg";
-import { sectionedArea } from "../../../app/shell";
+import { sectionedArea } from "../../../shared/shell";
 import { activityPath } from "./paths";
 import { sections } from "./sections";
 import { t } from "./texts";

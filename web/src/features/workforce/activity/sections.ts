@@ -9,8 +9,8 @@ import profilesIcon from "icons/sliders.svg";
 import timeOffIcon from "icons/sun.svg";
 import teamIcon from "icons/trophy.svg";
 import { type ComponentType, lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
 import type { Session } from "../../../shared/api/generated";
+import type { AreaSection } from "../../../shared/shell";
 import * as paths from "./paths";
 import { t } from "./texts";
 

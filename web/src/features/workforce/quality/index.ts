@@ -1,5 +1,5 @@
 import icon from "icons/patch-check.svg";
-import { sectionedArea } from "../../../app/shell";
+import { sectionedArea } from "../../../shared/shell";
 import { sections } from "./sections";
 import { t } from "./texts";
 

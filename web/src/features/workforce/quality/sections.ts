@@ -4,8 +4,8 @@ import auditIcon from "icons/journal-text.svg";
 import searchIcon from "icons/search.svg";
 import calibrationsIcon from "icons/sliders.svg";
 import { type ComponentType, lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
 import type { ListedKind } from "../../../shared/editing";
+import type { AreaSection } from "../../../shared/shell";
 import { formKind, policyKind, programKind, surveyFormKind, topicKind } from "./kinds";
 import { t } from "./texts";
 

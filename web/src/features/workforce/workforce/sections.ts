@@ -7,7 +7,7 @@ import forecastIcon from "icons/graph-up.svg";
 import overviewIcon from "icons/list-check.svg";
 import liveIcon from "icons/person-check.svg";
 import { type ComponentType, lazy } from "react";
-import type { AreaSection } from "../../../app/shell";
+import type { AreaSection } from "../../../shared/shell";
 import { type KindId, kindOf } from "./configuration/kinds";
 import { t } from "./texts";
 

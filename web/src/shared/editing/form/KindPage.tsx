@@ -1,8 +1,8 @@
 import addIcon from "icons/plus-lg.svg";
 import type { ComponentType, ReactNode } from "react";
-import { NoAccessPage } from "../../../app/shell";
 import { request, useLoad, useSession, type Versioned } from "../../api";
 import { matchPath, usePath, useQueryParameter } from "../../router";
+import { NoAccessPage } from "../../shell";
 import { type Column, EmptyState, LinkButton, Page, SearchInput, Table, WhenLoaded } from "../../ui";
 import { newId } from "../identifiers";
 import { type Listed, readAll, readLists } from "../lists";

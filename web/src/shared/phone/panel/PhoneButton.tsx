@@ -1,7 +1,7 @@
 import settingsIcon from "icons/sliders.svg";
 import phoneIcon from "icons/telephone.svg";
 import { useId, useState } from "react";
-import { RailButton } from "../../../app/shell";
+import { RailButton } from "../../shell";
 import { Icon, Popover, StatusDot, useCommands } from "../../ui";
 import { usePhone, useSoftphone } from "../context";
 import { shortcuts } from "../shortcuts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../site/widget/tests/seeded";
+import { forSeeds } from "../../testing/seeded";
 import { axisTicks, runs } from "../charts/geometry";
 import { calendarDay, resolvePeriod } from "../period";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../site/widget/tests/seeded";
+import { forSeeds } from "../../testing/seeded";
 import { incomplete, parseTexts, storedTexts, toLocalTime } from "../caseValues";
 
 const worktype = { attributes: ["text", "integer", "number", "boolean", "date"].map((type) => ({ name: type, type })) };

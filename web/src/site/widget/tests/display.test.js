@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { forSeeds } from "../../../shared/testing/seeded";
 import { backoffMs, maxDelayMs } from "../logic/backoff";
 import { contrast, palette } from "../logic/color";
 import { fileRefusal, lengthRefusal } from "../logic/limits";
 import { newStatus, screen } from "../logic/screen";
 import { unread } from "../logic/thread";
-import { forSeeds } from "./seeded";
 
 function screenOf(settings, status) {
   return screen({

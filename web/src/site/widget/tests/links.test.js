@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { forSeeds } from "../../../shared/testing/seeded";
 import { splitLinks } from "../../../shared/text/links";
-import { forSeeds } from "./seeded";
 
 const links = (text) => splitLinks(text).flatMap((part) => part.href ?? []);
 

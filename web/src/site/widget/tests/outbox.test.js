@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { forSeeds } from "../../../shared/testing/seeded";
 import { acknowledge, inOrder, newEntry, nextToSend } from "../logic/outbox";
 import { newStatus } from "../logic/screen";
 import { append, rows } from "../logic/thread";
-import { forSeeds } from "./seeded";
 
 /** A visitor and a server, with a network between them that delays and loses responses. */
 class Simulation {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { completions } from "../form/completion";
 import { layOut } from "../layout/layout";
 import { changesBetween } from "../model/changes";

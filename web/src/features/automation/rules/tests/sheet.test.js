@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { formatCells, parseCells } from "../sheet/clipboard";
 import { arrangeColumns, cellsOf, moved, pasteBounds, spliced, writeCells } from "../sheet/edits";
 import { compareLines } from "../versions/compare";

@@ -1,6 +1,6 @@
-import { NotFoundPage } from "../../../../app/shell";
 import { channelOf } from "../../../../shared/channels";
 import { Link, matchPath, usePath } from "../../../../shared/router";
+import { NotFoundPage } from "../../../../shared/shell";
 import { Icon, Page } from "../../../../shared/ui";
 import { DocumentEditor } from "../kinds/DocumentEditor";
 import type { Kind } from "../kinds/kind";

@@ -1,7 +1,7 @@
 import { useContext } from "react";
-import { NoAccessPage, NotFoundPage } from "../../../../app/shell";
 import { ApiError } from "../../../../shared/api";
 import { idProblem } from "../../../../shared/editing";
+import { NoAccessPage, NotFoundPage } from "../../../../shared/shell";
 import { Field, Input } from "../../../../shared/ui";
 import { Editor, EditorLoader } from "../Editor";
 import { adminPath, newId } from "../paths";

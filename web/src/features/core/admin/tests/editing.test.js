@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { periodsByDay } from "../../../../shared/ui/week";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
 import { gapsToReport } from "../changes/coverage";
 import { EditConflict, formEdit, membershipEdit } from "../changes/edits";
 import { toOpening, toWeekly } from "../hours/weekly";

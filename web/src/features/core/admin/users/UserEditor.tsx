@@ -1,6 +1,6 @@
-import { passwordLength } from "../../../../app/shell";
 import { api } from "../../../../shared/api";
 import { useQueryParameter } from "../../../../shared/router";
+import { passwordLength } from "../../../../shared/shell";
 import { Checkbox, Field, FieldGroup, Input, Section, Switch } from "../../../../shared/ui";
 import { UserGrants } from "../access/UserGrants";
 import { Editor, EditorLoader } from "../Editor";

@@ -1,9 +1,9 @@
 import { useState } from "react";
-import { passwordProblem } from "../../../../app/shell";
 import { refreshSession, useAction, useSession } from "../../../../shared/api";
 import type { Agent, Queue, User } from "../../../../shared/api/generated";
 import { idProblem, suggestId } from "../../../../shared/editing";
 import { navigate } from "../../../../shared/router";
+import { passwordProblem } from "../../../../shared/shell";
 import { useFields } from "../../../../shared/state";
 import { rejectFields } from "../../../../shared/ui";
 import { formEdit } from "../changes/edits";

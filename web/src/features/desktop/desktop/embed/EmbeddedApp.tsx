@@ -1,10 +1,10 @@
 import signOutIcon from "icons/box-arrow-right.svg";
 import desktopIcon from "icons/chat-square-dots.svg";
 import { useEffect, useState } from "react";
-import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../../../app/shell";
 import { api, sessionState, signOut, useLoad, useSession } from "../../../../shared/api";
 import { CallStrip, PhoneButton, PhoneProvider } from "../../../../shared/phone";
 import { isWithin, navigate, usePath } from "../../../../shared/router";
+import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../../../shared/shell";
 import { useStore } from "../../../../shared/state";
 import {
   Banner,

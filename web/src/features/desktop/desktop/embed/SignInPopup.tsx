@@ -1,6 +1,6 @@
-import { EntryCard } from "../../../../app/shell";
 import { api, signOut, useLoad, useSession } from "../../../../shared/api";
 import { usePageTitle, useQueryParameter } from "../../../../shared/router";
+import { EntryCard } from "../../../../shared/shell";
 import { Button, toastError, WhenLoaded } from "../../../../shared/ui";
 import { t } from "./texts";
 

@@ -1,7 +1,7 @@
 import queueIcon from "icons/headset.svg";
 import mutedIcon from "icons/volume-mute.svg";
 import soundIcon from "icons/volume-up.svg";
-import { RailButton } from "../../../../app/shell";
+import { RailButton } from "../../../../shared/shell";
 import { useStore } from "../../../../shared/state";
 import { Icon, Menu, MenuGroup, MenuItem, StatusDot } from "../../../../shared/ui";
 import { describeStatus, presenceOf, presences, presenceTone, takesOffers } from "../model/presence";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { fillPlaceholders, firstPlaceholder, placeholderValues } from "../model/placeholders";
 import { explainReceipt } from "../model/receipt";
 

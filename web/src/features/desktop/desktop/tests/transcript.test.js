@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { composerKinds, emptyDraft } from "../model/composing";
 import { isEchoed, readyToSend } from "../model/outgoing";
 import { withMessages, withNewest, withOlder } from "../model/transcript";

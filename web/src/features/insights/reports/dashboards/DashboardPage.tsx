@@ -1,9 +1,9 @@
 import dashboardIcon from "icons/grid-1x2.svg";
 import addIcon from "icons/plus-lg.svg";
 import { useState } from "react";
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useAction, useLoad } from "../../../../shared/api";
 import type { DashboardEntry, DashboardWidget } from "../../../../shared/api/generated";
+import { NotFoundPage } from "../../../../shared/shell";
 import { Button, EmptyState, Page, toastError, WhenLoaded } from "../../../../shared/ui";
 import { useReports } from "../context";
 import { saveDocument } from "../saved/documents";

@@ -1,9 +1,9 @@
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useLoad } from "../../../../shared/api";
 import type { Explanation, InteractionDetail } from "../../../../shared/api/generated";
 import { Facts } from "../../../../shared/conversation";
 import { Recordings } from "../../../../shared/recordings";
 import { useQueryParameter } from "../../../../shared/router";
+import { NotFoundPage } from "../../../../shared/shell";
 import { formatDateTime } from "../../../../shared/text";
 import {
   ErrorState,

@@ -1,8 +1,8 @@
 import { useState } from "react";
-import { NoAccessPage, NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useLoad } from "../../../../shared/api";
 import type { SavedViewEntry } from "../../../../shared/api/generated";
 import { useSearch } from "../../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../../shared/shell";
 import { WhenLoaded } from "../../../../shared/ui";
 import { useReports } from "../context";
 import { decodeQuery, encodeQuery } from "../model/address";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { decodeQuery, encodeQuery } from "../model/address";
 import { intervalStarts } from "../model/intervals";
 import { periodOf, withPeriod } from "../model/query";

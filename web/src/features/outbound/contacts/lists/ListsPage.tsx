@@ -1,9 +1,9 @@
 import uploadIcon from "icons/upload.svg";
-import { NoAccessPage } from "../../../../app/shell";
 import { api, useLoad, useSession } from "../../../../shared/api";
 import type { ContactList } from "../../../../shared/api/generated";
 import { EditorForm, type EditorProps, KindPage, newId, useEditor } from "../../../../shared/editing";
 import { matchPath, usePath } from "../../../../shared/router";
+import { NoAccessPage } from "../../../../shared/shell";
 import { formatNumber } from "../../../../shared/text";
 import { Banner, type Column, LinkButton, Section } from "../../../../shared/ui";
 import { NewListPage } from "../files/NewListPage";

@@ -1,8 +1,8 @@
 import customerIcon from "icons/person.svg";
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, usePolled, useSession } from "../../../../shared/api";
 import type { SiteVisit, VisitDetail } from "../../../../shared/api/generated";
 import { Facts, JourneyList, VisitScores } from "../../../../shared/conversation";
+import { NotFoundPage } from "../../../../shared/shell";
 import { formatDateTime, labelOf, textFields } from "../../../../shared/text";
 import {
   type Column,

@@ -1,8 +1,8 @@
 import { useState } from "react";
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useAction, usePolled, useSession } from "../../../../shared/api";
 import type { CoachingDetail, CoachingStateChange } from "../../../../shared/api/generated";
 import { Facts } from "../../../../shared/conversation";
+import { NotFoundPage } from "../../../../shared/shell";
 import { Button, ConfirmDialog, LinkButton, Page, StaleBanner, toastError, WhenLoaded } from "../../../../shared/ui";
 import { FileView, WebLink } from "../files";
 import { Card, refreshMs } from "../parts";

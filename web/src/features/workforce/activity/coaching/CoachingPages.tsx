@@ -1,6 +1,6 @@
-import { NoAccessPage, NotFoundPage } from "../../../../app/shell";
 import { useSession } from "../../../../shared/api";
 import { matchPath, usePath } from "../../../../shared/router";
+import { NoAccessPage, NotFoundPage } from "../../../../shared/shell";
 import { Page } from "../../../../shared/ui";
 import { Card } from "../parts";
 import { coachingPath } from "../paths";

@@ -1,7 +1,7 @@
 import { useState } from "react";
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useAction, useLoad, useSession } from "../../../../shared/api";
 import type { Lesson } from "../../../../shared/api/generated";
+import { NotFoundPage } from "../../../../shared/shell";
 import { formatDate, formatPercent } from "../../../../shared/text";
 import {
   Badge,

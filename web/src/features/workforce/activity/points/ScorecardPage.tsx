@@ -1,5 +1,5 @@
-import { NotFoundPage } from "../../../../app/shell";
 import { hasStatus, useSession } from "../../../../shared/api";
+import { NotFoundPage } from "../../../../shared/shell";
 import { Page, StaleBanner, WhenLoaded } from "../../../../shared/ui";
 import { Card } from "../parts";
 import { teamPath } from "../paths";

@@ -1,8 +1,8 @@
-import { NotFoundPage } from "../../../../app/shell";
 import { api, hasStatus, useLoad, useSession } from "../../../../shared/api";
 import type { QualityDetail } from "../../../../shared/api/generated";
 import { Facts } from "../../../../shared/conversation";
 import { Link, useQueryParameter } from "../../../../shared/router";
+import { NotFoundPage } from "../../../../shared/shell";
 import { formatDateTime, formatDuration, formatList } from "../../../../shared/text";
 import { mediumOf, Page, Section, WhenLoaded } from "../../../../shared/ui";
 import { CoachButton } from "../CoachButton";

@@ -1,5 +1,5 @@
-import { NotFoundPage } from "../../../../app/shell";
 import { matchPath, usePath } from "../../../../shared/router";
+import { NotFoundPage } from "../../../../shared/shell";
 import { InteractionPage } from "../interaction/InteractionPage";
 import { searchPath } from "./address";
 import { SearchPage } from "./SearchPage";

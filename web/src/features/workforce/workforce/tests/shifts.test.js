@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { forSeeds } from "../../../../site/widget/tests/seeded";
+import { forSeeds } from "../../../../shared/testing/seeded";
 import { clockAt, dayStart, hour, minute, timesAt } from "../schedules/clock";
 import { adjusted, layoutOf, placed } from "../schedules/editor/shifts";
 

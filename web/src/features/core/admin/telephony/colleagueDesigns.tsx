@@ -1,8 +1,8 @@
-import { describePresence, presences } from "../../../shared/directory";
-import type { Design } from "../../core/admin/kinds/design";
-import type { Schema } from "../../core/admin/kinds/schema";
-import { t as adminText } from "../../core/admin/texts";
-import { builtIn } from "../../core/admin/users/roles";
+import { describePresence, presences } from "../../../../shared/directory";
+import type { Design } from "../kinds/design";
+import type { Schema } from "../kinds/schema";
+import { t as adminText } from "../texts";
+import { builtIn } from "../users/roles";
 import { namesIn, namesOf } from "./cells";
 import { t } from "./colleagueTexts";
 import { LastSync } from "./LastSync";

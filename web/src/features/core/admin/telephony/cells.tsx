@@ -1,8 +1,8 @@
-import { api } from "../../../shared/api";
-import type { TelephonyPeer } from "../../../shared/api/generated";
-import { type Listed, readLists } from "../../../shared/editing";
-import { Badge, type Column } from "../../../shared/ui";
-import { nameIn, type Snapshot, type StoredDocument } from "../../core/admin/documents";
+import { api } from "../../../../shared/api";
+import type { TelephonyPeer } from "../../../../shared/api/generated";
+import { type Listed, readLists } from "../../../../shared/editing";
+import { Badge, type Column } from "../../../../shared/ui";
+import { nameIn, type Snapshot, type StoredDocument } from "../documents";
 import { PeerState } from "./PeerState";
 import { t } from "./texts";
 

@@ -1,7 +1,7 @@
 import plusIcon from "icons/plus-lg.svg";
 import phoneIcon from "icons/telephone.svg";
-import { api, errorMessage, usePolled, useSession } from "../../../shared/api";
-import type { TelephonyHealth, TelephonyPeer } from "../../../shared/api/generated";
+import { api, errorMessage, usePolled, useSession } from "../../../../shared/api";
+import type { TelephonyHealth, TelephonyPeer } from "../../../../shared/api/generated";
 import {
   Badge,
   Banner,
@@ -15,8 +15,8 @@ import {
   Section,
   Table,
   WhenLoaded,
-} from "../../../shared/ui";
-import { adminPath, newId } from "../../core/admin/paths";
+} from "../../../../shared/ui";
+import { adminPath, newId } from "../paths";
 import { DialTest } from "./DialTest";
 import { PeerState } from "./PeerState";
 import { t } from "./texts";

@@ -1,7 +1,7 @@
 import { Suspense } from "react";
-import { useSession } from "../../shared/api";
-import { closestTo, matchPath, navigate, Redirect, usePath } from "../../shared/router";
-import { SideNavigation, Skeleton, useCommands } from "../../shared/ui";
+import { useSession } from "../api";
+import { closestTo, matchPath, navigate, Redirect, usePath } from "../router";
+import { SideNavigation, Skeleton, useCommands } from "../ui";
 import type { Area, AreaSection } from "./area";
 import { NoAccessPage, NotFoundPage } from "./MessagePages";
 import { t } from "./texts";

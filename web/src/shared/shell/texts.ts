@@ -1,4 +1,4 @@
-import { defineTexts } from "../../shared/text";
+import { defineTexts } from "../text";
 
 export const t = defineTexts({
   product: "Tandem",

@@ -1,5 +1,5 @@
-import type { TelephonyPeer } from "../../../shared/api/generated";
-import { Badge, type Tone } from "../../../shared/ui";
+import type { TelephonyPeer } from "../../../../shared/api/generated";
+import { Badge, type Tone } from "../../../../shared/ui";
 import { t } from "./texts";
 
 const tones: Record<string, Tone> = { online: "success", offline: "danger", notLoaded: "warning" };

@@ -1,8 +1,8 @@
 import offlineIcon from "icons/wifi-off.svg";
 import { useEffect, useState } from "react";
-import { connectionState, events } from "../../shared/api";
-import { useStore } from "../../shared/state";
-import { Banner, Button } from "../../shared/ui";
+import { connectionState, events } from "../api";
+import { useStore } from "../state";
+import { Banner, Button } from "../ui";
 import { t } from "./texts";
 
 /** An interruption shorter than this is not worth a banner. */

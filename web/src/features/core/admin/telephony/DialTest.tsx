@@ -1,7 +1,7 @@
 import { useState } from "react";
-import { api, useAction } from "../../../shared/api";
-import { type Listed, nameOf, readLists } from "../../../shared/editing";
-import { Banner, Button, Field, Form, Input, rejectFields, Section, type Tone } from "../../../shared/ui";
+import { api, useAction } from "../../../../shared/api";
+import { type Listed, nameOf, readLists } from "../../../../shared/editing";
+import { Banner, Button, Field, Form, Input, rejectFields, Section, type Tone } from "../../../../shared/ui";
 import { t } from "./texts";
 
 interface Finding {

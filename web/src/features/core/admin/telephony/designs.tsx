@@ -1,9 +1,9 @@
-import { api } from "../../../shared/api";
-import type { AssignedNumber } from "../../../shared/api/generated";
-import { Badge } from "../../../shared/ui";
-import { displayName } from "../../core/admin/documents";
-import type { Design } from "../../core/admin/kinds/design";
-import { t as adminText } from "../../core/admin/texts";
+import { api } from "../../../../shared/api";
+import type { AssignedNumber } from "../../../../shared/api/generated";
+import { Badge } from "../../../../shared/ui";
+import { displayName } from "../documents";
+import type { Design } from "../kinds/design";
+import { t as adminText } from "../texts";
 import { byId, namesIn, namesOf, readPeers, stateColumn, transportColumn, transportLabels } from "./cells";
 import { PromptAudio, PromptPlayer } from "./PromptAudio";
 import { t } from "./texts";

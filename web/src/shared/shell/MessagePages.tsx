@@ -1,7 +1,7 @@
 import lockIcon from "icons/lock.svg";
 import signpostIcon from "icons/signpost-split.svg";
-import { usePageTitle } from "../../shared/router";
-import { EmptyState, LinkButton } from "../../shared/ui";
+import { usePageTitle } from "../router";
+import { EmptyState, LinkButton } from "../ui";
 import { t } from "./texts";
 
 export function NotFoundPage() {

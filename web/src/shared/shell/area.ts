@@ -1,6 +1,6 @@
 import type { ComponentType, ReactNode } from "react";
-import type { Session } from "../../shared/api/generated";
-import { isWithin } from "../../shared/router";
+import type { Session } from "../api/generated";
+import { isWithin } from "../router";
 
 /** A feature's part of the app. List it in `areas.ts`. */
 export interface Area {

@@ -1,6 +1,6 @@
 import { useEffect } from "react";
-import { events, sessionState } from "../../shared/api";
-import { useStore } from "../../shared/state";
+import { events, sessionState } from "../api";
+import { useStore } from "../state";
 
 /** Holds the tab's event stream open while the user is signed in. */
 export function useEventStream(): void {

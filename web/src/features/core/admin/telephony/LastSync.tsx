@@ -1,8 +1,8 @@
 import syncIcon from "icons/arrow-repeat.svg";
-import { api, useAction, usePolled } from "../../../shared/api";
-import type { PhoneSystemSync } from "../../../shared/api/generated";
-import { formatDateTime } from "../../../shared/text";
-import { Banner, Button, Section, Table, toast, toastError, WhenLoaded } from "../../../shared/ui";
+import { api, useAction, usePolled } from "../../../../shared/api";
+import type { PhoneSystemSync } from "../../../../shared/api/generated";
+import { formatDateTime } from "../../../../shared/text";
+import { Banner, Button, Section, Table, toast, toastError, WhenLoaded } from "../../../../shared/ui";
 import { t } from "./colleagueTexts";
 
 const refreshMs = 5000;

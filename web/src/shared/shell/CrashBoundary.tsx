@@ -1,6 +1,6 @@
 import bugIcon from "icons/bug.svg";
 import { Component, type ReactNode } from "react";
-import { Button, EmptyState } from "../../shared/ui";
+import { Button, EmptyState } from "../ui";
 import { t } from "./texts";
 
 /** Replaces children that fail to render with a message, so that the rest of the app stays usable. */
