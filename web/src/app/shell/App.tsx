@@ -1,8 +1,7 @@
 import { type ComponentType, useEffect } from "react";
 import { refreshSession, sessionState, useLoad } from "../../shared/api";
 import { Redirect, usePath, useQueryParameter } from "../../shared/router";
-import type { Area } from "../../shared/shell/area";
-import { CrashBoundary } from "../../shared/shell/CrashBoundary";
+import { type Area, CrashBoundary } from "../../shared/shell";
 import { useStore } from "../../shared/state";
 import { ErrorState, Spinner, Toasts } from "../../shared/ui";
 import { SetupPage } from "./SetupPage";

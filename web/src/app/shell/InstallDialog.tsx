@@ -1,5 +1,5 @@
-import { t } from "../../shared/shell/texts";
 import { Dialog } from "../../shared/ui";
+import { t } from "./texts";
 
 /** The steps for browsers that do not let a page start the installation. */
 export function InstallDialog({ onClose }: { onClose: () => void }) {

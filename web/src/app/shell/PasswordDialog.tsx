@@ -1,9 +1,9 @@
 import { useId } from "react";
 import { api, useAction, useSession } from "../../shared/api";
-import { passwordLength, passwordProblem } from "../../shared/shell/password";
-import { t } from "../../shared/shell/texts";
+import { passwordLength, passwordProblem } from "../../shared/shell";
 import { useFields } from "../../shared/state";
 import { Button, Dialog, Field, Form, Input, rejectFields, toast } from "../../shared/ui";
+import { t } from "./texts";
 
 export function PasswordDialog({ onClose }: { onClose: () => void }) {
   const formId = useId();

@@ -1,11 +1,9 @@
 import commandIcon from "icons/command.svg";
 import { PhoneButton } from "../../shared/phone";
 import { Link, usePath } from "../../shared/router";
-import { type Area, owns } from "../../shared/shell/area";
-import { Logo } from "../../shared/shell/Logo";
-import { RailButton } from "../../shared/shell/RailButton";
-import { t } from "../../shared/shell/texts";
+import { type Area, Logo, owns, RailButton } from "../../shared/shell";
 import { Icon, openCommandPalette, paletteShortcut, Tooltip, useCurrentInView } from "../../shared/ui";
+import { t } from "./texts";
 import { UserMenu } from "./UserMenu";
 import "./Rail.css";
 

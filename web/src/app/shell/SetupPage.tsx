@@ -1,10 +1,9 @@
 import { api, beginSession, useAction, useLoad } from "../../shared/api";
 import { usePageTitle } from "../../shared/router";
-import { EntryCard } from "../../shared/shell/EntryCard";
-import { passwordLength, passwordProblem } from "../../shared/shell/password";
-import { t } from "../../shared/shell/texts";
+import { EntryCard, passwordLength, passwordProblem } from "../../shared/shell";
 import { useFields } from "../../shared/state";
 import { Banner, Button, Field, Form, Input, LinkButton, rejectFields, WhenLoaded } from "../../shared/ui";
+import { t } from "./texts";
 
 /** Creates the first administrator. The one-time token is the URL's fragment, which reaches no server's log. */
 export function SetupPage() {

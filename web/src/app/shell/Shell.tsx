@@ -2,15 +2,20 @@ import { type ReactNode, useEffect } from "react";
 import { useSession } from "../../shared/api";
 import { CallStrip, PhoneProvider } from "../../shared/phone";
 import { navigate, Redirect, usePath } from "../../shared/router";
-import { type Area, owns } from "../../shared/shell/area";
-import { ConnectionBanner } from "../../shared/shell/ConnectionBanner";
-import { CrashBoundary } from "../../shared/shell/CrashBoundary";
-import { NoAccessPage, NoAreasPage, NotFoundPage } from "../../shared/shell/MessagePages";
-import { t } from "../../shared/shell/texts";
-import { useEventStream } from "../../shared/shell/useEventStream";
+import {
+  type Area,
+  ConnectionBanner,
+  CrashBoundary,
+  NoAccessPage,
+  NoAreasPage,
+  NotFoundPage,
+  owns,
+  useEventStream,
+} from "../../shared/shell";
 import { CommandPalette, useCommands } from "../../shared/ui";
 import { GalleryPage } from "../gallery/GalleryPage";
 import { Rail } from "./Rail";
+import { t } from "./texts";
 import "./Shell.css";
 
 interface ShellProps {

@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { api, beginSession, useAction, useLoad } from "../../shared/api";
 import { usePageTitle, useQueryParameter } from "../../shared/router";
-import { EntryCard } from "../../shared/shell/EntryCard";
-import { t } from "../../shared/shell/texts";
+import { EntryCard } from "../../shared/shell";
 import { useFields } from "../../shared/state";
 import { Banner, Button, Field, Form, Input, LinkButton, Modal, rejectFields } from "../../shared/ui";
 import { signOnError } from "./signOnErrors";
+import { t } from "./texts";
 
 export const signedInPath = "/signed-in";
 

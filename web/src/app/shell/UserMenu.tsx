@@ -7,8 +7,7 @@ import lightIcon from "icons/sun.svg";
 import { useState } from "react";
 import { signOut, useSession } from "../../shared/api";
 import { navigate } from "../../shared/router";
-import { RailButton } from "../../shared/shell/RailButton";
-import { t } from "../../shared/shell/texts";
+import { RailButton } from "../../shared/shell";
 import { useStore } from "../../shared/state";
 import {
   Avatar,
@@ -25,6 +24,7 @@ import {
 } from "../../shared/ui";
 import { InstallDialog } from "./InstallDialog";
 import { PasswordDialog } from "./PasswordDialog";
+import { t } from "./texts";
 import "./UserMenu.css";
 
 const themeIcons = { system: systemIcon, light: lightIcon, dark: darkIcon };

@@ -1,8 +1,9 @@
-export type { Area, AreaSection } from "./area";
+export { type Area, type AreaSection, owns } from "./area";
 export { ConnectionBanner } from "./ConnectionBanner";
 export { CrashBoundary } from "./CrashBoundary";
 export { EntryCard } from "./EntryCard";
-export { NoAccessPage, NotFoundPage } from "./MessagePages";
+export { Logo } from "./Logo";
+export { NoAccessPage, NoAreasPage, NotFoundPage } from "./MessagePages";
 export { passwordLength, passwordProblem } from "./password";
 export { RailButton } from "./RailButton";
 export { sectionedArea } from "./sectionedArea";

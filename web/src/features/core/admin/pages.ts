@@ -15,22 +15,10 @@ import { ChecklistPage } from "./checklist/ChecklistPage";
 import { t as checklistText } from "./checklist/texts";
 import { ClusterPage } from "./cluster/ClusterPage";
 import { t as clusterText } from "./cluster/texts";
+import type { Group } from "./groups";
 import type { Kind } from "./kinds/kind";
 import { TelephonyPage } from "./telephony/TelephonyPage";
 import { t as telephonyText } from "./telephony/texts";
-
-/** The groups of the navigation, in order. The first has no heading. */
-export const groups = [
-  "start",
-  "routing",
-  "people",
-  "channels",
-  "telephony",
-  "colleagues",
-  "access",
-  "system",
-] as const;
-export type Group = (typeof groups)[number];
 
 /** A page at `/admin/{id}` that is not the list of a configuration kind. */
 export interface OtherPage {

@@ -1,7 +1,7 @@
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { useFloating } from "../../../../shared/ui";
 import type { Choice } from "../model";
-import type { SheetColumn } from "./Sheet";
+import type { SheetColumn } from "./column";
 import { t } from "./texts";
 
 const maxChoices = 50;

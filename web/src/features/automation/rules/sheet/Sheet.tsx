@@ -1,17 +1,8 @@
-import {
-  type CSSProperties,
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-  useEffect,
-  useId,
-  useRef,
-  useState,
-} from "react";
+import { type CSSProperties, type KeyboardEvent, type MouseEvent, useEffect, useId, useRef, useState } from "react";
 import { useLatest } from "../../../../shared/state";
 import { MenuItem, MenuList } from "../../../../shared/ui";
-import type { Choice, Side } from "../model";
 import { CellEditor } from "./CellEditor";
+import type { SheetColumn } from "./column";
 import { readCells } from "./edits";
 import { rowActions } from "./rowActions";
 import { type RowMarks, SheetRow } from "./SheetRow";
@@ -22,19 +13,6 @@ import type { SheetState } from "./useSheet";
 import { useSheetClipboard, useSheetKeys } from "./useSheetKeys";
 import { useSheetPointer } from "./useSheetPointer";
 import { rowHeight, useVisibleRows } from "./useVisibleRows";
-
-export interface SheetColumn {
-  name: string;
-  /** Absent for the note. */
-  side?: Side;
-  header: ReactNode;
-  /** The meaning of an empty cell. */
-  placeholder?: string;
-  /** Examples of valid cells. */
-  hint: string;
-  choices?: Choice[];
-  takesSeveral?: boolean;
-}
 
 interface SheetProps {
   sheet: SheetState;

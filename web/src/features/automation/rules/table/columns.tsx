@@ -14,8 +14,8 @@ import {
   textOf,
 } from "../model";
 import { describeType } from "../schema/describe";
+import type { SheetColumn } from "../sheet/column";
 import { arrangeColumns, moved, spliced } from "../sheet/edits";
-import type { SheetColumn } from "../sheet/Sheet";
 import { t } from "../texts";
 import type { OpenDocument } from "../useDocument";
 import { ListInput, ValueInput } from "../ValueInput";

@@ -4,7 +4,7 @@ import { Badge, Banner, LinkButton } from "../../../../shared/ui";
 import { membershipEdits } from "../changes/edits";
 import { listOf, nameIn, queuesOf } from "../documents";
 import type { Design } from "../kinds/design";
-import type { DocumentForm } from "../kinds/useDocumentForm";
+import type { DocumentForm } from "../kinds/documentForm";
 import { adminPath, newId } from "../paths";
 import { t as adminText } from "../texts";
 import { t } from "./texts";

@@ -4,7 +4,7 @@ import { api, useAction, usePolled } from "../../../../shared/api";
 import type { CaseSystemHealth, WebhookTest } from "../../../../shared/api/generated";
 import { formatDateTime, formatNumber } from "../../../../shared/text";
 import { Badge, Banner, Button, FigureTile, FigureTiles, Section, toastError, WhenLoaded } from "../../../../shared/ui";
-import type { DocumentForm } from "../kinds/useDocumentForm";
+import type { DocumentForm } from "../kinds/documentForm";
 import { describeAttempt } from "../webhooks/delivery";
 import { CallbackDialog } from "./CallbackDialog";
 import { SetupWarnings } from "./SetupWarnings";

@@ -3,11 +3,11 @@ import removeIcon from "icons/x-lg.svg";
 import { useContext, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { Banner, Button, IconButton, SearchInput } from "../../../../shared/ui";
+import type { DocumentForm } from "../kinds/documentForm";
 import { type DraftObject, toDraft } from "../kinds/draft";
 import { FormContext } from "../kinds/formContext";
 import { SchemaFields } from "../kinds/SchemaFields";
 import { itemsOf } from "../kinds/schema";
-import type { DocumentForm } from "../kinds/useDocumentForm";
 import { t } from "./texts";
 
 /** Each row has a menu of all agents or queues, so a long map is searched instead of drawn. */

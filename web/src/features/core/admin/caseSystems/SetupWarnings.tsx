@@ -6,8 +6,8 @@ import { Banner, Button, toastError } from "../../../../shared/ui";
 import { fieldEdit } from "../changes/edits";
 import { useReview } from "../changes/useReview";
 import { documentsOf, listOf, nameIn } from "../documents";
+import type { DocumentForm } from "../kinds/documentForm";
 import { KindsContext } from "../kinds/kind";
-import type { DocumentForm } from "../kinds/useDocumentForm";
 import { readSnapshot } from "../readDocuments";
 import { t } from "./texts";
 

@@ -5,7 +5,7 @@ import type { ChannelStatus, ChannelTest } from "../../../../shared/api/generate
 import { formatDateTime } from "../../../../shared/text";
 import { Banner, Button, FigureTile, FigureTiles, Section, toastError, WhenLoaded } from "../../../../shared/ui";
 import { Copyable } from "../access/Copyable";
-import type { DocumentForm } from "../kinds/useDocumentForm";
+import type { DocumentForm } from "../kinds/documentForm";
 import { ChannelName, counts, HealthBadge, useStatuses } from "./status";
 import { t } from "./texts";
 

@@ -4,7 +4,7 @@ import { formatDateTime } from "../../../../shared/text";
 import { Badge, type Column, describeHours, Spinner, Table } from "../../../../shared/ui";
 import { listOf } from "../documents";
 import type { Design } from "../kinds/design";
-import type { DocumentForm } from "../kinds/useDocumentForm";
+import type { DocumentForm } from "../kinds/documentForm";
 import { adminPath } from "../paths";
 import { t as adminText } from "../texts";
 import { Openings } from "./Openings";

@@ -8,12 +8,13 @@ import { adminPath, newId } from "../paths";
 import { readDocuments, readSnapshot } from "../readDocuments";
 import { inSentence, t } from "../texts";
 import type { Design } from "./design";
+import type { FormSource } from "./documentForm";
 import { FormSections } from "./FormSections";
 import { FormContext } from "./formContext";
 import { type Kind, KindsContext } from "./kind";
 import { loadReferences, type References } from "./references";
 import { type Schema, withHints } from "./schema";
-import { type FormSource, useDocumentForm } from "./useDocumentForm";
+import { useDocumentForm } from "./useDocumentForm";
 
 /** The editor of a configuration kind, generated from the kind's JSON Schema and arranged by its design. */
 export function DocumentEditor({ kind, design, id }: { kind: Kind; design: Design; id: string }) {

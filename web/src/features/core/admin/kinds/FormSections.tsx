@@ -3,9 +3,9 @@ import { useQueryParameter } from "../../../../shared/router";
 import { Section, Tabs } from "../../../../shared/ui";
 import { t } from "../texts";
 import type { Design, FormSection } from "./design";
+import type { DocumentForm } from "./documentForm";
 import type { DraftObject } from "./draft";
 import { SchemaFields } from "./SchemaFields";
-import type { DocumentForm } from "./useDocumentForm";
 
 /** The fields of a document in the sections and tabs of its design. */
 export function FormSections({ form, design, idField }: { form: DocumentForm; design: Design; idField: ReactNode }) {

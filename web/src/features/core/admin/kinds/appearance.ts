@@ -43,7 +43,7 @@ import voicemailIcon from "icons/voicemail.svg";
 import webDeploymentsIcon from "icons/window.svg";
 import screenPopsIcon from "icons/window-plus.svg";
 import embeddedIcon from "icons/window-sidebar.svg";
-import type { Group } from "../pages";
+import type { Group } from "../groups";
 import { t } from "../texts";
 
 interface Appearance {

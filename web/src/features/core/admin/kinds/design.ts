@@ -2,9 +2,9 @@ import type { ComponentType } from "react";
 import type { Column } from "../../../../shared/ui";
 import type { Edit } from "../changes/edits";
 import type { Fields, Snapshot, StoredDocument } from "../documents";
+import type { DocumentForm } from "./documentForm";
 import type { Kind } from "./kind";
 import type { Schema } from "./schema";
-import type { DocumentForm } from "./useDocumentForm";
 
 export interface FormSection {
   title: string;

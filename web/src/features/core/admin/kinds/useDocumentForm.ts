@@ -5,28 +5,14 @@ import { navigate, useQueryParameter } from "../../../../shared/router";
 import { rejectFields } from "../../../../shared/ui";
 import { formEdit } from "../changes/edits";
 import { useReview } from "../changes/useReview";
-import { type Fields, isSame, nameIn, type Snapshot, type StoredDocument } from "../documents";
+import { type Fields, isSame, nameIn } from "../documents";
 import { documentPath, newId } from "../paths";
 import { t } from "../texts";
 import type { Design } from "./design";
+import type { DocumentForm, FormSource } from "./documentForm";
 import { type DraftObject, toDocument, toDraft } from "./draft";
 import type { Kind } from "./kind";
 import type { Schema } from "./schema";
-
-export interface FormSource {
-  /** Undefined for a new document. */
-  stored: StoredDocument | undefined;
-  snapshot: Snapshot;
-}
-
-export interface DocumentForm extends FormSource {
-  kind: Kind;
-  /** The kind's schema with the design's related fields. */
-  schema: Schema;
-  id: string;
-  draft: DraftObject;
-  setDraft: (draft: DraftObject) => void;
-}
 
 /** The state of a document's editor, and the action that saves the document together with its related fields. */
 export function useDocumentForm(kind: Kind, design: Design, schema: Schema, loaded: FormSource) {

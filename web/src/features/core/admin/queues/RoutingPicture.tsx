@@ -1,7 +1,7 @@
 import type { QueueInput, QueueMemberInput } from "../../../../shared/api/generated";
 import { Badge } from "../../../../shared/ui";
+import type { DocumentForm } from "../kinds/documentForm";
 import { toDocument } from "../kinds/draft";
-import type { DocumentForm } from "../kinds/useDocumentForm";
 import { type Ring, ringsOf } from "./rings";
 import { stepsOf } from "./steps";
 import { t } from "./texts";

@@ -8,7 +8,7 @@ import { usePlayback } from "../../../../shared/recordings";
 import { formatDuration } from "../../../../shared/text";
 import { Banner, Button, IconButton, Section, toast, toastError, WhenLoaded } from "../../../../shared/ui";
 import { displayName } from "../documents";
-import type { DocumentForm } from "../kinds/useDocumentForm";
+import type { DocumentForm } from "../kinds/documentForm";
 import { t } from "./texts";
 
 const megabytes = 20;

@@ -1,8 +1,8 @@
 import { errorMessage, hasStatus } from "../../../../shared/api";
 import { Store } from "../../../../shared/state";
 import { toast } from "../../../../shared/ui";
+import type { Demand } from "./demand";
 import { PartUpload } from "./PartUpload";
-import type { Demand } from "./ScreenRecording";
 import { t } from "./texts";
 
 const capture = { displaySurface: "monitor", frameRate: { max: 5 }, width: { max: 1920 }, height: { max: 1200 } };

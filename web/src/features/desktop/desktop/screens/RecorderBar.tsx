@@ -5,8 +5,8 @@ import { useEffect, useLayoutEffect, useState } from "react";
 import { api, useSession } from "../../../../shared/api";
 import { useStore } from "../../../../shared/state";
 import { Banner, Button, useRunOnce } from "../../../../shared/ui";
+import type { Demand } from "./demand";
 import { canRecord, Recorder } from "./Recorder";
-import type { Demand } from "./ScreenRecording";
 import { t } from "./texts";
 import "./RecorderBar.css";
 

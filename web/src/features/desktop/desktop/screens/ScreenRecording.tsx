@@ -3,18 +3,10 @@ import { api, events, hasStatus, useLoad } from "../../../../shared/api";
 import { useCall } from "../../../../shared/phone";
 import { useStore } from "../../../../shared/state";
 import { useDesktop } from "../state/context";
+import type { Demand } from "./demand";
 
 const retryMs = 5000;
 const RecorderBar = lazy(async () => ({ default: (await import("./RecorderBar")).RecorderBar }));
-
-/** A conversation for which a policy asks for screens, or whose pause stops their recording for the others. */
-export interface Demand {
-  conversation: string;
-  monitors: number;
-  isPaused: boolean;
-  /** False during a secure flow and after the caller has refused, which the agent cannot undo. */
-  canChange: boolean;
-}
 
 /** Reads the plan of each conversation that the agent is in. The recorder is loaded when a policy first asks for it. */
 export function ScreenRecording() {

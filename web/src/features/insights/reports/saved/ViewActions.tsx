@@ -1,16 +1,21 @@
 import saveIcon from "icons/bookmark-plus.svg";
 import { useState } from "react";
 import { useAction } from "../../../../shared/api";
+import type { ReportQuery, SavedViewEntry } from "../../../../shared/api/generated";
 import { Button, IconButton, toast, toastError } from "../../../../shared/ui";
 import { encodeQuery } from "../model/address";
 import { t } from "../texts";
-import type { ReportScreenProps } from "../view/ReportScreen";
 import { saveDocument } from "./documents";
 import { SaveDialog } from "./SaveDialog";
 import { SavedMenu } from "./SavedMenu";
 
+export interface SavedView {
+  entry: SavedViewEntry;
+  onSaved: (entry: SavedViewEntry) => void;
+}
+
 /** The controls that save a report, or maintain it once it is saved. */
-export function ViewActions({ query, title, saved }: Omit<ReportScreenProps, "view"> & { title: string }) {
+export function ViewActions({ query, title, saved }: { query: ReportQuery; title: string; saved?: SavedView }) {
   const [isSaving, setSaving] = useState(false);
   const shown = { name: title, ...saved?.entry.document, query };
   const update = useAction(async () => {

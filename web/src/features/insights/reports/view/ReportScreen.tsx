@@ -3,14 +3,14 @@ import emptyIcon from "icons/calendar-x.svg";
 import refusedIcon from "icons/exclamation-triangle.svg";
 import { useState } from "react";
 import { errorMessage, hasStatus, useLoad } from "../../../../shared/api";
-import type { ReportQuery, SavedViewEntry } from "../../../../shared/api/generated";
+import type { ReportQuery } from "../../../../shared/api/generated";
 import { navigate, usePath } from "../../../../shared/router";
 import { EmptyState, ErrorState, IconButton, LinkButton, Page, Skeleton } from "../../../../shared/ui";
 import { isOfTasks, runQuery, useReadsAll, type View } from "../context";
 import { ExportMenu } from "../exports";
 import { encodeQuery, reportPath } from "../model/address";
 import { withFilter } from "../model/query";
-import { ViewActions } from "../saved/ViewActions";
+import { type SavedView, ViewActions } from "../saved/ViewActions";
 import { t } from "../texts";
 import { Arrangement } from "./Arrangement";
 import { Filters } from "./Filters";
@@ -19,10 +19,10 @@ import { useValueName } from "./options";
 import { pageSize, ReportTable } from "./ReportTable";
 import { Summary } from "./Summary";
 
-export interface ReportScreenProps {
+interface ReportScreenProps {
   view: View;
   query: ReportQuery;
-  saved?: { entry: SavedViewEntry; onSaved: (entry: SavedViewEntry) => void };
+  saved?: SavedView;
 }
 
 /** Any view of the catalogue: its filters, totals, trends and table. */

@@ -1,0 +1,8 @@
+/** A conversation for which a policy asks for screens, or whose pause stops their recording for the others. */
+export interface Demand {
+  conversation: string;
+  monitors: number;
+  isPaused: boolean;
+  /** False during a secure flow and after the caller has refused, which the agent cannot undo. */
+  canChange: boolean;
+}
