@@ -1,16 +1,10 @@
 import { Store } from "../state";
+import type * as Api from "./generated";
 import { basePath } from "./request";
 import { refreshSession } from "./session";
 import { bearerToken } from "./sessionState";
 
-export interface CloudEvent {
-  id: string;
-  type: string;
-  source: string;
-  subject?: string;
-  time?: string;
-  data?: Record<string, unknown>;
-}
+export type CloudEvent = Omit<Api.CloudEvent, "data"> & { data?: Record<string, unknown> };
 
 /** A frame from the server. After `ready` and `reset`, load everything again; treat the others as hints. */
 export type ServerEvent =

@@ -1,35 +1,10 @@
 /** The documents of the tracking routes, as described in docs/integrator/tracking.md. */
 
-export interface Settings {
-  requireConsent: boolean;
-  cookieDomain?: string;
-  keepDays: number;
-  searchParameters: string[];
-  idleSeconds: number;
-}
+import type * as Api from "../../shared/api/generated";
+import type { WithoutNull } from "../widget/protocol";
 
-export interface VisitEvent {
-  type: string;
-  attributes: Record<string, string>;
-}
-
-export interface Offer {
-  actionMap: string;
-  action: "chat" | "bot" | "content";
-  title: string;
-  text: string;
-  button?: string;
-  link?: string;
-  color?: string;
-  /** For a chat or a bot: the token with which the widget starts its session. */
-  visit?: string;
-  name?: string;
-  email?: string;
-}
-
-export interface Receipt {
-  visit: string;
-  offer?: Offer;
-  /** The action map whose `offerShown` the server has accepted. */
-  show?: string;
-}
+export type Settings = WithoutNull<Api.TrackingSettings>;
+export type VisitEvent = Required<WithoutNull<Api.VisitEvent>>;
+/** The server handles a lead itself, and never offers one. */
+export type Offer = WithoutNull<Api.SiteOffer> & { action: Exclude<Api.SiteOffer["action"], "lead"> };
+export type Receipt = WithoutNull<Omit<Api.TrackingReceipt, "offer">> & { offer?: Offer };

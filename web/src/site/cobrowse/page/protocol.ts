@@ -1,23 +1,10 @@
 /** The documents of the routes below /widget/cobrowse. */
 
-export interface SharingState {
-  state: "requested" | "active" | "ended";
-  control: "readOnly" | "requested" | "granted";
-  endReason?: string;
-  agentName: string;
-  needsSnapshot: boolean;
-  lastCommand: number;
-  maskedElements: string[];
-  blockedControls: string[];
-}
+import type * as Api from "../../../shared/api/generated";
+import type { WithoutNull } from "../../widget/protocol";
 
-export interface Command {
-  type: "highlight" | "draw" | "clear" | "click" | "input" | "scroll";
-  page: string;
-  node?: number;
-  value?: string;
-  points?: number[];
-}
+export type SharingState = WithoutNull<Api.CoBrowseSharing>;
+export type Command = WithoutNull<Api.CoBrowseCommand>;
 
 /** The part of a session that this tab stores, so that it continues on the next page. */
 export interface SavedSharing {
