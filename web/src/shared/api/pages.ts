@@ -1,5 +1,3 @@
-import { hasStatus } from "./error";
-
 export interface ListPage<Item> {
   items: Item[];
   nextCursor?: string | null;
@@ -24,14 +22,4 @@ export async function readPages<Item>(
     nextCursor = result.nextCursor ?? undefined;
   }
   return { items, nextCursor };
-}
-
-/** Reads a list, which is empty if the user may not read it. */
-export async function readAllowed<Item>(readPage: (cursor?: string) => Promise<ListPage<Item>>): Promise<Item[]> {
-  try {
-    return (await readPages(readPage)).items;
-  } catch (error) {
-    if (hasStatus(error, 403)) return [];
-    throw error;
-  }
 }

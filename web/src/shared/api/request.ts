@@ -1,3 +1,4 @@
+import { Store } from "../state";
 import { ApiError } from "./error";
 import { bearerToken, expireSession, sessionState } from "./sessionState";
 
@@ -9,6 +10,9 @@ const maxRetryAfterMs = 5000;
 const timeoutMs = 20_000;
 const uploadTimeoutMs = 180_000;
 const retryableStatuses = [0, 502, 503, 504];
+
+/** Changes whenever a request other than a GET ends. A write that failed may also have been applied. */
+export const lastWrite = new Store({ path: "" });
 
 export interface RequestOptions {
   signal?: AbortSignal;
@@ -48,6 +52,18 @@ export async function request<T>(
   method: string,
   template: string,
   options: RequestParts & RequestOptions = {},
+): Promise<Versioned<T>> {
+  try {
+    return await sendWithRetries<T>(method, template, options);
+  } finally {
+    if (method !== "GET") lastWrite.set({ path: template });
+  }
+}
+
+async function sendWithRetries<T>(
+  method: string,
+  template: string,
+  options: RequestParts & RequestOptions,
 ): Promise<Versioned<T>> {
   const url = buildUrl(template, options);
   const init = { ...buildInit(method, options), keepalive: options.keepalive ?? false };

@@ -1,4 +1,4 @@
-import { api, largestPage, readPages, useLoad, useSession } from "../api";
+import { useList, useSession } from "../api";
 import { FieldGroup, MultiSelect, Switch } from "../ui";
 import { t } from "./texts";
 
@@ -14,13 +14,7 @@ export function Sharing({ label, hint, divisions, onChange }: SharingProps) {
   const session = useSession();
   const seesAll = session.clusterRoles.includes("admin") || session.divisions.includes("*");
   const own = seesAll ? ["*"] : session.divisions;
-  const queues = useLoad(
-    async (signal) =>
-      seesAll
-        ? (await readPages((cursor) => api.get("/queues", { query: { cursor, limit: largestPage }, signal }))).items
-        : [],
-    [seesAll],
-  );
+  const queues = useList("/queues", { isNeeded: seesAll });
   const known = new Set([...own, ...(queues.data ?? []).flatMap(({ division }) => division ?? [])]);
   // "All divisions" and single divisions exclude each other.
   const choose = (chosen: string[]) => onChange(chosen.at(-1) === "*" ? ["*"] : chosen.filter((id) => id !== "*"));

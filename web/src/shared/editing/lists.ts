@@ -1,4 +1,4 @@
-import { hasStatus, type ListPage, largestPage, readPages, request } from "../api";
+import { hasStatus, readKind } from "../api";
 
 export interface Listed {
   id: string;
@@ -8,9 +8,7 @@ export interface Listed {
 
 /** Reads all documents of a kind, in the order of their names. */
 export async function readAll<Item extends Listed>(kind: string, signal: AbortSignal): Promise<Item[]> {
-  const page = async (cursor?: string) =>
-    (await request<ListPage<Item>>("GET", `/${kind}`, { query: { cursor, limit: largestPage }, signal })).data;
-  return (await readPages(page)).items.sort((a, b) => (a.name ?? a.id).localeCompare(b.name ?? b.id));
+  return (await readKind<Item>(kind, signal)).sort((a, b) => (a.name ?? a.id).localeCompare(b.name ?? b.id));
 }
 
 /** Reads the documents of several kinds. A kind that the user may not read is absent from the result. */

@@ -1,4 +1,4 @@
-export { reloader } from "./reloader";
+export { reloader, sharedLoad } from "./reloader";
 export { SavedValues } from "./SavedValues";
 export { Store, useStore } from "./store";
 export { useDebounced } from "./useDebounced";

@@ -1,16 +1,22 @@
 /**
  * Wraps a load so that only one runs at a time, and an older response can never replace a newer one. Calls during a
- * load share one further load. The promise resolves after a load that began after the call; it never rejects.
+ * load share one further load. The promise has the outcome of a load that began after the call.
  */
-export function reloader(load: () => Promise<void>, onError: (error: unknown) => void): () => Promise<void> {
-  let running: Promise<void> = Promise.resolve();
-  let waiting: Promise<void> | undefined;
+export function sharedLoad<T>(load: () => Promise<T>): () => Promise<T> {
+  let running: Promise<unknown> = Promise.resolve();
+  let waiting: Promise<T> | undefined;
   return () => {
     waiting ??= running.then(() => {
       waiting = undefined;
-      running = load().catch(onError);
-      return running;
+      const result = load();
+      running = result.catch(() => undefined);
+      return result;
     });
     return waiting;
   };
+}
+
+/** Like `sharedLoad`, but a failure goes to `onError`, and the promise never rejects. */
+export function reloader(load: () => Promise<void>, onError: (error: unknown) => void): () => Promise<void> {
+  return sharedLoad(() => load().catch(onError));
 }

@@ -1,4 +1,4 @@
-import { ApiError, api, hasStatus, largestPage, readPages } from "../api";
+import { ApiError, api, hasStatus, readList } from "../api";
 import type { Routes, Workbin, WorkItem, WorkItemChange, Worktype } from "../api/generated";
 import { t } from "./texts";
 
@@ -29,8 +29,8 @@ export async function readWorktype(id: string | null | undefined): Promise<Workt
   }
 }
 
-export async function readWorkbins(signal: AbortSignal): Promise<Workbin[]> {
-  return (await readPages((cursor) => api.get("/workbins", { query: { cursor, limit: largestPage }, signal }))).items;
+export function readWorkbins(signal: AbortSignal): Promise<Workbin[]> {
+  return readList("/workbins", signal);
 }
 
 /** Derives a change from the current item and applies it to that version, starting again if the item has changed. */

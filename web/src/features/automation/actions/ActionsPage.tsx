@@ -1,6 +1,6 @@
 import actionsIcon from "icons/arrow-left-right.svg";
 import addIcon from "icons/plus-lg.svg";
-import { api, largestPage, readPages, usePolled, useSession } from "../../../shared/api";
+import { readList, usePolled, useSession } from "../../../shared/api";
 import type { DataAction, DataActionStatistics } from "../../../shared/api/generated";
 import { newId } from "../../../shared/editing";
 import { matchPath, usePath, useQueryParameter } from "../../../shared/router";
@@ -49,13 +49,12 @@ export function ActionsPage() {
 }
 
 async function readRows(signal: AbortSignal): Promise<Row[]> {
-  const page = (cursor?: string) => ({ query: { cursor, limit: largestPage }, signal });
   const [actions, statistics] = await Promise.all([
-    readPages((cursor) => api.get("/data-actions", page(cursor))),
-    readPages((cursor) => api.get("/data-action-statistics", page(cursor))),
+    readList("/data-actions", signal),
+    readList("/data-action-statistics", signal),
   ]);
-  const byId = new Map(statistics.items.map((each) => [each.id, each]));
-  return actions.items.map((action) => ({ ...action, statistics: byId.get(action.id) }));
+  const byId = new Map(statistics.map((each) => [each.id, each]));
+  return actions.map((action) => ({ ...action, statistics: byId.get(action.id) }));
 }
 
 function ActionList() {

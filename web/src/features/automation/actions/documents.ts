@@ -1,4 +1,4 @@
-import { api, largestPage, readPages } from "../../../shared/api";
+import { readList } from "../../../shared/api";
 import type { Integration } from "../../../shared/api/generated";
 import type { DocumentKind } from "../../../shared/editing";
 import { t } from "./texts";
@@ -21,7 +21,6 @@ export const pathOf = (kind: Kind, id: string) => `${listPaths[kind]}/${id}`;
 
 export const isDatabase = (integration?: Partial<Integration>) => !!integration?.baseUrl?.startsWith("postgres");
 
-export async function readIntegrations(signal: AbortSignal): Promise<Integration[]> {
-  return (await readPages((cursor) => api.get("/integrations", { query: { cursor, limit: largestPage }, signal })))
-    .items;
+export function readIntegrations(signal: AbortSignal): Promise<Integration[]> {
+  return readList("/integrations", signal);
 }

@@ -1,4 +1,4 @@
-import { api, largestPage, type ResponseOf, readPages, useSession } from "../../../shared/api";
+import { api, type ResponseOf, readList, useSession } from "../../../shared/api";
 import type { Catalogue, FlowDocument, StepType } from "./model/document";
 
 export type FlowSummary = ResponseOf<"get", "/flows">["items"][number];
@@ -23,8 +23,8 @@ export async function loadCatalogue(signal: AbortSignal): Promise<Catalogue> {
   return new Map(items.map((item) => [item.type, item as StepType]));
 }
 
-export async function loadFlows(signal: AbortSignal): Promise<FlowSummary[]> {
-  return (await readPages((cursor) => api.get("/flows", { query: { limit: largestPage, cursor }, signal }))).items;
+export function loadFlows(signal: AbortSignal): Promise<FlowSummary[]> {
+  return readList("/flows", signal);
 }
 
 export async function loadVersion(id: string, version: number | string, signal?: AbortSignal): Promise<FlowDocument> {

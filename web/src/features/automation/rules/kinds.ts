@@ -1,13 +1,4 @@
-import {
-  api,
-  type Loaded,
-  largestPage,
-  ownDivisions,
-  readPages,
-  request,
-  useLoad,
-  useSession,
-} from "../../../shared/api";
+import { type Loaded, ownDivisions, readList, request, useLoad, useSession } from "../../../shared/api";
 import {
   type Details,
   normalizeTable,
@@ -79,7 +70,5 @@ export function useRights({ name }: Kind<Details>, document?: Details) {
 }
 
 export function useSummaries({ route }: Kind<Details>): Loaded<Summary[]> {
-  const read = (signal: AbortSignal) =>
-    readPages<Summary>((cursor) => api.get(route, { query: { cursor, limit: largestPage }, signal }));
-  return useLoad(async (signal) => (await read(signal)).items, [route]);
+  return useLoad<Summary[]>((signal) => readList(route, signal), [route]);
 }

@@ -1,4 +1,4 @@
-import { api, largestPage, readPages, useLoad } from "../../../shared/api";
+import { readList, useLoad } from "../../../shared/api";
 import type { RuleAttribute } from "../../../shared/api/generated";
 import { type Attribute, type Choice, itemTypeOf } from "./model";
 
@@ -19,9 +19,7 @@ export function useChoices(attributes: readonly RuleAttribute[], division: strin
       const lists = new Map<string, Choice[]>();
       await Promise.allSettled(
         needed.map(async ([type, route]) => {
-          const { items } = await readPages<Entity>((cursor) =>
-            api.get(route, { query: { cursor, limit: largestPage }, signal }),
-          );
+          const items: Entity[] = await readList(route, signal);
           const usable = items.filter((item) => !division || !item.division || item.division === division);
           lists.set(
             type,

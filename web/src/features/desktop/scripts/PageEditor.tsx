@@ -8,8 +8,8 @@ import plusIcon from "icons/plus-lg.svg";
 import dataIcon from "icons/tag.svg";
 import textIcon from "icons/text-left.svg";
 import removeIcon from "icons/trash.svg";
-import { api, errorMessage, largestPage, readPages, useLoad } from "../../../shared/api";
-import type { AgentScript, DataAction, ScriptBlock, ScriptPage, ScriptProblem } from "../../../shared/api/generated";
+import { errorMessage, useList } from "../../../shared/api";
+import type { AgentScript, ScriptBlock, ScriptPage, ScriptProblem } from "../../../shared/api/generated";
 import type { History } from "../../../shared/editing";
 import { Badge, Banner, Button, Field, Icon, IconButton, Input, Menu, MenuItem } from "../../../shared/ui";
 import { BlockFields } from "./BlockFields";
@@ -118,12 +118,8 @@ function BlockList({
   onOpen,
   onChange,
 }: PageEditorProps & { onChange: (blocks: ScriptBlock[], group?: string) => void }) {
-  const all = useLoad(
-    (signal) =>
-      readPages<DataAction>((cursor) => api.get("/data-actions", { query: { cursor, limit: largestPage }, signal })),
-    [],
-  );
-  const actions = all.data?.items.filter(({ division }) => !division || division === script.division) ?? [];
+  const all = useList("/data-actions");
+  const actions = all.data?.filter(({ division }) => !division || division === script.division) ?? [];
   const blocks = page.blocks ?? [];
   const rearrange = (next: ScriptBlock[]) => {
     onChange(next);

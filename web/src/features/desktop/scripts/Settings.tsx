@@ -1,4 +1,4 @@
-import { api, largestPage, readPages, useLoad } from "../../../shared/api";
+import { useList } from "../../../shared/api";
 import type { AgentScript, Queue, ScriptProblem } from "../../../shared/api/generated";
 import type { History } from "../../../shared/editing";
 import { Field, FieldGroup, Input, MultiSelect, WhenLoaded } from "../../../shared/ui";
@@ -12,12 +12,9 @@ export function Settings({
   history: History<AgentScript>;
   problems: readonly ScriptProblem[];
 }) {
-  const all = useLoad(
-    (signal) => readPages<Queue>((cursor) => api.get("/queues", { query: { cursor, limit: largestPage }, signal })),
-    [],
-  );
+  const all = useList("/queues");
   const selected = script.queues ?? [];
-  const optionsOf = (queues: Queue[]) => {
+  const optionsOf = (queues: readonly Queue[]) => {
     const usable = queues.filter(({ division }) => !script.division || division === script.division);
     const names = new Map(usable.map(({ id, name }) => [id, name]));
     return [...new Set([...names.keys(), ...selected])].map((id) => ({ id, label: names.get(id) ?? id }));
@@ -41,7 +38,7 @@ export function Settings({
       >
         <div>
           <WhenLoaded result={all}>
-            {({ items }) => (
+            {(items) => (
               <MultiSelect
                 label={t("queues")}
                 options={optionsOf(items)}

@@ -1,4 +1,4 @@
-import { api, type Loaded, readPages, useLoad } from "../../../shared/api";
+import { type Loaded, readList, useLoad } from "../../../shared/api";
 import type { Queue } from "../../../shared/api/generated";
 
 export interface Named {
@@ -14,16 +14,15 @@ export interface Directory {
   group: Named[];
 }
 
-const sorted = <Item extends Named>({ items }: { items: Item[] }) => items.sort((a, b) => a.name.localeCompare(b.name));
+const sorted = <Item extends Named>(items: Item[]) => items.sort((a, b) => a.name.localeCompare(b.name));
 
 export function useDirectory(): Loaded<Directory> {
   return useLoad(async (signal) => {
-    const page = (cursor?: string) => ({ query: { cursor, limit: 500 }, signal });
     const [queue, agent, skill, group] = await Promise.all([
-      readPages((cursor) => api.get("/queues", page(cursor))).then(sorted),
-      readPages((cursor) => api.get("/agents", page(cursor))).then(sorted),
-      readPages((cursor) => api.get("/skills", page(cursor))).then(sorted),
-      readPages((cursor) => api.get("/groups", page(cursor))).then(sorted),
+      readList("/queues", signal).then(sorted),
+      readList("/agents", signal).then(sorted),
+      readList("/skills", signal).then(sorted),
+      readList("/groups", signal).then(sorted),
     ]);
     return { queue, agent, skill, group };
   }, []);

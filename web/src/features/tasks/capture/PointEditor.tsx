@@ -1,4 +1,4 @@
-import { api, basePath, largestPage, readAllowed, useLoad, type Versioned } from "../../../shared/api";
+import { api, basePath, readAllowed, useLoad, type Versioned } from "../../../shared/api";
 import type { CapturePoint } from "../../../shared/api/generated";
 import { EditorForm, EditorPage, newId, Rows, SelectField, TextField, useEditor } from "../../../shared/editing";
 import { Link } from "../../../shared/router";
@@ -11,13 +11,12 @@ import { t } from "./texts";
 
 /** A reader who may not list a kind sees ids in place of its names. */
 async function read(id: string, signal: AbortSignal) {
-  const page = (cursor?: string) => ({ query: { cursor, limit: largestPage }, signal });
   const blank: Versioned<Partial<CapturePoint>> = { data: { timeZone: localTimeZone }, etag: undefined };
   const [initial, worktypes, actions, tables] = await Promise.all([
     id === newId ? blank : api.getVersioned("/capture-points/{id}", { path: { id }, signal }),
-    readAllowed((cursor) => api.get("/worktypes", page(cursor))),
-    readAllowed((cursor) => api.get("/data-actions", page(cursor))),
-    readAllowed((cursor) => api.get("/decision-tables", page(cursor))),
+    readAllowed("/worktypes", signal),
+    readAllowed("/data-actions", signal),
+    readAllowed("/decision-tables", signal),
   ]);
   return { initial, worktypes, actions, tables: tables.filter(({ publishedVersion }) => publishedVersion) };
 }

@@ -1,4 +1,4 @@
-import { api, largestPage, readPages } from "../../../shared/api";
+import { readList } from "../../../shared/api";
 import type { CapturePoint, Session } from "../../../shared/api/generated";
 import type { DocumentKind } from "../../../shared/editing";
 import { t } from "./texts";
@@ -18,9 +18,8 @@ export const pointKind: DocumentKind = {
 
 export const mayCapture = ({ permissions }: Session) => permissions.includes("tasks.capture");
 
-export async function readPoints(signal: AbortSignal): Promise<CapturePoint[]> {
-  const page = (cursor?: string) => api.get("/capture-points", { query: { cursor, limit: largestPage }, signal });
-  return (await readPages(page)).items;
+export function readPoints(signal: AbortSignal): Promise<CapturePoint[]> {
+  return readList("/capture-points", signal);
 }
 
 export const dateOrders = [

@@ -38,13 +38,11 @@ export interface References {
   flows: FlowSummary[];
 }
 
-const page = (cursor: string | undefined, signal: AbortSignal) => ({ query: { cursor, limit: largestPage }, signal });
-
 export async function readReferences(signal: AbortSignal): Promise<References> {
   const [worktypes, dataActions, flows] = await Promise.all([
-    readAllowed((cursor) => api.get("/worktypes", page(cursor, signal))),
-    readAllowed((cursor) => api.get("/data-actions", page(cursor, signal))),
-    readAllowed((cursor) => api.get("/flows", page(cursor, signal))),
+    readAllowed("/worktypes", signal),
+    readAllowed("/data-actions", signal),
+    readAllowed("/flows", signal),
   ]);
   return { worktypes, dataActions, flows: flows.filter((flow) => flow.kind === "workItem" && flow.publishedVersion) };
 }
@@ -55,7 +53,7 @@ export type Listed = Trigger & { worktypeNames: string; path: string };
 export async function readTriggers(signal: AbortSignal): Promise<Listed[]> {
   const [stored, worktypes] = await Promise.all([
     api.get("/triggers", { query: { limit: largestPage }, signal }),
-    readAllowed((cursor) => api.get("/worktypes", page(cursor, signal))),
+    readAllowed("/worktypes", signal),
   ]);
   const nameOf = (id: string) => worktypes.find((each) => each.id === id)?.name ?? id;
   const own = stored.items.map((trigger) => ({

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext, useEffect } from "react";
-import { api, hasStatus, type Loaded, largestPage, readPages, useLoad, useSession } from "../../../shared/api";
+import { api, hasStatus, type Loaded, readList, useLoad, useSession } from "../../../shared/api";
 import type { Session, Workbin, Worktype } from "../../../shared/api/generated";
 import { toastError } from "../../../shared/ui";
 import { readWorkbins } from "../../../shared/workitem";
@@ -50,23 +50,22 @@ export function divisionsOf({ worktype, workbin, queue }: Directory): Named[] {
 }
 
 async function readDirectory(session: Session, signal: AbortSignal): Promise<Directory> {
-  const page = (cursor?: string) => ({ query: { cursor, limit: largestPage }, signal });
-  const all = (path: "/queues" | "/agents") => readPages<Named>((cursor) => api.get(path, page(cursor)));
   const ownQueues = () =>
     api
       .get("/agents/{id}/queues", { path: { id: session.user.id }, signal })
-      .catch((error: unknown) => (hasStatus(error, 403, 404) ? { items: [] } : Promise.reject(error)));
+      .then(({ items }) => items)
+      .catch((error: unknown) => (hasStatus(error, 403, 404) ? [] : Promise.reject(error)));
   const [worktypes, workbins, queues, agents] = await Promise.all([
-    readPages((cursor) => api.get("/worktypes", page(cursor))),
+    readList("/worktypes", signal),
     readWorkbins(signal),
-    supervises(session) ? all("/queues") : ownQueues(),
-    supervises(session) ? all("/agents") : { items: [session.user] },
+    supervises(session) ? readList("/queues", signal) : ownQueues(),
+    supervises(session) ? readList("/agents", signal) : [session.user],
   ]);
   return {
-    worktype: byName(worktypes.items),
+    worktype: byName(worktypes),
     workbin: byName(workbins),
-    queue: byName<Named>(queues.items),
-    assignee: byName<Named>(agents.items),
+    queue: byName<Named>(queues),
+    assignee: byName<Named>(agents),
   };
 }
 

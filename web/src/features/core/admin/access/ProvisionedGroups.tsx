@@ -1,4 +1,4 @@
-import { api, largestPage, readPages, useLoad } from "../../../../shared/api";
+import { readList, useLoad } from "../../../../shared/api";
 import type { ProvisionedGroup } from "../../../../shared/api/generated";
 import { formatNumber } from "../../../../shared/text";
 import { type Column, Section, Table, WhenLoaded } from "../../../../shared/ui";
@@ -13,9 +13,7 @@ const columns: Column<ProvisionedGroup>[] = [
 ];
 
 async function loadGroups(signal: AbortSignal): Promise<ProvisionedGroup[]> {
-  const { items } = await readPages((cursor) =>
-    api.get("/provisioned-groups", { query: { limit: largestPage, cursor }, signal }),
-  );
+  const items = await readList("/provisioned-groups", signal);
   return items.sort((a, b) => a.name.localeCompare(b.name));
 }
 

@@ -1,4 +1,4 @@
-import { api, largestPage } from "../../../../shared/api";
+import { api, largestPage, readList } from "../../../../shared/api";
 import type { WebDeployment } from "../../../../shared/api/generated";
 
 export const steps = ["queue", "agent", "widget", "online", "chat"] as const;
@@ -37,11 +37,11 @@ export async function readProgress(signal: AbortSignal): Promise<Progress> {
   if (await hasAnsweredChat(deployments.flatMap(queuesOf), signal)) return { done: steps };
 
   const [queues, agents, users] = await Promise.all([
-    api.get("/queues", options),
+    readList("/queues", signal),
     api.get("/agents", options),
     api.get("/users", options),
   ]);
-  const chatQueues = queues.items
+  const chatQueues = queues
     .filter(({ mediaTypes }) => !mediaTypes?.length || mediaTypes.includes("chat") || mediaTypes.includes("message"))
     .map(({ id }) => id);
   const usernames = new Map(users.items.filter(({ disabled }) => !disabled).map(({ id, username }) => [id, username]));

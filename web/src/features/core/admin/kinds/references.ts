@@ -1,4 +1,4 @@
-import { hasStatus, type ListPage, largestPage, readPages, request } from "../../../../shared/api";
+import { hasStatus, readKind } from "../../../../shared/api";
 import { displayName, type Snapshot, type StoredDocument } from "../documents";
 import { t } from "../texts";
 import { loadRoles } from "../users/roles";
@@ -38,10 +38,7 @@ function toOptions(documents: StoredDocument[]): Option[] {
 async function loadOptions(list: string, signal: AbortSignal): Promise<Option[] | undefined> {
   try {
     if (list === "roles") return (await loadRoles(signal)).map(({ id, name }) => ({ value: id, label: name }));
-    const { items } = await readPages(async (cursor) => {
-      const query = { limit: largestPage, cursor };
-      return (await request<ListPage<StoredDocument>>("GET", `/${list}`, { query, signal })).data;
-    });
+    const items = await readKind<StoredDocument>(list, signal);
     // A document that has never been published cannot be used, and only triggers run flows for work items.
     return toOptions(items.filter(({ state, kind }) => state !== "draft" && kind !== "workItem"));
   } catch (error) {

@@ -1,4 +1,4 @@
-import { api, largestPage, readPages } from "../../../../shared/api";
+import { readList } from "../../../../shared/api";
 import type { UserGrant } from "../../../../shared/api/generated";
 import { t } from "../texts";
 
@@ -35,9 +35,9 @@ export const builtIn = [
 
 /** Returns the built-in roles, then the custom ones. */
 export async function loadRoles(signal: AbortSignal): Promise<RoleChoice[]> {
-  const custom = await readPages((cursor) => api.get("/roles", { query: { limit: largestPage, cursor }, signal }));
+  const custom = await readList("/roles", signal);
   return [
     ...builtIn.map((id) => ({ id, name: t(`role.${id}`), hint: t(`role.${id}.hint`), isAgent: id === "agent" })),
-    ...custom.items.map(({ id, name, clusterRoles }) => ({ id, name, isAgent: !!clusterRoles?.includes("agent") })),
+    ...custom.map(({ id, name, clusterRoles }) => ({ id, name, isAgent: !!clusterRoles?.includes("agent") })),
   ];
 }

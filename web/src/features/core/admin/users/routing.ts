@@ -1,13 +1,11 @@
-import { api, hasStatus, largestPage, readPages } from "../../../../shared/api";
+import { api, hasStatus, readList } from "../../../../shared/api";
 import type { Queue } from "../../../../shared/api/generated";
 import { type Edit, membershipEdits } from "../changes/edits";
 import { covers, everyDivision } from "../divisions";
 import type { Fields } from "../documents";
 
 export async function loadQueues(signal: AbortSignal): Promise<Queue[]> {
-  const { items } = await readPages<Queue>((cursor) =>
-    api.get("/queues", { query: { limit: largestPage, cursor }, signal }),
-  );
+  const items = await readList("/queues", signal);
   return items.sort((a, b) => a.name.localeCompare(b.name));
 }
 

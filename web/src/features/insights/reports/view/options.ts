@@ -1,4 +1,4 @@
-import { hasStatus, type Loaded, readPages, request, useLoad } from "../../../../shared/api";
+import { hasStatus, type Loaded, readKind, useLoad } from "../../../../shared/api";
 import type { ReportQuery } from "../../../../shared/api/generated";
 import { labelOf } from "../../../../shared/text";
 import type { SelectOption } from "../../../../shared/ui";
@@ -14,10 +14,8 @@ interface Listed {
 
 /** Reads one of the cluster's lists. Returns undefined if the user's roles do not allow that. */
 export async function readList(path: string, signal: AbortSignal): Promise<Listed[] | undefined> {
-  const readPage = async (cursor?: string) =>
-    (await request<{ items: Listed[] }>("GET", `/${path}`, { query: { cursor, limit: 500 }, signal })).data;
   try {
-    return (await readPages(readPage)).items;
+    return await readKind<Listed>(path, signal);
   } catch (error) {
     if (hasStatus(error, 403)) return undefined;
     throw error;
