@@ -41,6 +41,7 @@ from screenshots import (
     widget_flow,
     worktypes,
 )
+from support.api import Json
 from support.browser import PHONE, People, chromium
 from support.desktop_page import DesktopPage
 from support.processes import ROOT
@@ -51,7 +52,7 @@ from support.widget_page import WidgetPage
 
 IMAGES = ROOT / "docs/images"
 # Twice the pixels, and a time zone in which it is mid-morning now. Etc/GMT+N is N hours behind UTC.
-SCREEN = {"device_scale_factor": 2, "timezone_id": f"Etc/GMT{(datetime.now(UTC).hour + 2) % 24 - 12:+d}"}
+SCREEN: Json = {"device_scale_factor": 2, "timezone_id": f"Etc/GMT{(datetime.now(UTC).hour + 2) % 24 - 12:+d}"}
 
 
 def save(page: Page, name: str) -> None:

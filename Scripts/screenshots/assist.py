@@ -56,7 +56,8 @@ def play(centre: Centre, people: People, screen: Json) -> tuple[AssistPage, Hand
     for message in ["I need to return my boots, they are too small.", "FW-23881"]:
         chat.say(message)
     chat.sessions()
-    desktop = AssistPage(people.signed_in(assisted.agent, **screen)).go_on_queue()
+    desktop = AssistPage(people.signed_in(assisted.agent, **screen))
+    desktop.go_on_queue()
     desktop.accept_offer()
     expect(desktop.titles).to_have_count(2)
     desktop.send("Hi Tom, I have your order here. Would you like a refund or an exchange?")

@@ -67,7 +67,7 @@ def play_renewals(dialer: Dialer) -> Campaign:
     codes = [centre.wrap_up_code(name) for name in dict.fromkeys(CODES)]
     queue = dialer.calls.queue("Renewals", wrapUpCodes=codes, afterContactWork={"kind": "mandatory"})
     agent = dialer.calls.agent("Ann Lee", queue, auto_answer=True)
-    campaign = dialer.campaign(
+    campaign: Campaign = dialer.campaign(
         outbound.contact_list(members(numbers), "Members due in March", timeZone=zone_at(11)),
         "predictive",
         {"callerName": "Fernway"},
@@ -102,7 +102,7 @@ def add_other_campaigns(dialer: Dialer) -> None:
 
 def show_preview(dialer: Dialer, people: People, screen: Json) -> PhonePage:
     queue = dialer.calls.queue("Key accounts")
-    desktop = agent_with_browser_phone(people, dialer.centre.agent("Alex Morgan", queue), **screen)
+    desktop: PhonePage = agent_with_browser_phone(people, dialer.centre.agent("Alex Morgan", queue), **screen)
     notes = {"lastOrder": "Traverse 38 backpack", "note": "Asked about the family plan in January."}
     contacts = [member | notes for member in members(dialer.numbers(35))]
     contact_list = dialer.outbound.contact_list(contacts, "Top customers")

@@ -89,7 +89,7 @@ def add_staff(colleagues: Colleagues) -> Colleague:
     centre, calls = colleagues.centre, colleagues.calls
 
     def add(name: str, extension: int, **profile: Json) -> User:
-        user = centre.user(name, ["businessUser"])
+        user: User = centre.user(name, ["businessUser"])
         colleagues.profile(user, **profile)
         calls.number(name, number=str(extension), user=user.id)
         return user
@@ -101,4 +101,5 @@ def add_staff(colleagues: Colleagues) -> Colleague:
     dana = add("Dana Whitlock", 2001, department="Finance", title="Controller", expertise=["Customs", "Tax"])
     calls.number("Dana direct", number="+442079460201", user=dana.id)
     colleagues.ring_group(dana, name="Finance", number="2000")
-    return calls.desk_phone(dana, Tone.COLLEAGUE)
+    colleague: Colleague = calls.desk_phone(dana, Tone.COLLEAGUE)
+    return colleague

@@ -1,21 +1,24 @@
 """The pictures of predictive engagement, with generated visits."""
 
 import random
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Page, expect
 
+from support.api import Json
 from support.browser import People
 from support.centre import Centre
 from support.desktop_page import DesktopPage
-from support.engagement import Engagement, condition, event, journeys, on, view
+from support.engagement import Engagement, Journey, condition, event, journeys, on, view
+from support.site import Site
 from support.stack import Stack
 
 TITLES = {"/": "Alpina Outdoor", "/tents": "Tents", "/boots": "Boots", "/cart": "Your cart", "/returns": "Returns"}
 NAMES = ["Omar Aziz", "Lena Fischer", "Tom Baker", "Yuki Sato"]
 
 
-def configure(engagement):
+def configure(engagement: Engagement) -> str:
     engagement.track("Alpina shop")
     outcome, abandoners = engagement.scored_outcome(2_000), engagement.segment()
     engagement.segment("Newsletter reader", attributes=[condition("utmSource", "newsletter")])
@@ -33,7 +36,7 @@ def configure(engagement):
     )
 
 
-def browse(engagement, number, journey):
+def browse(engagement: Engagement, number: int, journey: Journey) -> None:
     chance, visitor = random.Random(number), engagement.visitor(origin=journey.origin)
     is_helped = False
     for step in journey.events:
@@ -48,7 +51,7 @@ def browse(engagement, number, journey):
         visitor.send(event("purchase", total="189"))
 
 
-def capture(browser, site, save, screen):
+def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], screen: Json) -> None:
     with Stack() as stack, People(browser, stack.url, site) as people, Centre(stack, site.origin) as centre:
         engagement = Engagement(centre)
         action_map = configure(engagement)

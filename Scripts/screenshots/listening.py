@@ -1,14 +1,17 @@
 """The picture of social listening, with a week of generated posts."""
 
 import random
+from collections.abc import Callable
 
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Page, expect
 
+from support.api import Json
 from support.browser import People
 from support.centre import Centre
 from support.feed import postgres_client
 from support.listening import Listening, days_ago
 from support.providers.open_social import OpenSocial
+from support.site import Site
 from support.stack import Stack
 
 TEXTS = {
@@ -24,7 +27,7 @@ TEXTS = {
 NAMES = ["Maria Rossi", "Omar Aziz", "Lena Fischer", "Tom Baker", "Yuki Sato"]
 
 
-def fill(centre):
+def fill(centre: Centre) -> None:
     listening, chance = Listening(centre), random.Random(3)
     for name, keyword in {"Brand": "Alpina", "Delivery": "parcel", "Winter sale": "WinterSale"}.items():
         listening.topic(name, keyword)
@@ -41,7 +44,7 @@ def fill(centre):
     postgres_client(centre.stack, "psql", "-c", f"UPDATE social_posts SET platform = {platform}")
 
 
-def play(browser, site, screen, save):
+def play(browser: Browser, site: Site, screen: Json, save: Callable[[Page, str], None]) -> None:
     with Stack() as stack, People(browser, stack.url, site) as people, Centre(stack, site.origin) as centre:
         fill(centre)
         page = people.signed_in(centre.user("Sue Park", ["supervisor"]), "/listening?deviation=netOverTime", **screen)

@@ -1,13 +1,17 @@
 """The manual's pictures of a mail in the desktop and of its review."""
 
-from playwright.sync_api import expect
+from collections.abc import Callable
 
+from playwright.sync_api import Browser, Page, expect
+
+from support.api import Json
 from support.browser import People
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.desktop_page import DesktopPage
 from support.mail_replies import held
 from support.providers.mail import Mail
+from support.site import Site
 from support.stack import Stack
 
 TEXT = "The desk lamp arrived with a cracked shade.\n\nOn Monday, Orders wrote:\n> Your order has shipped."
@@ -17,12 +21,12 @@ Could you send a new one before Friday?</p><p style="color: #555">Maya Lindqvist
 REPLY = "Hello Maya,\n\nI am sorry about the shade. A new one leaves today and should reach you on Thursday."
 
 
-def capture(browser, site, save, screen):
+def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], screen: Json) -> None:
     with Stack() as stack, People(browser, stack.url, site) as people, Centre(stack, site.origin) as centre:
         play(centre, people, save, screen)
 
 
-def play(centre, people, save, screen):
+def play(centre: Centre, people: People, save: Callable[[Page, str], None], screen: Json) -> None:
     with Mail(centre, "Orders") as mailbox:
         mailbox.address, queue = "orders@shop.example", centre.queue("Orders")
         mailbox.connect(queue, sending={"signature": "{{agent.name}}\nCustomer care", "review": [{}]})

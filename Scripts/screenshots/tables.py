@@ -5,7 +5,7 @@ from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
 
-from support.api import Api
+from support.api import Api, Json
 from support.browser import People
 from support.centre import Centre
 from support.site import Site
@@ -13,7 +13,7 @@ from support.stack import Stack
 from support.table_page import TablePage
 from support.waiting import until_equal
 
-ATTRIBUTES = [
+ATTRIBUTES: list[Json] = [
     {"name": "tier", "type": "enum", "values": ["Gold", "Silver", "Standard"], "default": "Standard"},
     {"name": "topic", "type": "enum", "values": ["Order", "Return", "Invoice", "Advice"]},
     {"name": "amount", "type": "number", "minimum": 0, "default": 0, "description": "The order's value in euros"},

@@ -53,7 +53,7 @@ def fill(work: Work) -> None:
             name = f"{choices.choice(PRODUCTS)}: {choices.choice(FAULTS[kind])}"
             case = {"orderNumber": f"A-{number}", "amount": number % 300 + 0.5, "tier": "Standard"}
             work.item(centre.id(kind), name, externalTag=f"ERP-{number}", priority=number % 40, attributes=case)
-        centre.stack.advance(hours=hours)
+        centre.stack.advance(minutes=round(60 * hours))
     for name in ("Ines Duarte", "Ben Carter"):
         agent = work.agent(name)
         agent.api.call("PATCH", f"/workitems/{centre.accept(agent)}", {"status": "In progress"})

@@ -33,8 +33,12 @@ def talk(ivr: Ivr, caller: PhoneCaller, agent: Colleague, lines: list[str]) -> N
     for index, line in enumerate(lines):
         ivr.speech.will_hear(line)
         seconds = (caller.call if index % 2 else agent.phone).say(tones.speech(line))
-        end = len(caller.call.audio()) + (seconds + 1) * tones.RATE
-        until(lambda end=end: len(caller.call.audio()) > end, "the end of the sentence")
+        listen(caller, seconds + 1)
+
+
+def listen(caller: PhoneCaller, seconds: float) -> None:
+    end = len(caller.call.audio()) + seconds * tones.RATE
+    until(lambda: len(caller.call.audio()) > end, "the end of the sentence")
 
 
 def play(ivr: Ivr, crm: Crm, stripe: Stripe) -> str:
