@@ -34,6 +34,17 @@ extension [Row] {
             return services.decodeOrReport("\(type) \(id)") { try row.decode(type) }
         }
     }
+
+    /// Decodes a page from up to `limit + 1` rows. The next cursor comes from the rows' `cursor` column, so that an
+    /// unreadable row does not end the list early.
+    package func decodePage<Item: APIModel>(
+        limit: Int, cursor: String, key: String = "id", _ services: Services
+    ) throws -> ItemList<Item> {
+        let page = Array(prefix(limit))
+        return try ItemList(
+            page.decodeReadable(Item.self, key: key, services), nextCursor: count > limit ? page.last?.get(cursor) : nil
+        )
+    }
 }
 
 private struct RowDecoder: Decoder {
