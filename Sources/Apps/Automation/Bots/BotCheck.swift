@@ -34,7 +34,8 @@ struct BotCheck {
         for example in bot.noneExamples { owners[Words.key(of: example)] = "the sentences that mean no intent" }
         let sensitive = Set(bot.slots.filter(\.sensitive).map(\.name))
         for (index, intent) in bot.intents.enumerated() {
-            let (path, own) = ("/intents/\(index)", "the intent \(intent.id)")
+            let path = "/intents/\(index)"
+            let own = "the intent \(intent.id)"
             expect(
                 bot.recognition != .examples || !intent.examples.isEmpty, "\(path)/examples",
                 "needs at least one sentence")

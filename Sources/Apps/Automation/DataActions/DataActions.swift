@@ -38,7 +38,7 @@ package enum DataActions: Feature {
         registry.add(runner.actions)
         registry.routes += [TestRoute(runner).route] + DataActionStatistics.routes
         if services.settings.servesDemo { registry.routes += SampleCRM(runner.integrations).routes }
-        services.metrics.register { try await DataActionStatistics.metrics(in: services.database) }
+        services.metrics.register { try await ActionStatisticsStore(database: services.database).metrics() }
     }
 }
 

@@ -31,7 +31,8 @@ final class TestRoute: Sendable {
         let problems = schema.problems(of: body)
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         let action = try await action(call, unsaved: body["action"], user)
-        let (id, services) = (call["id"], call.services)
+        let id = call["id"]
+        let services = call.services
         try limiter.take(user.id, now: services.now)
         // A test can read and change another system. Its inputs are personal data, and stay out of the record.
         try await services.database.transaction {

@@ -1,6 +1,7 @@
 import FlowEngine
 
-/// The caller's end of a phone call, as a flow uses it. Every method throws `CancellationError` once the caller is gone.
+/// The caller's end of a phone call, as a flow uses it. Every method throws `CancellationError` once the caller is
+/// gone.
 package protocol CallLine: Sendable {
     /// Queues a text, and returns before it is spoken.
     func say(_ text: String) async throws

@@ -1,6 +1,5 @@
 import AppCore
 import Bots
-import Database
 import FlowEngine
 import Flows
 import Foundation
@@ -41,7 +40,8 @@ package struct FlowChannel: Sendable {
         try await library.program(id, of: .conversation, for: division)
     }
 
-    /// Returns a channel's flow. If it cannot be used, this logs the cause and returns nil, so that the queue takes over.
+    /// Returns a channel's flow. If it cannot be used, this logs the cause and returns nil, so that the queue takes
+    /// over.
     package func usableProgram(_ id: String?, for division: String?) async throws -> FlowProgram? {
         guard let id else { return nil }
         var cause = Problem.notFound("published flow '\(id)'")
@@ -132,25 +132,15 @@ package struct FlowChannel: Sendable {
         guard try await ConcealedAnswers(services: services, conversation: conversation).record(number, key: key) else {
             return
         }
-        try await store.wake(where: "conversation = \(conversation)", in: services.database)
+        try await store.wake(conversation: conversation)
     }
 
     /// Returns the flow that has last started on a conversation by some time.
     package func flow(of conversation: String, before time: Date) async throws -> String? {
-        try await services.database.query(
-            "SELECT flow FROM flow_runs WHERE conversation = \(conversation) AND started_at <= \(time) ORDER BY lease DESC LIMIT 1"
-        ).first?.get("flow")
+        try await RunHistory(services: services).flow(of: conversation, before: time)
     }
 
     package func passages(of conversation: String) async throws -> [Passage] {
-        try await services.database.query(
-            """
-            SELECT first_message, last_message + 1 AS after, coalesce(is_concealing, false) AS sensitive
-            FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE conversation = \(conversation)
-            """
-        ).map { row in
-            let (first, after): (Int, Int?) = (try row.get("first_message"), try row.optional("after"))
-            return Passage(numbers: first..<max(first, after ?? .max), isSensitive: try row.get("sensitive"))
-        }
+        try await RunHistory(services: services).passages(of: conversation)
     }
 }

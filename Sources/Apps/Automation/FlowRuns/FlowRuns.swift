@@ -75,7 +75,9 @@ package enum FlowRuns: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) async throws {
         let channel = FlowChannel(services)
-        registry.routes += RunRoutes(channel: channel).routes + StatisticsRoutes(library: channel.library).routes
+        registry.routes += RunRoutes(channel: channel, history: RunHistory(services: services)).routes
+        registry.routes +=
+            StatisticsRoutes(library: channel.library, store: RunStatisticsStore(database: services.database)).routes
         registry.jobs += [RunJob.kind(services, library: channel.library), RunSweep.kind(services)]
         registry.feedConsumers.append(RunConsumer(store: RunStore(services: services)))
         try await services.jobs.schedule(RunSweep.name, key: "", at: services.now)

@@ -41,13 +41,14 @@ package struct FlowLibrary: Sendable {
         try await services.database.query(
             "SELECT \(sql: FlowSummary.columns) FROM \(sql: FlowSummary.source) WHERE id = \(id)"
         )
-        .first.map { try FlowSummary($0) }
+        .first?.decode()
     }
 
     /// Adds the called flows. One that is missing or belongs to another division is left out, so that its call fails.
     func link(_ flow: Flow, as root: FlowVersion, pinnedBy state: FlowState? = nil) async throws -> FlowProgram {
         var program = FlowProgram(flow, as: root)
-        var (pending, seen) = (Array(flow.references), Set<FlowReference>())
+        var pending = Array(flow.references)
+        var seen = Set<FlowReference>()
         while let call = pending.popLast() {
             guard call.kind == .flows, seen.insert(call).inserted else { continue }
             guard seen.count <= FlowLimits.calledFlows else {
@@ -69,7 +70,8 @@ package struct FlowLibrary: Sendable {
         let rows = try await services.database.query(
             """
             SELECT version, cache_key FROM flow_versions
-            WHERE flow = \(id) AND version = coalesce(\(version)::bigint, version) AND (\(includingDeleted) OR NOT is_deleted)
+            WHERE flow = \(id) AND version = coalesce(\(version)::bigint, version) AND (\(includingDeleted)
+                OR NOT is_deleted)
             ORDER BY version DESC LIMIT 1
             """)
         guard let row = rows.first else { return nil }

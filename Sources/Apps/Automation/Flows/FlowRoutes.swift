@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import FlowEngine
 import Hummingbird
 import JSONDocuments
@@ -85,16 +84,9 @@ struct FlowRoutes: Sendable {
     }
 
     private func list(_ call: Call, _ user: Principal) async throws -> ItemList<FlowSummary> {
-        let words = (call.query["q"] ?? "").split(whereSeparator: \.isWhitespace).map { SQL.containing(String($0)) }
-        let cursor = call.query["cursor"] ?? ""
-        let rows = try await call.services.database.query(
-            """
-            SELECT \(sql: FlowSummary.columns) FROM \(sql: FlowSummary.source)
-            WHERE id > \(cursor) AND \(sql: FlowSummary.isVisible(to: user))
-              AND concat_ws(' ', id COLLATE "default", name, description) ILIKE ALL(\(words)::text[])
-            ORDER BY id LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map { try FlowSummary($0) }, limit: call.limit) { $0.id }
+        let flows = try await store.summaries(
+            matching: call.query["q"] ?? "", after: call.query["cursor"] ?? "", limit: call.limit + 1, for: user)
+        return ItemList(flows, limit: call.limit) { $0.id }
     }
 
     private func read(_ call: Call, _ user: Principal) async throws -> StoredFlow {
@@ -105,13 +97,8 @@ struct FlowRoutes: Sendable {
 
     private func versions(_ call: Call, _ user: Principal) async throws -> ItemList<FlowVersionSummary> {
         let id = try await store.review.library.summary(call["id"], for: user).id
-        let before = try call.descendingCursor()
-        let rows = try await call.services.database.query(
-            """
-            SELECT \(sql: FlowVersionSummary.columns) FROM flow_versions
-            WHERE flow = \(id) AND version < \(before)::bigint AND NOT is_deleted ORDER BY version DESC LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map { try FlowVersionSummary($0) }, limit: call.limit) { "\($0.version)" }
+        let versions = try await store.versions(of: id, before: call.descendingCursor(), limit: call.limit + 1)
+        return ItemList(versions, limit: call.limit) { "\($0.version)" }
     }
 
     private func version(_ call: Call, _ user: Principal) async throws -> Response {
@@ -149,13 +136,15 @@ struct FlowRoutes: Sendable {
     }
 
     private func publish(_ call: Call, _ user: Principal) async throws -> StoredFlow {
-        let (body, flow) = try await (call.body(Self.publication), read(call, user))
+        let body = try await call.body(Self.publication)
+        let flow = try await read(call, user)
         guard flow.hasUnpublishedChanges else { return flow }
         return try await store.publish(flow.draft, id: call["id"], over: flow, note: body["note"]?.text, by: user).flow
     }
 
     private func rollBack(_ call: Call, _ user: Principal) async throws -> StoredFlow {
-        let (body, flow) = try await (call.body(Self.rollback), read(call, user))
+        let body = try await call.body(Self.rollback)
+        let flow = try await read(call, user)
         let (number, document) = try await source(body, of: flow)
         return try await store.publish(
             document, id: call["id"], over: flow, note: body["note"]?.text, rolledBackFrom: number, by: user
@@ -163,7 +152,8 @@ struct FlowRoutes: Sendable {
     }
 
     private func copy(_ call: Call, _ user: Principal) async throws -> StoredFlow {
-        let (body, flow) = try await (call.body(Self.copy), read(call, user))
+        let body = try await call.body(Self.copy)
+        let flow = try await read(call, user)
         let id = body["id"]?.text ?? ""
         guard try await store.review.library.summary(id) == nil else {
             throw Problem.invalid("/id", "is already in use")

@@ -14,7 +14,8 @@ extension FlowStore: BatchKind {
         let rows = try await services.database.query(
             """
             SELECT id, document FROM \(sql: FlowSummary.source)
-            WHERE version IS NOT NULL AND id > \(cursor) AND id = coalesce(\(id), id) AND \(sql: FlowSummary.isVisible(to: user))
+            WHERE version IS NOT NULL AND id > \(cursor) AND id = coalesce(\(id), id)
+                AND \(sql: FlowSummary.isVisible(to: user))
             ORDER BY id LIMIT \(limit)
             """)
         return try rows.map { row in

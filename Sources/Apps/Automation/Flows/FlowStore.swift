@@ -18,11 +18,36 @@ struct FlowStore: Sendable {
         return flow
     }
 
+    /// Returns the flows whose id, name and description together contain every word of `search`.
+    func summaries(
+        matching search: String, after cursor: String, limit: Int, for user: Principal
+    ) async throws -> [FlowSummary] {
+        let words = search.split(whereSeparator: \.isWhitespace).map { SQL.containing(String($0)) }
+        return try await services.database.query(
+            """
+            SELECT \(sql: FlowSummary.columns) FROM \(sql: FlowSummary.source)
+            WHERE id > \(cursor) AND \(sql: FlowSummary.isVisible(to: user))
+              AND concat_ws(' ', id COLLATE "default", name, description) ILIKE ALL(\(words)::text[])
+            ORDER BY id LIMIT \(limit)
+            """
+        ).decode()
+    }
+
+    /// Returns the newest first.
+    func versions(of id: String, before: Int, limit: Int) async throws -> [FlowVersionSummary] {
+        try await services.database.query(
+            """
+            SELECT \(sql: FlowVersionSummary.columns) FROM flow_versions
+            WHERE flow = \(id) AND version < \(before)::bigint AND NOT is_deleted ORDER BY version DESC LIMIT \(limit)
+            """
+        ).decode()
+    }
+
     /// Returns the version's summary with its `document`.
     func version(_ number: Int, of id: String) async throws -> JSONValue? {
         try await services.database.query(
             "SELECT * FROM flow_versions WHERE flow = \(id) AND version = \(number)::bigint AND NOT is_deleted"
-        ).first.map { try FlowVersionSummary($0).json().setting("document", to: $0.document("document")) }
+        ).first.map { try $0.decode(FlowVersionSummary.self).json().setting("document", to: $0.document("document")) }
     }
 
     func saveDraft(
@@ -52,7 +77,8 @@ struct FlowStore: Sendable {
         let findings = try await review.report(on: program, for: user, runsTests: rolledBackFrom == nil).findings
         let errors = findings.filter(\.isError)
         guard errors.isEmpty else { throw Problem.invalid(errors.map(\.problem)) }
-        let (uses, size) = (program.flow.references.map(\.name).sorted(), document["steps"]?.list?.count ?? 0)
+        let uses = program.flow.references.map(\.name).sorted()
+        let size = document["steps"]?.list?.count ?? 0
         let flow = try await change(id, from: old) { transaction in
             try await transaction.query(
                 """
@@ -120,13 +146,15 @@ struct FlowStore: Sendable {
         _ transaction: Transaction
     ) async throws -> StoredFlow {
         func text(_ field: String) -> String? { draft[field]?.text.map { String($0.unicodeScalars.prefix(2_000)) } }
-        let (name, size) = (text("name") ?? id, draft["steps"]?.list?.count ?? 0)
+        let name = text("name") ?? id
+        let size = draft["steps"]?.list?.count ?? 0
         let isChanged = !FieldDifference.between(published, draft).isEmpty
         try await transaction.query("DELETE FROM flows WHERE id = \(id)")
         try await transaction.query(
             """
             INSERT INTO flows VALUES (
-                \(id), \(text("division")), \(name), \(text("description")), \(size), \(draft.encodedText), \(isChanged),
+                \(id), \(text("division")), \(name), \(text("description")), \(size), \(draft.encodedText),
+                \(isChanged),
                 (SELECT max(version) FROM flow_versions WHERE flow = \(id) AND NOT is_deleted),
                 \(revision), \(services.now), \(user.id))
             """)

@@ -12,8 +12,10 @@ package struct FlowSummary: APIModel {
             .choice(["draft", "published", "changed"]), note: "Changed: the draft differs from the latest version."),
     ]
     static let columns: SQL = """
-        id, division, name, description, flows.size, is_changed, published_version, revision, updated_at, updated_by,
-        author, published_at, CASE draft->>'kind' WHEN 'workItem' THEN 'workItem' ELSE 'conversation' END AS kind
+        id, division, name, description, flows.size, published_version, revision, updated_at, updated_by,
+        author AS published_by, published_at,
+        CASE draft->>'kind' WHEN 'workItem' THEN 'workItem' ELSE 'conversation' END AS kind,
+        CASE WHEN published_version IS NULL THEN 'draft' WHEN is_changed THEN 'changed' ELSE 'published' END AS state
         """
     /// Each flow with its latest version.
     static let source: SQL = "flows LEFT JOIN flow_versions ON flow = id AND version = published_version"
@@ -32,17 +34,6 @@ package struct FlowSummary: APIModel {
     let updatedBy: String
     let revision: Int
 
-    init(_ row: Row) throws {
-        (id, name, size) = try (row.get("id"), row.get("name"), row.get("size"))
-        (description, division) = try (row.optional("description"), row.optional("division"))
-        kind = try row.get("kind")
-        publishedVersion = try row.optional("published_version")
-        (publishedAt, publishedBy) = try (row.optional("published_at"), row.optional("author"))
-        (updatedAt, updatedBy, revision) = try (row.get("updated_at"), row.get("updated_by"), row.get("revision"))
-        let isChanged: Bool = try row.get("is_changed")
-        state = publishedVersion == nil ? "draft" : isChanged ? "changed" : "published"
-    }
-
     static func isVisible(to user: Principal) -> SQL {
         "(division IS NULL OR \(user.seesAllDivisions) OR division = ANY(\(user.divisions)))"
     }
@@ -59,9 +50,4 @@ struct FlowVersionSummary: APIModel {
     let rolledBackFrom: Int?
     let size: Int
 
-    init(_ row: Row) throws {
-        (version, author, size) = try (row.get("version"), row.get("author"), row.get("size"))
-        publishedAt = try row.get("published_at")
-        (note, rolledBackFrom) = try (row.optional("note"), row.optional("rolled_back_from"))
-    }
 }

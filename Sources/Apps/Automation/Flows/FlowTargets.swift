@@ -131,7 +131,8 @@ struct FlowTargets {
     }
 
     private func agents() async throws -> [String: JSONValue]? {
-        var (agents, cursor) = ([String: JSONValue](), "")
+        var agents = [String: JSONValue]()
+        var cursor = ""
         for _ in 0..<Self.agentPageLimit {
             let page = try await cluster.json("agents?limit=500\(cursor)")
             for agent in page["items"]?.list ?? [] { agents[agent["id"]?.text ?? ""] = agent }

@@ -27,7 +27,8 @@ struct SimulationRoute: Sendable {
     }
 
     private func simulate(_ call: Call, _ user: Principal) async throws -> Response {
-        let (body, services) = (try await call.body(Self.input), call.services)
+        let body = try await call.body(Self.input)
+        let services = call.services
         let id = body["id"]?.text ?? ""
         let owner = "flow simulation/\(user.id)/\(id)"
         let snapshot: JSONValue? = try body["state"]?.text.map { sealed in
@@ -44,7 +45,8 @@ struct SimulationRoute: Sendable {
             + script.problems(in: program)
         guard mistakes.isEmpty else { throw Problem.invalid(mistakes) }
 
-        let (now, division) = (script.now ?? services.now, program.flow.division)
+        let now = script.now ?? services.now
+        let division = program.flow.division
         let timeout: FlowInput? = body["timeout"]?.flag == true ? .timeout : nil
         var run = FlowRehearsal(program, script: script, now: now, snapshot: snapshot)
         var lookups = 0

@@ -14,9 +14,12 @@ struct StoredFlow: Sendable {
     /// Returns nil if there is no such flow, in any division.
     static func read(_ id: String, in database: some SQLExecutor) async throws -> StoredFlow? {
         let rows = try await database.query(
-            "SELECT \(sql: FlowSummary.columns), draft, document FROM \(sql: FlowSummary.source) WHERE id = \(id)")
+            """
+            SELECT \(sql: FlowSummary.columns), is_changed, draft, document
+            FROM \(sql: FlowSummary.source) WHERE id = \(id)
+            """)
         guard let row = rows.first else { return nil }
-        let summary = try FlowSummary(row)
+        let summary = try row.decode(FlowSummary.self)
         return try StoredFlow(
             summary: summary, draft: row.document("draft"),
             published: summary.publishedVersion == nil ? nil : row.document("document"),

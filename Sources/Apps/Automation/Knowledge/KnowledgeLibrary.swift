@@ -24,11 +24,6 @@ package struct KnowledgeLibrary: Sendable {
         }
     }
 
-    /// Joins each article with its published version, as `own`.
-    static let published: SQL = """
-        (SELECT own.*, up, down FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
-         WHERE own.version = published_version) own
-        """
     /// The matches of one base that votes can reorder.
     private static let candidateLimit = 20
     /// Unanimous votes move a match by up to this share of its score.
@@ -49,11 +44,13 @@ package struct KnowledgeLibrary: Sendable {
     /// Returns the best matches first.
     package func search(_ search: Search) async throws -> [ArticleMatch] {
         var ranked: [(match: ArticleMatch, rank: Double, weights: [String: Double], stemmer: Stemmer)] = []
-        var (embeddings, deadline): ([String: Embedding?], _) = ([:], search.deadline)
+        var embeddings: [String: Embedding?] = [:]
+        var deadline = search.deadline
         for id in search.bases {
             guard let base = try await bases.document(id, usableIn: search.division) else { continue }
             let provider = try await providers.document(base.provider, usableIn: base.division)
-            let (language, space) = (search.language ?? base.language, provider?.embeddingSpace)
+            let language = search.language ?? base.language
+            let space = provider?.embeddingSpace
             if let provider, let space, embeddings[space] == nil {
                 let client = ModelClient(provider, services, notAfter: deadline)
                 deadline = client.deadline
@@ -68,12 +65,13 @@ package struct KnowledgeLibrary: Sendable {
             )
             .filter { $0.score >= search.threshold }
             let weights = Dictionary(uniqueKeysWithValues: terms.map { ($0, index.weight(of: $0)) })
-            let rows = try await rows(of: hits.map(\.id), in: id)
+            let articles = try await ArticleCatalogue(base: id, services: services).published(hits.map(\.id))
             for hit in hits {
-                guard let row = rows[hit.id] else { continue }
-                let (up, down): (Double, Double) = (try row.get("up"), try row.get("down"))
+                guard let article = articles[hit.id] else { continue }
+                let up = Double(article.up)
+                let down = Double(article.down)
                 let rank = hit.score * (1 + Self.voteInfluence * (up - down) / (up + down + 3))
-                ranked.append((try ArticleMatch(row, score: hit.score), rank, weights, stemmer))
+                ranked.append((ArticleMatch(article, score: hit.score), rank, weights, stemmer))
             }
         }
         var matches: [ArticleMatch] = []
@@ -86,9 +84,11 @@ package struct KnowledgeLibrary: Sendable {
     }
 
     /// Returns an article if it is published.
-    /// - Parameter highlighted: a version whose passage the caller has. Of any other, the passage is the first sentence.
+    /// - Parameter highlighted: a version whose passage the caller has. Of any other, the passage is the first
+    ///   sentence.
     package func article(_ id: String, in base: String, highlighted: Int? = nil) async throws -> ArticleMatch? {
-        var article = try await rows(of: [id], in: base)[id].map { try ArticleMatch($0, score: 1) }
+        let stored = try await ArticleCatalogue(base: base, services: services).published([id])[id]
+        var article = stored.map { ArticleMatch($0, score: 1) }
         if article?.version != highlighted { await article?.highlight([:]) { _ in [] } }
         return article
     }
@@ -105,10 +105,4 @@ package struct KnowledgeLibrary: Sendable {
             """)
     }
 
-    private func rows(of ids: [String], in base: String) async throws -> [String: Row] {
-        guard !ids.isEmpty else { return [:] }
-        let rows = try await services.database.query(
-            "SELECT * FROM \(sql: Self.published) WHERE base = \(base) AND id = ANY(\(ids))")
-        return Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("id"), $0) })
-    }
 }

@@ -23,6 +23,7 @@ package struct QueryLog: PersonalData {
     }
 
     private static let textLimit = 300
+    private static let topLimit = 20
 
     let services: Services
 
@@ -35,12 +36,48 @@ package struct QueryLog: PersonalData {
             if let origin { try await ErasedConversations.refuse(origin.conversation, in: transaction) }
             try await transaction.query(
                 """
-                INSERT INTO knowledge_queries (base, application, conversation, cause, division, text, key, article, started_at)
-                SELECT base, \(application.rawValue), \(origin?.conversation), \(origin?.cause), \(origin?.division), \(text),
+                INSERT INTO knowledge_queries (base, application, conversation, cause, division, text, key, article,
+                    started_at)
+                SELECT base, \(application.rawValue), \(origin?.conversation), \(origin?.cause), \(origin?.division),
+                    \(text),
                     \(Words.key(of: text)), \(answer?.article), \(services.now)
-                FROM knowledge_revisions WHERE base = \(answer?.knowledgeBase ?? search.bases.first) ON CONFLICT DO NOTHING
+                FROM knowledge_revisions WHERE base = \(answer?.knowledgeBase ?? search.bases.first)
+                ON CONFLICT DO NOTHING
                 """)
         }
+    }
+
+    func report(on base: String, in period: QueryPeriod, for user: Principal) async throws -> KnowledgeReport {
+        let counts: SQL = """
+            json_build_object('queries', count(*), 'answered', count(article),
+                'answeredPercent', round(100.0 * count(article) / nullif(count(*), 0), 1),
+                'unansweredPercent', 100 - round(100.0 * count(article) / nullif(count(*), 0), 1)) AS counts
+            """
+        func top(answered: Bool) -> SQL {
+            """
+            ARRAY(SELECT json_build_object('text', min(text), 'count', count(*)) FROM queries
+                WHERE key IS NOT NULL AND (article IS NOT NULL) = \(answered)
+                GROUP BY key ORDER BY count(*) DESC, key LIMIT \(Self.topLimit))
+            """
+        }
+        return try await services.database.query(
+            """
+            WITH queries AS (
+                SELECT * FROM knowledge_queries WHERE base = \(base) AND \(sql: period.condition)
+                    AND (\(user.seesAllDivisions) OR division IS NULL OR division = ANY(\(user.divisions)))),
+            applications AS (SELECT application, \(sql: counts) FROM queries GROUP BY 1),
+            used AS (
+                SELECT article, count(*) FROM queries WHERE article IS NOT NULL GROUP BY 1
+                ORDER BY 2 DESC, 1 LIMIT \(Self.topLimit))
+            SELECT json_build_object(
+                'totals', (SELECT \(sql: counts) FROM queries),
+                'applications', ARRAY(SELECT to_json(applications) FROM applications ORDER BY application),
+                'topArticles', ARRAY(
+                    SELECT json_build_object('article', article, 'count', count, 'title',
+                        (SELECT title FROM \(sql: Article.newest) WHERE base = \(base) AND id = article))
+                    FROM used ORDER BY count DESC, article),
+                'topAnswered', \(sql: top(answered: true)), 'topUnanswered', \(sql: top(answered: false))) AS report
+            """)[0].decode("report")
     }
 
     package func conversations(after cursor: String, limit: Int) -> SQL {
@@ -49,14 +86,17 @@ package struct QueryLog: PersonalData {
 
     package func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query(
-            "UPDATE knowledge_queries SET conversation = NULL, cause = NULL, text = NULL, key = NULL WHERE conversation = ANY(\(conversations))"
-        )
+            """
+            UPDATE knowledge_queries SET conversation = NULL, cause = NULL, text = NULL, key = NULL
+            WHERE conversation = ANY(\(conversations))
+            """)
     }
 
     package func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "knowledgeQueries": """
-            SELECT json_build_object('conversation', conversation, 'text', text, 'article', article, 'time', started_at) AS item
+            SELECT json_build_object('conversation', conversation, 'text', text, 'article', article, 'time',
+                started_at) AS item
             FROM knowledge_queries WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
             """
         ]

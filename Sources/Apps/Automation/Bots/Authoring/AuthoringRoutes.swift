@@ -76,7 +76,8 @@ struct AuthoringRoutes: Sendable {
 
     @Sendable private func trial(_ call: Call, _ user: Principal) async throws -> BotTrial {
         let (bot, body) = try await read(call, Self.trialInput, user)
-        let (secrets, owner) = (call.services.secrets, "bot trial/\(user.id)")
+        let secrets = call.services.secrets
+        let owner = "bot trial/\(user.id)"
         let dialog: Dialog? = try body["state"]?.text.map { sealed in
             guard let text = secrets.open(sealed, for: owner) else {
                 throw Problem.invalid("/state", "is not from a trial that you started")

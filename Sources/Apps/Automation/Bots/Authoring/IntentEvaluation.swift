@@ -33,7 +33,8 @@ package struct IntentEvaluation: APIModel {
     package init(_ results: [(example: TextClassifier.Example, guess: TextClassifier.Guess)]) {
         func share(_ part: Double) -> Double { (part / Double(max(results.count, 1)) * 10_000).rounded() / 10_000 }
         let wrong = results.filter { $0.example.label != $0.guess.label }
-        (sentences, accuracy) = (results.count, share(Double(results.count - wrong.count)))
+        sentences = results.count
+        accuracy = share(Double(results.count - wrong.count))
         var gaps = [Double](repeating: 0, count: 10)
         for (example, guess) in results {
             gaps[min(Int(guess.confidence * 10), 9)] += guess.confidence - (example.label == guess.label ? 1 : 0)

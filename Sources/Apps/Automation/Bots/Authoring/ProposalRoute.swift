@@ -24,7 +24,8 @@ struct ProposalRoute: Sendable {
 
     private static let unmatchedLimit = 2_000
     private static let transcriptLimit = 300
-    private static let (groupLimit, sentenceLimit) = (50, 20)
+    private static let groupLimit = 50
+    private static let sentenceLimit = 20
     private static let similarConfidence = 0.35
 
     let runner: BotRunner
@@ -42,7 +43,7 @@ struct ProposalRoute: Sendable {
         let bot = try await runner.bots.document(call["id"], for: user)
         let texts =
             if let queue = call.query["queue"] { try await requests(in: queue, user) } else {
-                try await unmatched(call["id"], user)
+                try await runner.sessions.unmatchedMessages(of: call["id"], limit: Self.unmatchedLimit, for: user)
             }
         let known = Set(bot.examples.map { Words.key(of: $0.text) })
         let masked = texts.map { Masking.masked($0, formats: bot.sensitiveFormats) }
@@ -67,16 +68,6 @@ struct ProposalRoute: Sendable {
                     sentences: sentences))
         }
         return ItemList(proposals)
-    }
-
-    private func unmatched(_ bot: String, _ user: Principal) async throws -> [String] {
-        try await runner.services.database.query(
-            """
-            SELECT unmatched FROM bot_sessions JOIN bot_turns ON session = id
-            WHERE bot = \(bot) AND unmatched IS NOT NULL AND (\(user.seesAllDivisions) OR division = ANY(\(user.divisions)))
-            ORDER BY id DESC LIMIT \(Self.unmatchedLimit)
-            """
-        ).map { try $0.get("unmatched") }
     }
 
     /// Reads transcripts with the user's own rights.

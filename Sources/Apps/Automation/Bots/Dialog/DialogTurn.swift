@@ -101,7 +101,9 @@ package struct DialogTurn {
     }
 
     mutating func fail() {
-        (reply.outcome, reply.messages, reason) = (.failure, [bot.texts.failure], .failure)
+        reply.outcome = .failure
+        reply.messages = [bot.texts.failure]
+        reason = .failure
     }
 
     /// A message that the bot has not asked for is used if possible, and otherwise costs no retry.
@@ -291,7 +293,8 @@ package struct DialogTurn {
     private mutating func miss() {
         guard !request.isEarly else {
             // The customer has not seen the open question yet, so it stays open.
-            (result, reply.expectsSensitiveMessage) = (nil, awaitedSlot?.sensitive == true)
+            result = nil
+            reply.expectsSensitiveMessage = awaitedSlot?.sensitive == true
             return
         }
         dialog.misses += 1

@@ -62,7 +62,8 @@ package struct SlotReader {
     /// Returns the values that the message gives beyond doubt: after a cue, or as the only one of their type.
     /// - Parameter filled: the slots that only a value after a cue replaces.
     func values(for intent: BotIntent, asked: BotSlot?, filled: Set<String> = []) -> [String: String] {
-        var (values, used): ([String: String], [Range<Int>]) = ([:], [])
+        var values: [String: String] = [:]
+        var used: [Range<Int>] = []
         // Specific types come first, so that the day of a date is not also read as a number.
         let order: [BotSlot.Kind] = [.pattern, .email, .phone, .date, .amount, .list, .number, .text]
         for slot in order.flatMap({ type in intent.slots.filter { $0.type == type } }) {

@@ -27,23 +27,22 @@ struct SessionCloser: FeedConsumer {
         let released = events.filter { $0.type == "com.tandem.conversation.leaseReleased.v1" }
             .map { String($0.subject.trimmingPrefix("conversation/")) }
         guard !released.isEmpty else { return }
-        let rows = try await transaction.query(
-            "SELECT DISTINCT conversation FROM bot_sessions WHERE ending IS NULL AND conversation = ANY(\(released))")
-        for row in rows {
-            try await services.jobs.schedule(
-                Self.jobName, key: row.get("conversation"), at: services.now, in: transaction)
+        let conversations = try await runner.sessions.conversationsWithOpenSessions(among: released, in: transaction)
+        for conversation in conversations {
+            try await services.jobs.schedule(Self.jobName, key: conversation, at: services.now, in: transaction)
         }
-        if !rows.isEmpty { try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction) }
+        if !conversations.isEmpty {
+            try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction)
+        }
     }
 
     /// Closes one session in each run, because a model can take a third of the job's time limit.
     private func close(_ id: String) async throws -> JobKind.Outcome {
-        let rows = try await services.database.query(
-            "SELECT * FROM bot_sessions WHERE conversation = \(id) AND ending IS NULL ORDER BY id")
-        guard let row = rows.first else { return .done }
+        let sessions = try await runner.sessions.openSessions(of: id)
+        guard let session = sessions.first else { return .done }
         let cluster = services.cluster.client(forChannel: Bots.name)
-        let (conversation, session) = (try await cluster.conversationIfPresent(id), try BotSession(row))
-        let lease = try conversation?.lease?.number == row.get("lease", as: Int.self) ? conversation?.lease : nil
+        let conversation = try await cluster.conversationIfPresent(id)
+        let lease = conversation?.lease?.number == session.lease ? conversation?.lease : nil
         guard lease?.state != "active" else { return .again(at: services.now + Self.recheck) }
         var ending: BotSession.Ending = session.reason == nil ? .completed : .handedOver
         if let lease {
@@ -51,9 +50,10 @@ struct SessionCloser: FeedConsumer {
                 lease.state != "ended" ? .handedOver : conversation?.endReason == "completed" ? .completed : .abandoned
         }
         // A customer who falls silent in the middle of a task has given up, even if the flow then ends in order.
-        if ending == .completed, try row.get("is_waiting") { ending = .abandoned }
+        if ending == .completed, session.isWaiting { ending = .abandoned }
 
-        var (summary, code): (String?, String?)
+        var summary: String?
+        var code: String?
         if let bot = try await runner.bots.document(session.bot) {
             var suggested: String?
             if bot.summary, conversation?.isErased == false {
@@ -78,12 +78,8 @@ struct SessionCloser: FeedConsumer {
             code =
                 [ofIntent, suggested].compactMap(\.self).first(where: bot.wrapUpCodes.contains) ?? bot.wrapUpCodes.first
         }
-        try await services.database.query(
-            """
-            UPDATE bot_sessions SET ending = \(ending.rawValue), summary = nullif(\(summary), ''), code = \(code)
-            WHERE id = \(try row.get("id", as: Int.self)) AND ending IS NULL
-            """)
+        try await runner.sessions.close(session.id, as: ending, summary: summary, code: code)
         services.hub.publish(BotSession.signal(for: id))
-        return rows.count > 1 ? .again(at: services.now) : .done
+        return sessions.count > 1 ? .again(at: services.now) : .done
     }
 }

@@ -5,68 +5,19 @@ import Foundation
 import TandemSDK
 import TextAnalysis
 
-/// What one bot did in a conversation.
-package struct BotSession: APIModel {
-    enum Ending: String, Choice {
-        case completed, abandoned, handedOver
-    }
-
-    struct BotTask: APIModel {
-        static let rules = ["slots": FieldRule(note: "Sensitive values are masked.")]
-        let intent: String
-        let description: String?
-        let confidence: Double?
-        let slots: [String: String]
-        let isComplete: Bool
-
-        init(_ task: Dialog.Task, of bot: Bot) {
-            let own = bot[intent: task.intent]
-            intent = task.intent
-            description = own?.label ?? own?.description
-            confidence = task.confidence
-            let shown = Set((own?.slots ?? []).filter { !$0.sensitive }.map(\.name))
-            slots = Dictionary(
-                uniqueKeysWithValues: task.slots.map { ($0, shown.contains($0) ? $1 : Masking.placeholder) })
-            isComplete = task.isComplete
-        }
-    }
-
-    package static let rules = [
-        "ending": FieldRule(note: "Absent until the flow has finished, like summary and wrapUpCode."),
-        "reason": FieldRule(
-            .choice(["requested", "notUnderstood", "intent", "failure"]), note: "Why the bot gave the conversation up."),
-    ]
-
-    let bot: String
-    let flow: String
-    package let startedAt: Date
-    let tasks: [BotTask]
-    let ending: Ending?
-    let reason: String?
-    let summary: String?
-    let wrapUpCode: String?
-
-    /// Tells desktops that a conversation has a new or changed summary.
-    package static func signal(for conversation: String) -> Signal {
-        Signal("assist", on: Hub.topic(conversation: conversation))
-    }
-
-    package var intents: [String] { tasks.map(\.intent) }
-
-    init(_ row: Row) throws {
-        bot = try row.get("bot")
-        flow = try row.get("flow")
-        startedAt = try row.get("started_at")
-        tasks = try row.json("tasks")
-        ending = try row.optional("ending").flatMap(Ending.init)
-        reason = try row.optional("reason")
-        summary = try row.optional("summary")
-        wrapUpCode = try row.optional("code")
-    }
-}
-
 /// Records one session for each bot step that a run enters.
 package struct SessionStore: Sendable {
+    /// A session without an ending.
+    struct OpenSession: Decodable {
+        let id: Int
+        let lease: Int
+        let bot: String
+        let startedAt: Date
+        let tasks: [BotSession.BotTask]
+        let reason: String?
+        let isWaiting: Bool
+    }
+
     private static let sentenceLimit = 300
 
     let services: Services
@@ -74,9 +25,12 @@ package struct SessionStore: Sendable {
     /// Returns a conversation's latest sessions, oldest first.
     package func sessions(of conversation: String) async throws -> [BotSession] {
         try await services.database.query(
-            "SELECT * FROM bot_sessions WHERE conversation = \(conversation) ORDER BY id DESC LIMIT 20"
+            """
+            SELECT *, code AS wrap_up_code FROM bot_sessions WHERE conversation = \(conversation)
+            ORDER BY id DESC LIMIT 20
+            """
         )
-        .map(BotSession.init).reversed()
+        .decodeReadable(BotSession.self, services).reversed()
     }
 
     /// Starts a session, unless it exists, and returns its bot. Two bots take turns in exact proportion.
@@ -89,7 +43,8 @@ package struct SessionStore: Sendable {
             let existing = try await transaction.query(
                 "SELECT bot FROM bot_sessions WHERE \(sql: key(request, caller))")
             if let row = existing.first { return try row.get("bot") }
-            var (id, language) = (request.bot, first?.language)
+            var id = request.bot
+            var language = first?.language
             if let challenger = request.challenger, let second {
                 let count: Int = try await transaction.query(
                     """
@@ -129,34 +84,43 @@ package struct SessionStore: Sendable {
             """)
     }
 
-    private func key(_ request: BotRequest, _ caller: BotCaller) -> SQL {
-        "conversation = \(caller.conversation.id) AND lease = \(caller.lease) AND flow = \(request.flow) AND step = \(request.step)"
-    }
-}
-
-/// Erases and exports sessions. An erased session still counts, with its intents but without texts and slots.
-struct SessionData: PersonalData {
-    func conversations(after cursor: String, limit: Int) -> SQL {
-        "SELECT DISTINCT conversation FROM bot_sessions WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
+    func conversationsWithOpenSessions(among ids: [String], in transaction: Transaction) async throws -> [String] {
+        try await transaction.query(
+            "SELECT DISTINCT conversation FROM bot_sessions WHERE ending IS NULL AND conversation = ANY(\(ids))"
+        ).map { try $0.get("conversation") }
     }
 
-    func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        let sessions = try await transaction.query(
+    /// Returns the oldest first.
+    func openSessions(of conversation: String) async throws -> [OpenSession] {
+        try await services.database.query(
+            "SELECT * FROM bot_sessions WHERE conversation = \(conversation) AND ending IS NULL ORDER BY id"
+        ).decodeReadable(OpenSession.self, services)
+    }
+
+    func close(_ id: Int, as ending: BotSession.Ending, summary: String?, code: String?) async throws {
+        try await services.database.query(
             """
-            UPDATE bot_sessions SET conversation = NULL, summary = NULL, ending = coalesce(ending, 'abandoned'),
-                tasks = (SELECT coalesce(json_agg(task::jsonb || '{"slots": {}}'), '[]') FROM json_array_elements(tasks) task)
-            WHERE conversation = ANY(\(conversations)) RETURNING id
+            UPDATE bot_sessions SET ending = \(ending.rawValue), summary = nullif(\(summary), ''), code = \(code)
+            WHERE id = \(id) AND ending IS NULL
             """)
-        let ids: [String] = try sessions.map { try $0.get("id") }
-        try await transaction.query("UPDATE bot_turns SET unmatched = NULL WHERE session = ANY(\(ids)::bigint[])")
     }
 
-    func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
-        [
-            "botSessions": """
-            SELECT json_build_object('conversation', conversation, 'bot', bot, 'startedAt', started_at, 'tasks', tasks, 'summary', summary) AS item
-            FROM bot_sessions WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
+    /// Returns the newest first.
+    func unmatchedMessages(of bot: String, limit: Int, for user: Principal) async throws -> [String] {
+        try await services.database.query(
             """
-        ]
+            SELECT unmatched FROM bot_sessions JOIN bot_turns ON session = id
+            WHERE bot = \(bot) AND unmatched IS NOT NULL AND (\(user.seesAllDivisions)
+                OR division = ANY(\(user.divisions)))
+            ORDER BY id DESC LIMIT \(limit)
+            """
+        ).map { try $0.get("unmatched") }
+    }
+
+    private func key(_ request: BotRequest, _ caller: BotCaller) -> SQL {
+        """
+        conversation = \(caller.conversation.id) AND lease = \(caller.lease) AND flow = \(request.flow)
+            AND step = \(request.step)
+        """
     }
 }

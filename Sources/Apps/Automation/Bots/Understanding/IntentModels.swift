@@ -43,7 +43,8 @@ package enum IntentModels {
             trained.value(for: slot, now: services.now).flatMap { $0.examples == key ? $0.classifier : nil }
         }
         if let model, let space = model.provider.embeddingSpace {
-            let (slot, denseKey) = ("\(id)/embedded", key ^ space.hashValue)
+            let slot = "\(id)/embedded"
+            let denseKey = key ^ space.hashValue
             if let classifier = cached(slot, denseKey) {
                 if let vector = try? await model.embed([text]).first {
                     return classifier.guesses(for: text, embedding: vector)

@@ -39,7 +39,8 @@ extension ActionCall {
     }
 
     private func build() throws -> OutboundClient.Request {
-        let (rest, graphql) = (action.rest, action.graphql)
+        let rest = action.rest
+        let graphql = action.graphql
         let path: String = rest?.path ?? graphql?.path ?? ""
         var url = try integration.resolvedURL(services.settings) + render(path, for: .url, in: "path")
         let query = try encode(rest?.query ?? [])

@@ -15,7 +15,8 @@ extension ActionCall {
         let parameters: [String?] = values.map { value in
             value == .null ? nil : value.list?.map(TextTemplate.text).sqlText ?? TextTemplate.text(of: value)
         }
-        let (password, policy) = (try secret(), services.outbound.policy)
+        let password = try secret()
+        let policy = services.outbound.policy
         let (results, sink) = AsyncThrowingStream.makeStream(of: [JSONValue].self)
         try await Self.slots.acquire(action.integration, until: deadline)
         // The name lookup blocks and has no deadline, so the caller may stop waiting before this thread ends.

@@ -29,7 +29,8 @@ package struct Mask {
         let bytes = Array(text.utf8)
         let end = min(limit, bytes.count)
         var result: [UInt8] = []
-        var (index, hiddenUntil) = (0, 0)
+        var index = 0
+        var hiddenUntil = 0
         while index < end {
             let candidates = spellings[Int(bytes[index])]
             if !candidates.isEmpty {

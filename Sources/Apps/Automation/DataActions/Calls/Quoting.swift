@@ -12,7 +12,9 @@ package enum Quoting: String, Choice {
     /// Puts one value between each two pieces of the author's text.
     package func fill(_ pieces: [String], with values: [JSONValue]) throws -> String {
         var query = ""
-        var (isQuoted, isEscaped, isPattern) = (false, false, false)
+        var isQuoted = false
+        var isEscaped = false
+        var isPattern = false
         for (index, piece) in pieces.enumerated() {
             for scalar in piece.unicodeScalars {
                 if scalar == quote, !isEscaped {

@@ -86,7 +86,8 @@ struct ActionCheck {
             }
         }
         for (index, header) in headers.enumerated() {
-            let (place, name) = ("\(pointer)/headers/\(index)", header.name.lowercased())
+            let place = "\(pointer)/headers/\(index)"
+            let name = header.name.lowercased()
             if RESTRequest.transportHeaders.contains(name) { add(place + "/name", "is set by Tandem") }
             if name == "authorization" { add(place + "/name", "belongs in the integration, which keeps it secret") }
             if header.value.utf8.contains(where: { $0 < 0x20 }) { add(place + "/value", "must be one line") }
@@ -142,7 +143,8 @@ struct ActionCheck {
     }
 
     private mutating func check(output index: Int) {
-        let (output, pointer) = (action.outputs[index], "/outputs/\(index)")
+        let output = action.outputs[index]
+        let pointer = "/outputs/\(index)"
         check(name: output.name, at: pointer + "/name")
         do {
             let references = try CELExpression(output.value).references

@@ -87,7 +87,8 @@ struct ActionHealth {
     /// Calls that sent nothing go into bucket -1, which has no part in the latency.
     private func count(_ failure: DataActionFailure?, milliseconds: Double, in transaction: Transaction) async throws {
         let bucket = failure?.isLocal == true ? -1 : Int(log(max(1, milliseconds)) / log(Self.bucketRatio))
-        let (hour, oldest) = (Self.hour(0, before: services.now), Self.hour(Self.retentionHours, before: services.now))
+        let hour = Self.hour(0, before: services.now)
+        let oldest = Self.hour(Self.retentionHours, before: services.now)
         try await transaction.query(
             """
             WITH expired AS (DELETE FROM data_action_calls WHERE action = \(id) AND hour < \(oldest))

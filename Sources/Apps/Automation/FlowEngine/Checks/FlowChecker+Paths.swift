@@ -24,7 +24,8 @@ extension FlowChecker {
 
     /// Returns these steps and all that can follow them.
     func reachable(from starts: [String]) -> Set<String> {
-        var (reached, pending) = (Set(starts), starts)
+        var reached = Set(starts)
+        var pending = starts
         while let id = pending.popLast() {
             for exit in flow[id]?.exits ?? [] where reached.insert(exit.target).inserted { pending.append(exit.target) }
         }
@@ -32,7 +33,8 @@ extension FlowChecker {
     }
 
     private mutating func checkLoops() {
-        var (immediate, unanswered) = ([String: [Step.Exit]](), [String: [Step.Exit]]())
+        var immediate = [String: [Step.Exit]]()
+        var unanswered = [String: [Step.Exit]]()
         for step in flow.steps {
             let called = program.callLevels(from: step).joined().compactMap(program.called)
             let awaited = Set(called.flatMap(\.flow.awaited) + [step.kind.info.awaits])
@@ -50,7 +52,8 @@ extension FlowChecker {
 
     /// Returns the exits that lead back in a depth-first search.
     private func loops(along exits: [String: [Step.Exit]]) -> [(step: Step, path: String, route: String)] {
-        var (remaining, visited) = (exits, Set<String>())
+        var remaining = exits
+        var visited = Set<String>()
         var found: [(step: Step, path: String, route: String)] = []
         for first in [flow.start] + flow.steps.map(\.id) where visited.insert(first).inserted {
             var trail = [first]

@@ -26,7 +26,8 @@ extension FlowChecker {
                 if let problem = problem(ofName: write.name) { report(.schema, step, write.path, problem) }
             }
             for read in step.reads where findings.count < FlowLimits.findings {
-                let (name, path) = (read.variable.name, read.variable.path)
+                let name = read.variable.name
+                let path = read.variable.path
                 func add(_ code: FlowFinding.Code, _ detail: String) {
                     report(step.finding(code, read.path, detail).at(read.variable.line, read.variable.column))
                 }

@@ -19,6 +19,7 @@ package enum FlowLimits {
     /// The first flow and the calls within each other.
     static let depth = 5
     static let stateBytes = 256 << 10
-    /// The levels of lists and objects in a document or the variables, so that an export or a stored state can be parsed.
+    /// The levels of lists and objects in a document or the variables, so that an export or a stored state can be
+    /// parsed.
     static let nesting = 20
 }

@@ -11,7 +11,8 @@ package struct FlowReference: Hashable, Sendable {
 
         /// Returns whether a flow of `division` may use a document of the division `owner`.
         ///
-        /// A flow without a division can be the entrance to all divisions, so it may use any queue, workbin and service line.
+        /// A flow without a division can be the entrance to all divisions, so it may use any queue, workbin and service
+        /// line.
         package func isUsable(owner: String?, from division: String?) -> Bool {
             owner == nil || owner == division
                 || (division == nil && [.queues, .workbins, .serviceLines].contains(self))

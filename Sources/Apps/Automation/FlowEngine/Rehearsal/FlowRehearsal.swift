@@ -1,7 +1,8 @@
 import Foundation
 import JSONDocuments
 
-/// A run without a conversation, for tests and the simulator. It records the actions as events instead of performing them.
+/// A run without a conversation, for tests and the simulator. It records the actions as events instead of performing
+/// them.
 package struct FlowRehearsal: Sendable {
     /// Returns the result of a request for which the script has none, or nil to leave the flow waiting.
     package typealias Resolver = (FlowRequest) async throws -> FlowResult?

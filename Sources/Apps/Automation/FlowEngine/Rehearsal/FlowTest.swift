@@ -67,7 +67,8 @@ package struct FlowTest: Sendable {
     private func observations(of run: FlowRehearsal) -> JSONValue {
         func events(_ kind: String) -> [JSONValue] { run.events.filter { $0.string("kind") == kind } }
         let outcomes = events("outcome").reduce(JSONValue.object([])) { $0.setting($1.string("text"), to: $1["value"]) }
-        let (path, says) = (events("entered").map { $0.string("step") }, events("say").map { $0.string("text") })
+        let path = events("entered").map { $0.string("step") }
+        let says = events("say").map { $0.string("text") }
         let seen: JSONValue = [
             "path": .texts(path), "says": .texts(says), "status": .text(run.state.status.rawValue),
             "attributes": run.state.attributes, "variables": run.state.maskedVariables, "outcomes": outcomes,

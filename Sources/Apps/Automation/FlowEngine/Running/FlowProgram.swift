@@ -15,7 +15,8 @@ package struct FlowVersion: Hashable, Sendable {
     init(_ place: FlowPlace) { self.init(id: place.flow, version: place.version) }
 }
 
-/// A flow with the flows that it calls: the interpreter. It has no effects, and the same arguments give the same result.
+/// A flow with the flows that it calls: the interpreter. It has no effects, and the same arguments give the same
+/// result.
 package struct FlowProgram: Sendable {
     package typealias Progress = (state: FlowState, actions: [FlowAction])
 

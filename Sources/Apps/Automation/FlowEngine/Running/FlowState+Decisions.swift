@@ -30,7 +30,8 @@ extension FlowState {
 
     /// Leaves a called flow. Of its decisions, only the run's newest remains.
     mutating func returnToCaller() {
-        let (all, prefix) = (decisions.members ?? [], keyPrefix)
+        let all = decisions.members ?? []
+        let prefix = keyPrefix
         decisions = .object(all.filter { !$0.name.hasPrefix(prefix) })
         if let newest = all.last, newest.name.hasPrefix(prefix) {
             decisions = decisions.setting(Self.returnedKey, to: nil).setting(Self.returnedKey, to: newest.value)

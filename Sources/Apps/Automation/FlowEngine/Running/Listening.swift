@@ -19,7 +19,8 @@ package struct Listening: Sendable {
     package init(maximumKeys: Int) { self.maximumKeys = maximumKeys }
 
     init(_ step: Step, isSensitive: Bool) {
-        let (type, options) = (step.fields.string("answer"), step.fields.items("options"))
+        let type = step.fields.string("answer")
+        let options = step.fields.items("options")
         let isOneKey = !options.isEmpty || type == "yesNo" || step.fields.int("maximum") ?? 10 < 10
         self.init(maximumKeys: isOneKey ? 1 : 32)
         needsSpeech = step.kind is BotStep.Type && !isSensitive

@@ -51,7 +51,8 @@ extension Turn {
 
     /// Leaves out, with a warning, the attributes that a conversation cannot hold.
     mutating func setAttributes(_ values: JSONValue) {
-        var (attributes, changed) = (state.attributes, [String: String]())
+        var attributes = state.attributes
+        var changed = [String: String]()
         for member in values.members ?? [] where member.value != .null || attributes[member.name] != nil {
             let text = TextTemplate.text(of: member.value)
             if text.unicodeScalars.count > FlowLimits.textLength {

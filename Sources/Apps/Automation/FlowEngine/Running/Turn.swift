@@ -108,7 +108,8 @@ struct Turn {
 
     /// A step that fails has no effect, except that its variable loses any earlier result.
     private mutating func attempt(_ step: Step, with input: FlowInput?) throws -> Transition {
-        let (before, actionCount) = (state, actions.count)
+        let before = state
+        let actionCount = actions.count
         do {
             let transition =
                 try input.map { try step.kind.resume(step, with: $0, &self) } ?? step.kind.enter(step, &self)

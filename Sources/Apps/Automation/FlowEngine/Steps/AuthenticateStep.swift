@@ -97,7 +97,8 @@ enum AuthenticateStep: StepKind {
     static func check(_ step: Step, _ checker: inout FlowChecker) {
         for (path, action) in step.references {
             guard let target = checker.targets[action], let given = inputs[path] else { continue }
-            let (known, output) = (target.inputs ?? [], path == "verifyAction" ? "valid" : "id")
+            let known = target.inputs ?? []
+            let output = path == "verifyAction" ? "valid" : "id"
             let fits = given.allSatisfy(known.map(\.name).contains)
             if !fits || known.contains(where: { $0.isRequired && !given.contains($0.name) }) {
                 let names = given.joined(separator: " and ")

@@ -38,8 +38,12 @@ struct FlowRun: APIModel {
         (SELECT visit.step FROM flow_run_steps visit WHERE run = flow_runs.id AND visit.flow = flow_runs.flow
          ORDER BY visit.number DESC LIMIT 1)
         """
+    /// Includes `number`, the cursor of lists.
     static let select: SQL = """
-        SELECT flow_runs.*, coalesce(step, \(sql: lastStep)) AS last_step, question, is_concealing
+        SELECT id, number, flow, version, conversation, media_type, state, queue, error, started_at, ended_at,
+            coalesce(step, \(sql: lastStep)) AS step, NULL AS path,
+            CASE WHEN question IS NOT NULL THEN json_build_object('message', question, 'sensitive', is_concealing) END
+                AS question
         FROM flow_runs LEFT JOIN flow_run_states USING (id)
         """
 
@@ -56,23 +60,6 @@ struct FlowRun: APIModel {
     let startedAt: Date
     let endedAt: Date?
     var path: [FlowRunStep]?
-
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        flow = try row.get("flow")
-        version = try row.get("version")
-        conversation = try row.optional("conversation")
-        mediaType = try row.get("media_type")
-        state = State(rawValue: try row.get("state")) ?? .failed
-        step = try row.optional("last_step")
-        queue = try row.optional("queue")
-        error = try row.optional("error")
-        startedAt = try row.get("started_at")
-        endedAt = try row.optional("ended_at")
-        question = try row.optional("question").map {
-            FlowRunQuestion(message: $0, sensitive: try row.get("is_concealing"))
-        }
-    }
 
     /// Returns the condition for the runs that a user may see.
     static func isVisible(to user: Principal) -> SQL {

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import FlowEngine
 import Flows
 import Foundation
@@ -59,9 +58,11 @@ struct RunRoutes: Sendable {
     ]
 
     let channel: FlowChannel
+    let history: RunHistory
 
     var routes: [Route] {
-        let (read, run) = (Access.permission(.readRuns), Access.permission(.startRuns))
+        let read = Access.permission(.readRuns)
+        let run = Access.permission(.startRuns)
         let query = Self.filters + QueryPeriod.fields + Route.paging
         return [
             Route(
@@ -83,7 +84,8 @@ struct RunRoutes: Sendable {
         guard program.flow.kind == .conversation else {
             throw Problem.conflict("This is a flow for work items. Only a trigger can run it.")
         }
-        let (cluster, inputs) = (call.services.cluster.client(for: user), input.inputs ?? [:])
+        let cluster = call.services.cluster.client(for: user)
+        let inputs = input.inputs ?? [:]
         var problems = inputs.keys.sorted().filter { !program.flow.inputs.contains($0) }.map {
             FieldProblem("/inputs/\($0.pointerEscaped)", "is not an input of the flow")
         }
@@ -108,12 +110,12 @@ struct RunRoutes: Sendable {
         guard let id = try await channel.start(program, on: conversation, inputs: inputs, awaitsMessage: false) else {
             throw Problem.conflict("The request names the conversation \(conversation.id), which began without a flow.")
         }
-        return try await find(id, call, user)
+        return try await history.run(id, for: user)
     }
 
     @Sendable private func answer(_ call: Call, _ user: Principal, _ input: FlowRunInput) async throws -> FlowRunReceipt
     {
-        guard let conversation = try await find(call["id"], call, user).conversation else {
+        guard let conversation = try await history.run(call["id"], for: user).conversation else {
             throw Problem.conflict("The run's conversation was erased or deleted.")
         }
         let key = "\(call["id"])-\(input.id)"
@@ -125,35 +127,17 @@ struct RunRoutes: Sendable {
     }
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<FlowRun> {
-        var conditions = [FlowRun.isVisible(to: user), try QueryPeriod(call, defaultDays: 1_000).condition]
-        for field in Self.filters {
-            if let value = call.query[field.name] { conditions.append("\(identifier: field.name) = \(value)") }
-        }
-        let rows = try await call.services.database.query(
-            """
-            \(sql: FlowRun.select) WHERE \(sql: conditions.joined(" AND ")) AND number < \(try call.descendingCursor())
-            ORDER BY number DESC LIMIT \(call.limit + 1)
-            """)
-        let cursor: String = try rows.prefix(call.limit).last?.get("number") ?? ""
-        return ItemList(try rows.map(FlowRun.init), limit: call.limit) { _ in cursor }
+        let filter = RunHistory.Filter(
+            period: try QueryPeriod(call, defaultDays: 1_000), flow: call.query["flow"],
+            version: call.query["version"].flatMap { Int($0) }, state: call.query["state"].flatMap(FlowRun.State.init),
+            step: call.query["step"], conversation: call.query["conversation"])
+        return try await history.runs(matching: filter, before: call.descendingCursor(), limit: call.limit, for: user)
     }
 
     @Sendable private func show(_ call: Call, _ user: Principal) async throws -> FlowRun {
-        var run = try await find(call["id"], call, user)
-        run.path = try await call.services.database.query(
-            "SELECT * FROM flow_run_steps WHERE run = \(run.id) ORDER BY number"
-        ).map { row in
-            FlowRun.FlowRunStep(
-                flow: try row.get("flow"), version: try row.get("version"), step: try row.get("step"),
-                exit: try row.optional("exit"), detail: try row.optional("detail"), time: try row.get("time"))
-        }
+        var run = try await history.run(call["id"], for: user)
+        run.path = try await history.path(of: run.id)
         return run
     }
 
-    private func find(_ id: String, _ call: Call, _ user: Principal) async throws -> FlowRun {
-        let rows = try await call.services.database.query(
-            "\(sql: FlowRun.select) WHERE id = \(id) AND \(sql: FlowRun.isVisible(to: user))")
-        guard let row = rows.first else { throw Problem.notFound("such run") }
-        return try FlowRun(row)
-    }
 }

@@ -4,8 +4,17 @@ import TextAnalysis
 
 /// Carries the answers to sensitive questions from a channel to the run, past the conversation's transcript.
 ///
-/// Every message during a run gets a row, so that a repetition is treated like its first attempt after the flow has moved on.
+/// Every message during a run gets a row, so that a repetition is treated like its first attempt after the flow has
+/// moved on.
 struct ConcealedAnswers {
+    /// The stored decision about one message.
+    private struct Decision: Decodable {
+        let isConcealed: Bool
+        let shown: String?
+
+        var replacement: String? { isConcealed ? shown ?? Masking.placeholder : nil }
+    }
+
     let services: Services
     let conversation: String
 
@@ -19,10 +28,13 @@ struct ConcealedAnswers {
             SELECT is_concealed, shown, is_concealing, masks FROM (SELECT) one
             LEFT JOIN flow_run_inputs ON conversation = \(conversation) AND key = \(sql: hash(key))
             LEFT JOIN (
-                SELECT is_concealing, masks FROM flow_runs JOIN flow_run_states USING (id) WHERE conversation = \(conversation)
+                SELECT is_concealing, masks FROM flow_runs JOIN flow_run_states USING (id)
+                WHERE conversation = \(conversation)
                 ORDER BY lease DESC LIMIT 1) run ON true
             """)[0]
-        if try known.optional("is_concealed", as: Bool.self) != nil { return try replacement(in: known) }
+        if try known.optional("is_concealed", as: Bool.self) != nil {
+            return try known.decode(Decision.self).replacement
+        }
         guard let isAsked: Bool = try known.optional("is_concealing") else {
             return isSensitive ? Masking.placeholder : nil
         }
@@ -37,22 +49,20 @@ struct ConcealedAnswers {
             let rows = try await transaction.query(
                 """
                 INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, shown, time)
-                VALUES (\(conversation), \(sql: hash(key)), \(sealed != nil || isSensitive), \(sealed), \(shown), \(services.now))
+                VALUES (\(conversation), \(sql: hash(key)), \(sealed != nil || isSensitive), \(sealed), \(shown),
+                    \(services.now))
                 ON CONFLICT (conversation, key) DO UPDATE SET key = excluded.key RETURNING is_concealed, shown
                 """)
-            return try replacement(in: rows[0])
+            return try rows[0].decode(Decision.self).replacement
         }
-    }
-
-    private func replacement(in row: Row) throws -> String? {
-        try row.get("is_concealed") ? row.optional("shown") ?? Masking.placeholder : nil
     }
 
     /// Records a message's number. Returns false if it was not sent during a run.
     func record(_ number: Int, key: String) async throws -> Bool {
         try await !services.database.query(
             """
-            UPDATE flow_run_inputs SET number = \(number) WHERE conversation = \(conversation) AND key = \(sql: hash(key))
+            UPDATE flow_run_inputs SET number = \(number) WHERE conversation = \(conversation)
+                AND key = \(sql: hash(key))
             RETURNING number
             """
         ).isEmpty

@@ -10,24 +10,20 @@ struct RunConsumer: FeedConsumer {
     let store: RunStore
 
     func resynchronize(in database: Database) async throws {
-        try await store.wake(where: "true", in: database)
+        try await store.wakeAll(in: database)
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        var (conversations, numbers): ([String], [String]) = ([], [])
+        var conversations: [String] = []
+        var numbers: [Int] = []
         for event in events {
             let data = event.document["data"]
             let isAnswer = event.type == "com.tandem.conversation.messagePosted.v1" && data?["from"]?.text == "customer"
             guard isAnswer || event.type == "com.tandem.conversation.leaseReleased.v1" else { continue }
             conversations.append(String(event.subject.trimmingPrefix("conversation/")))
-            numbers.append(String(data?["number"]?.integer ?? .max))
+            numbers.append(Int(data?["number"]?.integer ?? .max))
         }
         guard !conversations.isEmpty else { return }
-        try await store.wake(
-            where: """
-                conversation = ANY(\(conversations)) AND EXISTS (
-                    SELECT FROM unnest(\(conversations)::text[], \(numbers)::bigint[]) AS event (subject, message)
-                    WHERE subject = conversation AND message > coalesce(consumed, 0))
-                """, in: transaction)
+        try await store.wake(conversations: conversations, messages: numbers, in: transaction)
     }
 }

@@ -1,7 +1,8 @@
 import FlowEngine
 import JSONDocuments
 
-/// The stored form of an action that is still to be performed. Running flows outlast an upgrade, so never rename a case.
+/// The stored form of an action that is still to be performed. Running flows outlast an upgrade, so never rename a
+/// case.
 enum RunEffect: Codable {
     case say(text: String, choices: [String])
     case timer(seconds: Int)

@@ -34,7 +34,8 @@ struct RunJob {
     private var scoped: TandemClient { RunEffects.client(services, division: program.flow.division) }
 
     static func kind(_ services: Services, library: FlowLibrary) -> JobKind {
-        let (store, lookups) = (RunStore(services: services), FlowLookups(services))
+        let store = RunStore(services: services)
+        let lookups = FlowLookups(services)
         return JobKind(name, .atLeastOnce(attempts: 100), ownSlots: slots, isInteractive: true) { job in
             do {
                 return try await advance(job.key, store, library, lookups)
@@ -241,7 +242,8 @@ struct RunJob {
     }
 
     private mutating func sleep(until time: Date) async throws -> Date {
-        let (expiry, seconds) = (time + Self.leaseMargin, time.timeIntervalSince(services.now) + Self.leaseMargin)
+        let expiry = time + Self.leaseMargin
+        let seconds = time.timeIntervalSince(services.now) + Self.leaseMargin
         let present = effects.conversation.lease?.expiresAt ?? .distantPast
         if abs(present.timeIntervalSince(expiry)) > Self.leaseMargin / 4 { try await effects.renew(seconds: seconds) }
         try await save()

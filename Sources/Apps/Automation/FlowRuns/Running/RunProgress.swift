@@ -47,7 +47,8 @@ struct RunProgress: Codable {
     /// The message that the customer is to answer now.
     var openPrompt: Int? { pending.isEmpty && flow.status == .message ? prompt : nil }
 
-    /// The formats to mask in a message that a bot may get, as JSON. A question of another step gets its answer unmasked.
+    /// The formats to mask in a message that a bot may get, as JSON. A question of another step gets its answer
+    /// unmasked.
     var masks: String? {
         guard let formats, prompt == 0 || flow.status != .message || flow.isWithBot else { return nil }
         return JSONValue.list(formats.map(JSONValue.text)).encodedText
@@ -88,7 +89,8 @@ struct RunProgress: Codable {
         if flow.isWithBot {
             question = prompt
         } else if question == nil {
-            (question, consumed) = (prompt, max(consumed, prompt))
+            question = prompt
+            consumed = max(consumed, prompt)
         }
     }
 
@@ -98,7 +100,8 @@ struct RunProgress: Codable {
         error = reason
     }
 
-    /// Returns how the run ended, given the last state of its lease; nil if the conversation has a newer one, or is gone.
+    /// Returns how the run ended, given the last state of its lease; nil if the conversation has a newer one, or is
+    /// gone.
     func ending(lease: String?) -> FlowRun.State {
         switch (lease, pending.last) {
         case (_, .fallBack): .failed

@@ -9,7 +9,7 @@ import TandemSDK
 /// Commits the progress of runs. A revision number rejects the writes of an instance that another has overtaken.
 struct RunStore: Sendable {
     /// A run that has not ended.
-    struct Run {
+    struct Run: Decodable {
         let id: String
         /// Nil after an erasure.
         let conversation: String?
@@ -26,21 +26,26 @@ struct RunStore: Sendable {
     func insert(
         _ progress: RunProgress, of program: FlowProgram, on conversation: Conversation
     ) async throws -> String {
-        let (id, due) = ("r-" + Signer.randomID(), progress.opening?.deadline ?? services.now)
+        let id = "r-" + Signer.randomID()
+        let due = progress.opening?.deadline ?? services.now
         return try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(conversation.id, in: transaction)
             let stored: String = try await transaction.query(
                 """
-                INSERT INTO flow_runs (id, flow, version, division, conversation, lease, media_type, first_message, started_at)
-                VALUES (\(id), \(program.root.id), \(program.root.version), \(program.flow.division ?? conversation.division),
+                INSERT INTO flow_runs (id, flow, version, division, conversation, lease, media_type, first_message,
+                    started_at)
+                VALUES (\(id), \(program.root.id), \(program.root.version),
+                    \(program.flow.division ?? conversation.division),
                     \(conversation.id), \(conversation.lease?.number), \(conversation.mediaType),
                     \((conversation.messageCount ?? 0) + 1), \(progress.path.changed.first?.time ?? services.now))
                 ON CONFLICT (conversation, lease) DO UPDATE SET lease = excluded.lease RETURNING id
                 """)[0].get("id")
             guard stored == id else { return stored }
             try await transaction.query(
-                "INSERT INTO flow_run_states (id, sealed, masks) VALUES (\(id), \(try seal(progress, id)), \(progress.masks))"
-            )
+                """
+                INSERT INTO flow_run_states (id, sealed, masks)
+                VALUES (\(id), \(try seal(progress, id)), \(progress.masks))
+                """)
             try await write(progress.path, of: id, in: transaction)
             try await services.jobs.schedule(RunJob.name, key: id, at: due, in: transaction)
             return id
@@ -50,11 +55,12 @@ struct RunStore: Sendable {
     /// Returns nil if the run has ended. The progress is nil after a restore or an erasure, or if it cannot be read.
     func load(_ id: String) async throws -> (run: Run, progress: RunProgress?)? {
         let rows = try await services.database.query(
-            "SELECT * FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE id = \(id) AND state = 'running'")
+            """
+            SELECT id, conversation, lease, coalesce(revision, 0) AS revision, sealed
+            FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE id = \(id) AND state = 'running'
+            """)
         guard let row = rows.first else { return nil }
-        let run = Run(
-            id: id, conversation: try row.optional("conversation"), lease: try row.get("lease"),
-            revision: try row.optional("revision") ?? 0)
+        let run = try row.decode(Run.self)
         let owner = "flow-runs/\(id)"
         guard let sealed: String = try row.optional("sealed"), let text = services.openOrReport(sealed, for: owner)
         else {
@@ -68,8 +74,10 @@ struct RunStore: Sendable {
         try await services.database.transaction { transaction in
             let updated = try await transaction.query(
                 """
-                UPDATE flow_run_states SET revision = revision + 1, sealed = \(try seal(progress, run.id)), masks = \(progress.masks),
-                    consumed = \(progress.consumed), question = \(progress.openPrompt), is_concealing = \(progress.isConcealing)
+                UPDATE flow_run_states SET revision = revision + 1, sealed = \(try seal(progress, run.id)),
+                    masks = \(progress.masks),
+                    consumed = \(progress.consumed), question = \(progress.openPrompt),
+                    is_concealing = \(progress.isConcealing)
                 WHERE id = \(run.id) AND revision = \(run.revision) RETURNING id
                 """)
             guard !updated.isEmpty else { throw Overtaken() }
@@ -89,24 +97,44 @@ struct RunStore: Sendable {
             guard progress == nil || !deleted.isEmpty else { throw Overtaken() }
             try await write(path, of: run.id, in: transaction)
             try await transaction.query(
-                "UPDATE flow_run_inputs SET sealed = NULL WHERE conversation = \(run.conversation) AND sealed IS NOT NULL"
-            )
+                """
+                UPDATE flow_run_inputs SET sealed = NULL WHERE conversation = \(run.conversation) AND sealed IS NOT NULL
+                """)
             let ended = try await transaction.query(
                 """
-                UPDATE flow_runs SET state = \(state.rawValue), queue = \(queue), error = \(error), ended_at = \(services.now),
+                UPDATE flow_runs SET state = \(state.rawValue), queue = \(queue), error = \(error),
+                    ended_at = \(services.now),
                     last_message = \(progress?.prompt ?? 0), step = \(sql: FlowRun.lastStep)
                 WHERE id = \(run.id) AND state = 'running' RETURNING *
                 """)
             guard state == .failed, let row = ended.first else { return }
-            try await AlertInbox(services).raise(RunSweep.alert(row), in: transaction)
+            try await AlertInbox(services).raise(row.decode(RunFailure.self).alert, in: transaction)
         }
     }
 
+    func wakeAll(in database: Database) async throws { try await wake(where: "true", in: database) }
+
+    func wake(conversation: String) async throws {
+        try await wake(where: "conversation = \(conversation)", in: services.database)
+    }
+
+    /// Wakes each conversation's run, unless it has consumed the message at the same index.
+    func wake(conversations: [String], messages: [Int], in transaction: Transaction) async throws {
+        let numbers = messages.map { String($0) }
+        try await wake(
+            where: """
+                conversation = ANY(\(conversations)) AND EXISTS (
+                    SELECT FROM unnest(\(conversations)::text[], \(numbers)::bigint[]) AS event (subject, message)
+                    WHERE subject = conversation AND message > coalesce(consumed, 0))
+                """, in: transaction)
+    }
+
     /// Makes the jobs of the matching runs due now.
-    func wake(where condition: SQL, in database: any SQLExecutor) async throws {
+    private func wake(where condition: SQL, in database: any SQLExecutor) async throws {
         let runs = try await database.query(
-            "SELECT id FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE state = 'running' AND \(sql: condition)"
-        )
+            """
+            SELECT id FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE state = 'running' AND \(sql: condition)
+            """)
         for run in runs {
             try await services.jobs.schedule(RunJob.name, key: run.get("id"), at: services.now, in: database)
         }

@@ -26,15 +26,6 @@ struct ArticleInput: APIModel, Equatable {
     let url: String?
     let state: State
 
-    init(_ row: Row) throws {
-        title = try row.get("title")
-        text = try row.get("text")
-        phrasings = try row.json("phrasings")
-        language = try row.get("language", as: String.self)
-        url = try row.optional("url")
-        state = State(rawValue: try row.get("state")) ?? .draft
-    }
-
     func problems() -> [FieldProblem] {
         let blank = [("/title", title), ("/text", text)].filter { $0.1.allSatisfy(\.isWhitespace) }
         let isLink = url.map {
@@ -53,7 +44,11 @@ struct Article: APIModel {
     ]
     /// Joins each article with its newest version.
     static let newest: SQL = "knowledge_articles JOIN knowledge_versions USING (base, id, version)"
-    static let listColumns: SQL = "id, version, published_version, title, language, state, author, time, up, down"
+    /// All but `version`, which is ambiguous in some joins.
+    static let columns: SQL = """
+        id, published_version, title, language, state, author AS updated_by, time AS updated_at, up AS votes_up,
+        down AS votes_down, NULL AS content
+        """
 
     let id: String
     let version: Int
@@ -67,16 +62,4 @@ struct Article: APIModel {
     let votesDown: Int
     var content: ArticleInput?
 
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        version = try row.get("version")
-        publishedVersion = try row.optional("published_version")
-        title = try row.get("title")
-        language = try row.get("language")
-        state = ArticleInput.State(rawValue: try row.get("state")) ?? .draft
-        updatedBy = try row.get("author")
-        updatedAt = try row.get("time")
-        votesUp = try row.get("up")
-        votesDown = try row.get("down")
-    }
 }

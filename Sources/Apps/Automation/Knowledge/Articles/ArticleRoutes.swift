@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import JSONDocuments
 
 /// Lists, edits and imports articles.
@@ -20,8 +19,10 @@ struct ArticleRoutes: Sendable {
     let library: KnowledgeLibrary
 
     var routes: [Route] {
-        let (all, one) = ("/knowledge-bases/{id}/articles", "/knowledge-bases/{id}/articles/{article}")
-        let (read, edit) = (Access.permission(.readKnowledge), Access.permission(.editKnowledge))
+        let all = "/knowledge-bases/{id}/articles"
+        let one = "/knowledge-bases/{id}/articles/{article}"
+        let read = Access.permission(.readKnowledge)
+        let edit = Access.permission(.editKnowledge)
         let filters: [Schema.Field] = [
             Route.search, .optional("state", Self.state), .optional("language", Stemmer.language),
         ]
@@ -41,40 +42,28 @@ struct ArticleRoutes: Sendable {
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<Article> {
         _ = try await library.bases.document(call["id"], for: user)
-        let words = (call.query["q"] ?? "").split(whereSeparator: \.isWhitespace).map { SQL.containing(String($0)) }
-        let rows = try await call.services.database.query(
-            """
-            SELECT \(sql: Article.listColumns) FROM \(sql: Article.newest)
-            WHERE base = \(call["id"]) AND id > \(call.query["cursor"] ?? "") AND state = coalesce(\(call.query["state"]), state)
-                AND language = coalesce(\(call.query["language"]), language)
-                AND concat_ws(' ', id COLLATE "default", title, phrasings, text) ILIKE ALL(\(words)::text[])
-            ORDER BY id LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map(Article.init), limit: call.limit, cursor: \.id)
+        let filter = ArticleCatalogue.Filter(
+            search: call.query["q"] ?? "", state: call.query["state"].flatMap(ArticleInput.State.init),
+            language: call.query["language"])
+        return try await catalogue(call).articles(
+            matching: filter, after: call.query["cursor"] ?? "", limit: call.limit)
     }
 
     @Sendable private func versions(_ call: Call, _ user: Principal) async throws -> ItemList<Article> {
-        ItemList(try await rows(call, user, where: "true").map(Article.init))
+        _ = try await library.bases.document(call["id"], for: user)
+        return ItemList(try await catalogue(call).versions(of: call["article"]))
     }
 
     @Sendable private func article(_ call: Call, _ user: Principal) async throws -> Article {
-        let row = try await rows(
-            call, user, where: "own.version = coalesce(\(call.query["version"])::integer, article.version)")[0]
-        var article = try Article(row)
-        article.content = try ArticleInput(row)
+        _ = try await library.bases.document(call["id"], for: user)
+        let article = try await catalogue(call).article(
+            call["article"], version: call.query["version"].flatMap { Int($0) })
         call.responseHeaders[.eTag] = "\"\(article.version)\""
         return article
     }
 
-    private func rows(_ call: Call, _ user: Principal, where condition: SQL) async throws -> [Row] {
-        _ = try await library.bases.document(call["id"], for: user)
-        let rows = try await call.services.database.query(
-            """
-            SELECT own.*, published_version, up, down FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
-            WHERE base = \(call["id"]) AND id = \(call["article"]) AND \(sql: condition) ORDER BY own.version DESC
-            """)
-        guard !rows.isEmpty else { throw Problem.notFound("such article or version") }
-        return rows
+    private func catalogue(_ call: Call) -> ArticleCatalogue {
+        ArticleCatalogue(base: call["id"], services: call.services)
     }
 
     @Sendable private func put(_ call: Call, _ user: Principal, _ content: ArticleInput) async throws -> Article {

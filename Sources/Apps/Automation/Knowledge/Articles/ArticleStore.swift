@@ -54,7 +54,9 @@ struct ArticleStore {
             let rows = try await transaction.query(
                 "SELECT * FROM \(sql: Article.newest) WHERE base = \(base) AND id = ANY(\(batch.map(\.id)))")
             let stored = Dictionary(
-                uniqueKeysWithValues: try rows.map { (try $0.get("id", as: String.self), try ArticleInput($0)) })
+                uniqueKeysWithValues: try rows.map {
+                    (try $0.get("id", as: String.self), try $0.decode(ArticleInput.self))
+                })
             var changes: [Change] = []
             for (id, given) in batch {
                 var content = given
@@ -80,8 +82,10 @@ struct ArticleStore {
     func delete(_ id: String) async throws {
         try await transaction.query("DELETE FROM knowledge_articles WHERE base = \(base) AND id = \(id)")
         try await transaction.query(
-            "UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL WHERE base = \(base) AND id = \(id)"
-        )
+            """
+            UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL
+            WHERE base = \(base) AND id = \(id)
+            """)
     }
 
     /// Stores an entry's embeddings, unless it has changed since `read`.

@@ -36,7 +36,8 @@ package struct ArticleText {
 
     /// Removes emphasis and code marks, and writes a link as its label with the address in brackets.
     private static func withoutMarkup(_ line: Substring) -> String {
-        var (text, rest) = ("", line)
+        var text = ""
+        var rest = line
         while let character = rest.popFirst() {
             let isImage = character == "!" && rest.first == "["
             if character == "[" || isImage, let link = link(in: rest.dropFirst(isImage ? 1 : 0)) {

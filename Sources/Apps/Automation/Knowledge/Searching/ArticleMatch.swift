@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import TextAnalysis
 
@@ -24,20 +23,20 @@ package struct ArticleMatch: APIModel {
     package private(set) var passage = ""
     package private(set) var excerpt = ""
 
-    init(_ row: Row, score: Double) throws {
-        knowledgeBase = try row.get("base")
-        article = try row.get("id")
-        title = try row.get("title")
-        version = try row.get("version")
-        text = try row.get("text")
-        url = try row.optional("url")
+    init(_ stored: ArticleCatalogue.Published, score: Double) {
+        knowledgeBase = stored.base
+        article = stored.id
+        title = stored.title
+        version = stored.version
+        text = stored.text
+        url = stored.url
         self.score = (score * 1_000).rounded() / 1_000
     }
 
     package var plainText: String { ArticleText(text).plain }
 
-    /// Chooses the sentence with the greatest weight of the query's terms. Those of its heading count too, and those of the
-    /// title count less, because they do not tell one sentence from another.
+    /// Chooses the sentence with the greatest weight of the query's terms. Those of its heading count too, and those of
+    /// the title count less, because they do not tell one sentence from another.
     mutating func highlight(_ weights: [String: Double], terms: ([String]) async throws -> [Set<String>]) async rethrows
     {
         let blocks = ArticleText(text).blocks
@@ -47,7 +46,8 @@ package struct ArticleMatch: APIModel {
         let stemmed =
             weights.isEmpty
             ? Array(repeating: [], count: sentences.count + 1) : try await terms([title] + sentences.map(\.text))
-        var (heading, best): (Set<String>, (index: Int, score: Double)?) = ([], nil)
+        var heading: Set<String> = []
+        var best: (index: Int, score: Double)? = nil
         for (index, own) in stemmed.dropFirst().enumerated() {
             if blocks[sentences[index].block].isHeading {
                 heading = own

@@ -24,13 +24,10 @@ enum EmbeddingJob {
         guard let provider = try await library.providers.document(base.provider, usableIn: base.division),
             let space = provider.embeddingSpace
         else { return .again(at: services.now + recheck) }
-        let rows = try await services.database.query(
-            """
-            SELECT own.*, entry.revision FROM knowledge_entries entry JOIN \(sql: KnowledgeLibrary.published) USING (base, id)
-            WHERE base = \(id) AND embedding_space IS DISTINCT FROM \(space) LIMIT \(batchSize)
-            """)
-        guard !rows.isEmpty else { return .again(at: services.now + recheck) }
-        let texts: [[String]] = try rows.map(ArticleInput.init).map {
+        let entries = try await ArticleCatalogue(base: id, services: services).entries(
+            notEmbeddedIn: space, limit: batchSize)
+        guard !entries.isEmpty else { return .again(at: services.now + recheck) }
+        let texts: [[String]] = entries.map {
             [$0.title, "\($0.title)\n\(ArticleText($0.text).plain.prefix(1_000))"] + $0.phrasings
         }
         guard var vectors = try? await ModelClient(provider, services, seconds: 20).embed(Array(texts.joined()))[...]
@@ -39,11 +36,11 @@ enum EmbeddingJob {
         }
         try await services.database.transaction { transaction in
             let store = try await ArticleStore(id, services, in: transaction)
-            for (row, own) in zip(rows, texts) {
+            for (entry, own) in zip(entries, texts) {
                 let encoded = vectors.prefix(own.count).map { Data(Embedding($0).bytes).base64EncodedString() }
                 vectors = vectors.dropFirst(own.count)
                 try await store.embed(
-                    row.get("id"), read: row.get("revision"), encoded.joined(separator: " "), space: space)
+                    entry.id, read: entry.revision, encoded.joined(separator: " "), space: space)
             }
         }
         return .again(at: services.now)

@@ -5,6 +5,18 @@ import TextAnalysis
 
 /// The search indexes of this process, one for each knowledge base, language and embedding model.
 enum IndexCache {
+    private struct Head: Decodable {
+        let epoch: String
+        let revision: Int
+    }
+
+    private struct Change: Decodable {
+        let id: String
+        /// Nil if the article does not belong in the index.
+        let terms: String?
+        let embeddings: String?
+    }
+
     private static let indexes = ExpiringCache<String, (revision: Int, index: SearchIndex)>(
         lifetime: 86_400, capacity: 200)
     private static let loads = SharedWork<String, SearchIndex>()
@@ -14,12 +26,11 @@ enum IndexCache {
         of base: String, language: String, space: String?, _ services: Services
     ) async throws -> SearchIndex {
         let rows = try await services.database.query("SELECT * FROM knowledge_revisions WHERE base = \(base)")
-        guard let row = rows.first else { return SearchIndex() }
-        let (epoch, revision): (String, Int) = (try row.get("epoch"), try row.get("revision"))
-        let key = "\(epoch) \(language) \(space ?? "")"
+        guard let head = try rows.first?.decode(Head.self) else { return SearchIndex() }
+        let key = "\(head.epoch) \(language) \(space ?? "")"
         let cached = indexes.value(for: key, now: services.now)
-        if let cached, cached.revision >= revision { return cached.index }
-        return try await loads.value(for: "\(key) \(revision)") {
+        if let cached, cached.revision >= head.revision { return cached.index }
+        return try await loads.value(for: "\(key) \(head.revision)") {
             var index = cached?.index ?? SearchIndex()
             let changes = try await services.database.query(
                 """
@@ -27,27 +38,27 @@ enum IndexCache {
                     CASE WHEN language = \(language) AND embedding_space = \(space) THEN embeddings END AS embeddings
                 FROM knowledge_entries WHERE base = \(base) AND revision > \(cached?.revision ?? 0) ORDER BY id
                 """)
-            for change in changes {
-                if let document = try document(change) {
+            for change in try changes.decode(Change.self) {
+                if let document = document(change) {
                     index.insert(document)
                 } else {
-                    index.remove(try change.get("id"))
+                    index.remove(change.id)
                 }
             }
-            indexes.set((revision, index), for: key, now: services.now)
+            indexes.set((head.revision, index), for: key, now: services.now)
             return index
         }
     }
 
-    private static func document(_ row: Row) throws -> SearchIndex.Document? {
-        guard let terms: String = try row.optional("terms") else { return nil }
+    private static func document(_ change: Change) -> SearchIndex.Document? {
+        guard let terms = change.terms else { return nil }
         let lines: [Set<String>] = terms.utf8.split(separator: 10, omittingEmptySubsequences: false).map { line in
             Set(line.split(separator: 32).map { String(decoding: $0, as: UTF8.self) })
         }
-        let embeddings: [Embedding] = (try row.optional("embeddings") ?? "").utf8.split(separator: 32).compactMap {
+        let embeddings: [Embedding] = (change.embeddings ?? "").utf8.split(separator: 32).compactMap {
             Data(base64Encoded: Data($0)).map { Embedding(bytes: Array($0)) }
         }
         return SearchIndex.Document(
-            id: try row.get("id"), headings: lines.dropLast(), body: lines.last ?? [], embeddings: embeddings)
+            id: change.id, headings: lines.dropLast(), body: lines.last ?? [], embeddings: embeddings)
     }
 }

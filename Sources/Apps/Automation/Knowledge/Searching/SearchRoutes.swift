@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import JSONDocuments
 
 /// The search of one knowledge base, and the optimizer's report on its queries.
@@ -17,41 +16,6 @@ struct SearchRoutes: Sendable {
         let limit: Int
         let record: Bool
     }
-
-    private struct KnowledgeReport: APIModel {
-        struct QueryCounts: APIModel {
-            static let rules = ["answeredPercent": FieldRule(note: "Absent without queries, like unansweredPercent.")]
-            let queries: Int
-            let answered: Int
-            let answeredPercent: Double?
-            let unansweredPercent: Double?
-        }
-
-        struct ApplicationQueries: APIModel {
-            let application: QueryLog.Application
-            let counts: QueryCounts
-        }
-
-        struct ArticleUse: APIModel {
-            static let rules = ["title": FieldRule(note: "Absent if the article was deleted.")]
-            let article: String
-            let title: String?
-            let count: Int
-        }
-
-        struct FrequentQuery: APIModel {
-            let text: String
-            let count: Int
-        }
-
-        let totals: QueryCounts
-        let applications: [ApplicationQueries]
-        let topArticles: [ArticleUse]
-        let topAnswered: [FrequentQuery]
-        let topUnanswered: [FrequentQuery]
-    }
-
-    private static let topLimit = 20
 
     let library: KnowledgeLibrary
 
@@ -81,34 +45,6 @@ struct SearchRoutes: Sendable {
 
     @Sendable private func report(_ call: Call, _ user: Principal) async throws -> KnowledgeReport {
         _ = try await library.bases.document(call["id"], for: user)
-        let counts: SQL = """
-            json_build_object('queries', count(*), 'answered', count(article),
-                'answeredPercent', round(100.0 * count(article) / nullif(count(*), 0), 1),
-                'unansweredPercent', 100 - round(100.0 * count(article) / nullif(count(*), 0), 1)) AS counts
-            """
-        func top(answered: Bool) -> SQL {
-            """
-            ARRAY(SELECT json_build_object('text', min(text), 'count', count(*)) FROM queries
-                WHERE key IS NOT NULL AND (article IS NOT NULL) = \(answered)
-                GROUP BY key ORDER BY count(*) DESC, key LIMIT \(Self.topLimit))
-            """
-        }
-        return try await call.services.database.query(
-            """
-            WITH queries AS (
-                SELECT * FROM knowledge_queries WHERE base = \(call["id"]) AND \(sql: try QueryPeriod(call).condition)
-                    AND (\(user.seesAllDivisions) OR division IS NULL OR division = ANY(\(user.divisions)))),
-            applications AS (SELECT application, \(sql: counts) FROM queries GROUP BY 1),
-            used AS (
-                SELECT article, count(*) FROM queries WHERE article IS NOT NULL GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT \(Self.topLimit))
-            SELECT json_build_object(
-                'totals', (SELECT \(sql: counts) FROM queries),
-                'applications', ARRAY(SELECT to_json(applications) FROM applications ORDER BY application),
-                'topArticles', ARRAY(
-                    SELECT json_build_object('article', article, 'count', count, 'title',
-                        (SELECT title FROM \(sql: Article.newest) WHERE base = \(call["id"]) AND id = article))
-                    FROM used ORDER BY count DESC, article),
-                'topAnswered', \(sql: top(answered: true)), 'topUnanswered', \(sql: top(answered: false))) AS report
-            """)[0].json("report")
+        return try await library.log.report(on: call["id"], in: QueryPeriod(call), for: user)
     }
 }

@@ -1,0 +1,97 @@
+import AppCore
+import Database
+
+/// Reads the articles of one knowledge base. ``ArticleStore`` changes them.
+struct ArticleCatalogue {
+    struct Filter {
+        /// Every word must occur in the id, title, phrasings or text.
+        let search: String
+        let state: ArticleInput.State?
+        let language: String?
+    }
+
+    /// An article's published version, with its votes.
+    struct Published: Decodable {
+        let base: String
+        let id: String
+        let version: Int
+        let title: String
+        let text: String
+        let url: String?
+        let up: Int
+        let down: Int
+    }
+
+    /// The published texts of an article at one revision of the search index.
+    struct Entry: Decodable {
+        let id: String
+        let revision: Int
+        let title: String
+        let text: String
+        let phrasings: [String]
+    }
+
+    /// Joins each article with its published version, as `own`.
+    private static let published: SQL = """
+        (SELECT own.*, up, down FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
+         WHERE own.version = published_version) own
+        """
+
+    let base: String
+    let services: Services
+
+    /// Returns a page of the newest versions, by id.
+    func articles(matching filter: Filter, after cursor: String, limit: Int) async throws -> ItemList<Article> {
+        let words = filter.search.split(whereSeparator: \.isWhitespace).map { SQL.containing(String($0)) }
+        let rows = try await services.database.query(
+            """
+            SELECT version, \(sql: Article.columns) FROM \(sql: Article.newest)
+            WHERE base = \(base) AND id > \(cursor) AND state = coalesce(\(filter.state?.rawValue), state)
+                AND language = coalesce(\(filter.language), language)
+                AND concat_ws(' ', id COLLATE "default", title, phrasings, text) ILIKE ALL(\(words)::text[])
+            ORDER BY id LIMIT \(limit + 1)
+            """)
+        return try rows.decodePage(limit: limit, cursor: "id", services)
+    }
+
+    /// Returns the newest first.
+    func versions(of id: String) async throws -> [Article] {
+        try await rows(of: id, where: "true").decodeReadable(Article.self, services)
+    }
+
+    /// Returns a version with its content; the newest if `version` is nil.
+    func article(_ id: String, version: Int?) async throws -> Article {
+        let row = try await rows(of: id, where: "own.version = coalesce(\(version)::integer, article.version)")[0]
+        var article = try row.decode(Article.self)
+        article.content = try row.decode(ArticleInput.self)
+        return article
+    }
+
+    /// Returns those of the articles that are published, by id.
+    func published(_ ids: [String]) async throws -> [String: Published] {
+        guard !ids.isEmpty else { return [:] }
+        let rows = try await services.database.query(
+            "SELECT * FROM \(sql: Self.published) WHERE base = \(base) AND id = ANY(\(ids))")
+        return Dictionary(uniqueKeysWithValues: try rows.decode(Published.self).map { ($0.id, $0) })
+    }
+
+    func entries(notEmbeddedIn space: String, limit: Int) async throws -> [Entry] {
+        try await services.database.query(
+            """
+            SELECT own.*, entry.revision FROM knowledge_entries entry JOIN \(sql: Self.published) USING (base, id)
+            WHERE base = \(base) AND embedding_space IS DISTINCT FROM \(space) LIMIT \(limit)
+            """
+        ).decodeReadable(Entry.self, services)
+    }
+
+    private func rows(of id: String, where condition: SQL) async throws -> [Row] {
+        let rows = try await services.database.query(
+            """
+            SELECT own.version, text, phrasings, url, \(sql: Article.columns)
+            FROM knowledge_articles article JOIN knowledge_versions own USING (base, id)
+            WHERE base = \(base) AND id = \(id) AND \(sql: condition) ORDER BY own.version DESC
+            """)
+        guard !rows.isEmpty else { throw Problem.notFound("such article or version") }
+        return rows
+    }
+}
