@@ -37,7 +37,8 @@ struct GuidanceRoutes: Sendable {
     private var states: ScriptStates { ScriptStates(services: services) }
 
     var routes: [Route] {
-        let (path, agent) = ("/conversations/{id}", Access<ConversationReader>.conversation(.useDesktop))
+        let path = "/conversations/{id}"
+        let agent = Access<ConversationReader>.conversation(.useDesktop)
         return [
             Route(.get, "\(path)/guidance", "Read a conversation's script page and screen pop", access: agent) {
                 _, reader in
@@ -120,7 +121,8 @@ struct GuidanceRoutes: Sendable {
             let name, segment: String?
             let emails, phones: [String]?
         }
-        let (cluster, path) = (services.cluster.client(for: user), ["conversations", conversation.id])
+        let cluster = services.cluster.client(for: user)
+        let path = ["conversations", conversation.id]
         let names: Names = try await cluster.get(path + ["names"])
         var profile: Profile?
         do {

@@ -8,6 +8,11 @@ package enum QueueAssignments: String {
     case script, copilot
     case screenPop = "screen pop"
 
+    private struct Assignment: Decodable {
+        let queue: String
+        let document: String
+    }
+
     package static let rule = FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: "queues")
 
     package static func problems(
@@ -38,10 +43,9 @@ package enum QueueAssignments: String {
     func conflicts(of queues: [String], with id: String, in database: some SQLExecutor) async throws -> [FieldProblem] {
         let rows = try await database.query(
             "SELECT * FROM queue_guidance WHERE queue = ANY(\(queues)) AND kind = \(rawValue) AND document <> \(id)")
-        return try rows.map { row in
-            let (queue, other): (String, String) = (try row.get("queue"), try row.get("document"))
-            return FieldProblem(
-                "/queues/\(queues.firstIndex(of: queue) ?? 0)", "already has the \(rawValue) '\(other)'")
+        return try rows.decode(Assignment.self).map { other in
+            FieldProblem(
+                "/queues/\(queues.firstIndex(of: other.queue) ?? 0)", "already has the \(rawValue) '\(other.document)'")
         }
     }
 

@@ -101,7 +101,8 @@ struct ScriptCheck {
         if field.sensitive == true, field.initial != nil {
             report("\(at)/initial", "does not apply to a sensitive field")
         }
-        var (withValue, withoutFields) = (sources, sources)
+        var withValue = sources
+        var withoutFields = sources
         withValue.members[""]?.append("value")
         withoutFields.members[""]?.removeAll { $0 == "fields" }
         problems += withValue.problems(of: field.check, as: .expression, at: "\(at)/check")

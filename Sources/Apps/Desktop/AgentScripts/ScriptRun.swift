@@ -34,7 +34,9 @@ struct ScriptRun: Sendable {
 
     /// Returns the text of each field that is not sensitive, and the scope that has them and the results.
     func evaluate() -> (texts: [String: String], scope: GuidanceScope) {
-        var (texts, fields, results): ([String: String], JSONValue, JSONValue) = ([:], [:], [:])
+        var texts: [String: String] = [:]
+        var fields: JSONValue = [:]
+        var results: JSONValue = [:]
         for button in script.blocks {
             guard let outputs = call(of: button)?.outputs else { continue }
             results = results.setting(button.key, to: try? JSONParser.parse(Array(outputs.utf8)))
@@ -53,7 +55,8 @@ struct ScriptRun: Sendable {
     /// A repeated step changes nothing, because its page or its count of calls is then out of date.
     /// - Parameter contract: that of the pressed button's action, if it exists.
     mutating func apply(_ step: ScriptStep, contract: DataActionContract?) throws -> PendingCall? {
-        (state.trail, state.script) = (trail, id)
+        state.trail = trail
+        state.script = id
         for field in script.fields where field.sensitive != true {
             if let text = step.values[field.key] { state.fields[field.key] = text }
         }
@@ -152,9 +155,11 @@ struct ScriptRun: Sendable {
         let used = Set(references.filter { $0.name == "fields" }.compactMap { $0.path.dropFirst().first })
         let onPage = Set(page.blocks.map(\.key))
         let checksPage = button.page != nil && button.skipChecks != true
-        var (fields, problems): (JSONValue, [FieldProblem]) = ([:], [])
+        var fields: JSONValue = [:]
+        var problems: [FieldProblem] = []
         for field in script.fields {
-            let (text, isShown) = (texts[field.key] ?? "", Self.shows(field, scope))
+            let text = texts[field.key] ?? ""
+            let isShown = Self.shows(field, scope)
             let error = isShown ? field.error(of: text, scope) : nil
             // An empty field on another page may be on a branch that the agent did not take.
             let counts =

@@ -20,8 +20,10 @@ struct ScriptStates: PersonalData {
             try change(&state)
             let json = String(decoding: try TandemJSON.encode(state), as: UTF8.self)
             try await transaction.query(
-                "INSERT INTO script_states VALUES (\(conversation), \(json)) ON CONFLICT (conversation) DO UPDATE SET state = excluded.state"
-            )
+                """
+                INSERT INTO script_states VALUES (\(conversation), \(json)) ON CONFLICT (conversation)
+                DO UPDATE SET state = excluded.state
+                """)
         }
         services.hub.publish(Signal("guidance", on: Hub.topic(conversation: conversation)))
     }

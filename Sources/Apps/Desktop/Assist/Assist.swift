@@ -89,7 +89,10 @@ extension Permission {
 struct AssistData: PersonalData {
     func conversations(after cursor: String, limit: Int) -> SQL {
         let tables: [SQL] = ["reopenings", "segments", "suggestions", "summaries", "examples"].map {
-            "(SELECT DISTINCT conversation FROM assist_\(raw: $0) WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))"
+            """
+            (SELECT DISTINCT conversation FROM assist_\(raw: $0) WHERE conversation > \(cursor)
+                ORDER BY 1 LIMIT \(limit))
+            """
         }
         return "\(sql: tables.joined(" UNION ")) ORDER BY 1 LIMIT \(limit)"
     }
@@ -102,14 +105,17 @@ struct AssistData: PersonalData {
         try await transaction.query(
             "UPDATE assist_suggestions SET conversation = NULL, segment = NULL \(sql: selected)")
         try await transaction.query(
-            "UPDATE assist_summaries SET conversation = NULL, segment = NULL, text = '', reason = '', resolution = '' \(sql: selected)"
-        )
+            """
+            UPDATE assist_summaries SET conversation = NULL, segment = NULL, text = '', reason = '',
+                resolution = '' \(sql: selected)
+            """)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "summaries": """
-            SELECT json_build_object('conversation', conversation, 'text', text, 'reason', reason, 'resolution', resolution) AS item
+            SELECT json_build_object('conversation', conversation, 'text', text, 'reason', reason, 'resolution',
+                resolution) AS item
             FROM assist_summaries WHERE conversation = ANY(\(conversations)) AND has_text ORDER BY id LIMIT \(limit)
             """
         ]

@@ -75,7 +75,8 @@ extension Conversation {
     func messages(upTo segment: Segment, by cluster: TandemClient, _ services: Services) async throws -> [Message] {
         let all = try await messages(after: 0, by: cluster, services)
         guard !all.isEmpty else { return [] }
-        let (opened, end) = (try await openedAt(services), segment.endedAt ?? .distantFuture)
+        let opened = try await openedAt(services)
+        let end = segment.endedAt ?? .distantFuture
         let start = end > opened ? opened : segment.connectedAt ?? opened
         // A call's last sentences are transcribed after its end.
         let grace: TimeInterval = isSpoken && state == "ended" ? 10 : 0

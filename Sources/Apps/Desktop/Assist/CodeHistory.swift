@@ -12,6 +12,11 @@ import TextAnalysis
 ///
 /// It also records when threads reopen, which a conversation does not show.
 struct CodeHistory: FeedConsumer {
+    private struct Example: Decodable {
+        let text: String
+        let code: String
+    }
+
     static let backfillJob = "assist.backfill"
     private static let learnJob = "assist.learn"
     /// The newest examples of a queue that are stored and trained on.
@@ -52,7 +57,7 @@ struct CodeHistory: FeedConsumer {
                 let rows = try await services.database.query(
                     "SELECT text, code FROM assist_examples WHERE queue = \(queue) ORDER BY id")
                 return await IntentModels.train(
-                    try rows.map { .init(try $0.get("text"), label: try $0.get("code", as: String.self)) })
+                    try rows.decode(Example.self).map { .init($0.text, label: $0.code) })
             }
         }
         let guesses = classifier.guesses(for: Self.text(of: transcript)).filter {
@@ -71,7 +76,8 @@ struct CodeHistory: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let (coded, reopened) = ("com.tandem.conversation.wrappedUp.v1", "com.tandem.conversation.reopened.v1")
+        let coded = "com.tandem.conversation.wrappedUp.v1"
+        let reopened = "com.tandem.conversation.reopened.v1"
         let relevant = events.filter { $0.type == coded || $0.type == reopened }
         guard !relevant.isEmpty, try await QueueAssignments.copilot.isUsed(in: transaction) else { return }
         for event in relevant {
@@ -116,18 +122,19 @@ struct CodeHistory: FeedConsumer {
             let text = Self.text(of: SummaryWriter(messages, responder: "agent", name: "Agent"))
             try await services.database.transaction { transaction in
                 guard (try? await ErasedConversations.refuse(id, in: transaction)) != nil else { return }
-                try await transaction.query(
-                    "UPDATE assist_summaries SET chosen = \(code) WHERE segment = \(segment.id)")
+                try await SummaryStore(services: services).choose(code, for: segment.id, in: transaction)
                 guard !text.isEmpty else { return }
                 try await transaction.query(
                     """
                     INSERT INTO assist_examples (conversation, segment, queue, text, code)
-                    VALUES (\(id), \(segment.id), \(segment.queue), \(text), \(code)) ON CONFLICT (segment) DO UPDATE SET code = excluded.code
+                    VALUES (\(id), \(segment.id), \(segment.queue), \(text), \(code)) ON CONFLICT (segment)
+                    DO UPDATE SET code = excluded.code
                     """)
                 try await transaction.query(
                     """
                     DELETE FROM assist_examples WHERE queue = \(segment.queue) AND id <= (
-                        SELECT id FROM assist_examples WHERE queue = \(segment.queue) ORDER BY id DESC OFFSET \(Self.exampleLimit) LIMIT 1)
+                        SELECT id FROM assist_examples WHERE queue = \(segment.queue)
+                        ORDER BY id DESC OFFSET \(Self.exampleLimit) LIMIT 1)
                     """)
             }
         }

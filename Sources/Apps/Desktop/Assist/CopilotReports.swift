@@ -1,32 +1,8 @@
 import AppCore
-import Database
 import JSONDocuments
 
 /// The use of copilots, and the rules that cannot fire.
 struct CopilotReports: Sendable {
-    private struct CopilotStatistics: APIModel {
-        struct SuggestionCounts: APIModel {
-            let kind: Target.Kind
-            let presented: Int
-            let opened: Int
-            let copied: Int
-            let votesUp: Int
-            let votesDown: Int
-        }
-
-        static let rules = [
-            "editedPercent": FieldRule(note: "Of the summaries."),
-            "predictions": FieldRule(note: "Wrap-ups with a predicted code in which the agent chose a code."),
-            "accuracyPercent": FieldRule(note: "Of the predictions, those whose first code the agent chose."),
-        ]
-        let suggestions: [SuggestionCounts]
-        let summaries: Int
-        let edited: Int
-        let editedPercent: Double?
-        let predictions: Int
-        let accepted: Int
-        let accuracyPercent: Double?
-    }
 
     private struct BrokenRule: APIModel {
         static let rules = ["rule": FieldRule(note: "The position in suggestionRules, from 0.")]
@@ -70,24 +46,7 @@ struct CopilotReports: Sendable {
 
     @Sendable private func statistics(_ call: Call, _ user: Principal) async throws -> CopilotStatistics {
         _ = try await sources.copilots.document(call["id"], for: user)
-        let selected: SQL = """
-            copilot = \(call["id"]) AND \(sql: try QueryPeriod(call).condition) AND (\(user.seesAllDivisions) OR division = ANY(\(user.divisions)))
-            """
-        return try await call.services.database.query(
-            """
-            WITH suggestions AS (
-                SELECT kind, count(*) AS presented, count(*) FILTER (WHERE is_opened) AS opened, count(*) FILTER (WHERE is_copied) AS copied,
-                    count(*) FILTER (WHERE vote > 0) AS "votesUp", count(*) FILTER (WHERE vote < 0) AS "votesDown"
-                FROM assist_suggestions WHERE \(sql: selected) GROUP BY 1),
-            counts AS (
-                SELECT count(*) FILTER (WHERE has_text) AS summaries, count(*) FILTER (WHERE is_edited) AS edited,
-                    count(chosen = predicted ->> 0) AS predictions, count(*) FILTER (WHERE chosen = predicted ->> 0) AS accepted
-                FROM assist_summaries WHERE \(sql: selected))
-            SELECT to_jsonb(counts) || jsonb_build_object(
-                'suggestions', ARRAY(SELECT to_json(suggestions) FROM suggestions ORDER BY kind),
-                'editedPercent', round(100.0 * edited / nullif(summaries, 0), 1),
-                'accuracyPercent', round(100.0 * accepted / nullif(predictions, 0), 1)) AS statistics
-            FROM counts
-            """)[0].json("statistics")
+        return try await CopilotStatisticsStore(database: call.services.database).statistics(
+            of: call["id"], in: QueryPeriod(call), for: user)
     }
 }

@@ -7,6 +7,15 @@ import TextAnalysis
 struct Suggester {
     enum Cause: String, Choice {
         case message, search, start, transfer, end, intent
+
+        init(_ event: CopilotRule.Event) {
+            switch event {
+            case .start: self = .start
+            case .transfer: self = .transfer
+            case .end: self = .end
+            case .intent: self = .intent
+            }
+        }
     }
 
     struct Finding {
@@ -106,7 +115,7 @@ struct Suggester {
         where rule.when == event && rule.intent == intent && rule.queue ?? turn.segment.queue == turn.segment.queue {
             guard try await sources.content(of: rule.target, in: copilot.division) != nil else { continue }
             findings.append(
-                Finding(target: rule.target, cause: Cause(rawValue: event.rawValue) ?? .start, intent: intent))
+                Finding(target: rule.target, cause: Cause(event), intent: intent))
         }
         return findings
     }

@@ -34,7 +34,8 @@ struct SuggestionRoutes: Sendable {
     let sources: AssistSources
 
     var routes: [Route] {
-        let (path, agent) = ("/conversations/{id}/suggestions", Access<ConversationReader>.conversation(.useDesktop))
+        let path = "/conversations/{id}/suggestions"
+        let agent = Access<ConversationReader>.conversation(.useDesktop)
         return [
             Route(
                 .post, path, "Read the customer's new messages, and list the suggestions", access: agent,

@@ -1,8 +1,6 @@
 import AppCore
 import Bots
-import Database
 import Desktop
-import Foundation
 import JSONDocuments
 import LanguageModels
 import TandemSDK
@@ -10,28 +8,6 @@ import TextAnalysis
 
 /// The summaries of a conversation: those of its bots, and those for its agents' wrap-ups.
 struct SummaryRoutes: Sendable {
-    private struct SegmentSummary: APIModel {
-        static let rules = ["isEdited": FieldRule(note: "Whether the agent changed it.")]
-        let segment: String
-        let agent: String
-        let text: String
-        let reason: String
-        let resolution: String
-        let isFromModel: Bool
-        let isEdited: Bool
-        let createdAt: Date
-
-        init(_ row: Row) throws {
-            segment = try row.get("segment")
-            agent = try row.get("agent")
-            createdAt = try row.get("started_at")
-            text = try row.get("text")
-            reason = try row.get("reason")
-            resolution = try row.get("resolution")
-            isFromModel = try row.get("is_from_model")
-            isEdited = try row.get("is_edited")
-        }
-    }
 
     private struct ConversationSummaries: APIModel {
         let botSessions: [BotSession]
@@ -64,8 +40,11 @@ struct SummaryRoutes: Sendable {
 
     let sources: AssistSources
 
+    private var store: SummaryStore { SummaryStore(services: sources.services) }
+
     var routes: [Route] {
-        let (path, agent) = ("/conversations/{id}", Access<ConversationReader>.conversation(.useDesktop))
+        let path = "/conversations/{id}"
+        let agent = Access<ConversationReader>.conversation(.useDesktop)
         return [
             Route(
                 .get, "\(path)/summaries", "Read the bots' sessions and the agents' summaries",
@@ -80,38 +59,36 @@ struct SummaryRoutes: Sendable {
     }
 
     @Sendable private func list(_ call: Call, _ reader: ConversationReader) async throws -> ConversationSummaries {
-        let rows = try await call.services.database.query(
-            "SELECT * FROM assist_summaries WHERE conversation = \(reader.conversation) AND has_text ORDER BY id DESC LIMIT 100"
-        )
+        let summaries = try await store.summaries(of: reader.conversation)
         return ConversationSummaries(
-            botSessions: try await sources.bots.sessions.sessions(of: reader.conversation),
-            summaries: try rows.reversed().map(SegmentSummary.init))
+            botSessions: try await sources.bots.sessions.sessions(of: reader.conversation), summaries: summaries)
     }
 
     @Sendable private func propose(_ call: Call, _ reader: ConversationReader) async throws -> WrapUpProposal {
-        let (turn, database) = (try await AgentTurn(reader, call), call.services.database)
+        let turn = try await AgentTurn(reader, call)
         guard turn.segment.state != "connected" else {
             throw Problem.conflict("Your part in the conversation has not ended yet.")
         }
         let allowed: CodeChoices = try await turn.cluster.get(["conversations", reader.conversation, "wrap-up-codes"])
         let codes = Dictionary(allowed.items.map { ($0.id, $0.name) }) { first, _ in first }
-        var row = try await database.query("SELECT * FROM assist_summaries WHERE segment = \(turn.segment.id)").first
-        if row == nil, !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue),
+        var wrapUp = try await store.wrapUp(of: turn.segment.id)
+        if wrapUp == nil, !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue),
             own.copilot.summary || own.copilot.predictCodes
         {
-            row = try await write(turn, of: own, codes: codes)
+            wrapUp = try await write(turn, of: own, codes: codes)
             call.services.hub.publish(BotSession.signal(for: reader.conversation))
         }
-        guard let row else { return WrapUpProposal() }
+        guard let wrapUp else { return WrapUpProposal() }
         return WrapUpProposal(
-            summary: try row.get("has_text") ? SegmentSummary(row) : nil,
-            codes: try row.json("predicted", as: [String].self).filter { codes[$0] != nil })
+            summary: wrapUp.summary,
+            codes: wrapUp.predictedCodes.filter { codes[$0] != nil })
     }
 
     private func write(
         _ turn: AgentTurn, of own: (id: String, copilot: Copilot), codes: [String: String]
-    ) async throws -> Row {
-        let (services, copilot) = (sources.services, own.copilot)
+    ) async throws -> SummaryStore.WrapUp {
+        let services = sources.services
+        let copilot = own.copilot
         let writer = SummaryWriter(try await turn.messages(), responder: "agent", name: "Agent")
         let provider = try await sources.knowledge.providers.document(copilot.provider, usableIn: copilot.division)
         let written = await writer.write(with: provider.map { ModelClient($0, services) }, codes: codes)
@@ -121,32 +98,20 @@ struct SummaryRoutes: Sendable {
                 from: writer, in: turn.segment.queue, among: Set(codes.keys), suggested: written.code)
         }
         let summary = copilot.summary ? written.summary : Summary(text: "", reason: "", resolution: "")
-        return try await services.database.transaction { transaction in
-            try await ErasedConversations.refuse(turn.conversation.id, in: transaction)
-            return try await transaction.query(
-                """
-                INSERT INTO assist_summaries (conversation, segment, agent, copilot, division, has_text, text, reason, resolution,
-                    is_from_model, predicted, started_at)
-                VALUES (\(turn.conversation.id), \(turn.segment.id), \(turn.segment.agent), \(own.id), \(turn.conversation.division),
-                    \(copilot.summary), \(summary.text), \(summary.reason), \(summary.resolution), \(written.isFromModel),
-                    \(JSONValue.list(predicted.map(JSONValue.text)).encodedText), \(services.now))
-                ON CONFLICT (segment) DO UPDATE SET segment = excluded.segment RETURNING *
-                """)[0]
-        }
+        return try await store.insert(
+            summary, isFromModel: written.isFromModel, predicted: predicted, for: turn, of: own)
     }
 
     @Sendable private func edit(_ call: Call, _ reader: ConversationReader) async throws -> SegmentSummary {
         let edit = try await SummaryEdit(json: call.json())
         let turn = try await AgentTurn(reader, call)
-        let texts: SQL =
-            "(\(Masking.masked(edit.text)), \(Masking.masked(edit.reason)), \(Masking.masked(edit.resolution)))"
-        let rows = try await call.services.database.query(
-            """
-            UPDATE assist_summaries SET is_edited = is_edited OR (text, reason, resolution) <> \(sql: texts), (text, reason, resolution) = \(sql: texts)
-            WHERE segment = \(turn.segment.id) AND has_text RETURNING *
-            """)
-        guard let row = rows.first else { throw Problem.notFound("summary of yours in this conversation") }
+        let masked = Summary(
+            text: Masking.masked(edit.text), reason: Masking.masked(edit.reason),
+            resolution: Masking.masked(edit.resolution))
+        guard let summary = try await store.edit(segment: turn.segment.id, to: masked) else {
+            throw Problem.notFound("summary of yours in this conversation")
+        }
         call.services.hub.publish(BotSession.signal(for: reader.conversation))
-        return try SegmentSummary(row)
+        return summary
     }
 }

@@ -48,7 +48,8 @@ struct CustomerIndex: FeedConsumer {
         let links = try events.filter { $0.type == "com.tandem.conversation.identified.v1" }
             .map { (link: try $0.data(as: Identified.self), division: $0.division ?? "") }
         let contacts = links.filter { $0.link.unverified != true }.map { ($0.link.customerId, $0.division) }
-        // Only the cluster knows whether an unverified conversation is the customer's first, and so gives it a division.
+        // Only the cluster knows whether an unverified conversation is the customer's first, and so gives it a
+        // division.
         let claimed = Set(links.filter { $0.link.unverified == true }.map(\.link.customerId))
         let subjects = Set(events.filter { $0.type.hasPrefix("com.tandem.customer.") }.map(\.subject))
         let changed = Array(claimed.union(subjects.map { String($0.trimmingPrefix("customer/")) }))
@@ -113,11 +114,13 @@ struct CustomerIndex: FeedConsumer {
         try await transaction.query(
             """
             INSERT INTO customer_index SELECT id, primary_id, text, divisions::text[], identifiers::text[]
-            FROM unnest(\(ids)::text[], \(primaries)::text[], \(texts)::text[], \(records.map(\.divisions.sqlText))::text[],
+            FROM unnest(\(ids)::text[], \(primaries)::text[], \(texts)::text[],
+                \(records.map(\.divisions.sqlText))::text[],
                 \(records.map(\.identifiers.sqlText))::text[])
                 AS record (id, primary_id, text, divisions, identifiers)
             ON CONFLICT (id) DO UPDATE
-            SET primary_id = excluded.primary_id, text = excluded.text, divisions = excluded.divisions, identifiers = excluded.identifiers
+            SET primary_id = excluded.primary_id, text = excluded.text, divisions = excluded.divisions,
+                identifiers = excluded.identifiers
             """)
         try await add(records.flatMap { record in record.contactDivisions.map { (record.id, $0) } }, in: transaction)
     }

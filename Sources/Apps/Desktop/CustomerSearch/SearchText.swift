@@ -19,13 +19,15 @@ package enum SearchText {
 
     /// Returns a text's words, followed by their transcriptions if it has letters such as ü.
     static func spellings(_ text: String) -> [String] {
-        let (plain, transcribed) = (words(text), words(transcribing(text)))
+        let plain = words(text)
+        let transcribed = words(transcribing(text))
         return plain == transcribed ? plain : plain + transcribed
     }
 
     /// Returns regular expressions that a document must all match; none if the query is too short.
     package static func patterns(_ query: String) -> [String] {
-        var (patterns, number): ([String], [String]) = ([], [])
+        var patterns: [String] = []
+        var number: [String] = []
         func endNumber() {
             if let pattern = pattern(ofNumber: number.joined(separator: " ")) { patterns.append(pattern) }
             number = []
@@ -49,7 +51,8 @@ package enum SearchText {
     private static func words(_ text: String) -> [String] {
         var folded = ""
         for scalar in text.decomposedStringWithCompatibilityMapping.lowercased().unicodeScalars {
-            let (properties, category) = (scalar.properties, scalar.properties.generalCategory)
+            let properties = scalar.properties
+            let category = scalar.properties.generalCategory
             if let replacement = replacements[scalar] {
                 folded += replacement
             } else if properties.isWhitespace || properties.isDash || category == .control {

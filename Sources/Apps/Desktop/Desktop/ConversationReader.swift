@@ -19,7 +19,8 @@ package struct ConversationReader {
 }
 
 extension Access where Identity == ConversationReader {
-    /// For routes below `/conversations/{id}`. Without a permission, the cluster's right to read the transcript is enough.
+    /// For routes below `/conversations/{id}`. Without a permission, the cluster's right to read the transcript is
+    /// enough.
     package static func conversation(_ permission: Permission?) -> Access {
         Access(permission.map { .permission($0) } ?? .roles([.admin, .supervisor, .agent, .integration, .compliance])) {
             call in

@@ -11,7 +11,8 @@ struct ConversationRoutes: Sendable {
     private let uploads = RateLimiter(60, per: 600, of: "uploads")
 
     var routes: [Route] {
-        let (marks, files) = ("/conversations/{id}/read-marks", "/conversations/{id}/files")
+        let marks = "/conversations/{id}/read-marks"
+        let files = "/conversations/{id}/files"
         return [
             Route(.get, marks, "Read how far each side has read", access: .conversation(.useNotes)) { call, reader in
                 try await ReadMarks.of(reader.conversation, call.services)

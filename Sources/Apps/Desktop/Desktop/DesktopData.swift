@@ -14,7 +14,8 @@ struct DesktopData: PersonalData {
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "notes": """
-            SELECT json_build_object('conversation', conversation, 'kind', kind, 'author', author, 'text', text, 'time', time) AS item
+            SELECT json_build_object('conversation', conversation, 'kind', kind, 'author', author, 'text', text, 'time',
+                time) AS item
             FROM notes WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
             """
         ]

@@ -6,8 +6,8 @@ import TandemSDK
 
 /// The one event connection of a browser tab. `docs/integrator/applications-api.md` has its protocol.
 ///
-/// For an agent it holds the agent's stream at the cluster, which is the agent's session. Events of conversations come from the
-/// instance's shared stream, for those that the tab watches and the user may read.
+/// For an agent it holds the agent's stream at the cluster, which is the agent's session. Events of conversations come
+/// from the instance's shared stream, for those that the tab watches and the user may read.
 struct TabConnection {
     private struct Watch {
         let subscription: Hub.Subscription
@@ -120,7 +120,8 @@ struct TabConnection {
 
     /// Asks the cluster about new and stale watches. One that is not granted is tried again at the next pong.
     private mutating func checkAccess(announcing: Bool) async {
-        let (now, before) = (services.now, Set(watches.keys))
+        let now = services.now
+        let before = Set(watches.keys)
         let due = wanted.filter { watches[$0].map { $0.checkedAt + Self.recheck <= now } ?? true }
         for (conversation, isAllowed) in await Self.access(of: user, to: due, services) {
             if isAllowed {

@@ -17,8 +17,18 @@ package struct StoredFile: APIModel {
     package let url: String
 }
 
-/// Files in conversations. A message holds only a reference; each read of the file is authorised through its conversation.
+/// Files in conversations. A message holds only a reference; each read of the file is authorised through its
+/// conversation.
 package struct Attachments: Sendable {
+    private struct Record: Decodable {
+        let id: String
+        let name: String
+        let contentType: String
+        let size: Int
+
+        var url: String { Attachments.referencePrefix + id }
+    }
+
     package static let sizeLimit = 10 << 20
     /// The query of an upload.
     package static let uploadQuery: [Schema.Field] = [
@@ -61,7 +71,8 @@ package struct Attachments: Sendable {
     package func store(
         _ content: [UInt8], name: String, type: String, owner: String, lifetime: TimeInterval
     ) async throws -> StoredFile {
-        let (id, now) = (Signer.randomID(), services.now)
+        let id = Signer.randomID()
+        let now = services.now
         // The row and its clean-up come first, so that no stored content is ever unaccounted for.
         try await services.database.transaction { transaction in
             try await transaction.query(
@@ -80,13 +91,14 @@ package struct Attachments: Sendable {
     /// - Throws: a 422 ``Problem`` at `/files/N` for any other id.
     package func attachments(_ ids: [String], of owner: String) async throws -> [Attachment] {
         guard !ids.isEmpty else { return [] }
-        let rows = try await services.database.query("SELECT * FROM files WHERE id = ANY(\(ids)) AND owner = \(owner)")
+        let files: [Record] = try await services.database.query(
+            "SELECT * FROM files WHERE id = ANY(\(ids)) AND owner = \(owner)"
+        ).decode()
         return try ids.enumerated().map { index, id in
-            guard let row = try rows.first(where: { try $0.get("id") == id }) else {
+            guard let file = files.first(where: { $0.id == id }) else {
                 throw Problem.invalid("/files/\(index)", "is not a file that you uploaded in the last 24 hours")
             }
-            return Attachment(
-                name: try row.get("name"), contentType: try row.get("content_type"), url: Self.referencePrefix + id)
+            return Attachment(name: file.name, contentType: file.contentType, url: file.url)
         }
     }
 
@@ -95,14 +107,12 @@ package struct Attachments: Sendable {
         guard !ids.isEmpty else { return [] }
         return try await services.database.query(
             """
-            SELECT * FROM files JOIN conversation_files ON file = id WHERE id = ANY(\(ids)) AND conversation = \(conversation)
+            SELECT * FROM files JOIN conversation_files ON file = id
+            WHERE id = ANY(\(ids)) AND conversation = \(conversation)
             ORDER BY array_position(\(ids)::text[], id)
             """
-        ).map { row in
-            let id: String = try row.get("id")
-            return StoredFile(
-                id: id, name: try row.get("name"), contentType: try row.get("content_type"), size: try row.get("size"),
-                url: Self.referencePrefix + id)
+        ).decode(Record.self).map {
+            StoredFile(id: $0.id, name: $0.name, contentType: $0.contentType, size: $0.size, url: $0.url)
         }
     }
 
@@ -119,8 +129,8 @@ package struct Attachments: Sendable {
         }
     }
 
-    /// Deletes the files with these ids or owners that no conversation uses. The contents go before the commit, so that a
-    /// repetition after a failure still finds their rows.
+    /// Deletes the files with these ids or owners that no conversation uses. The contents go before the commit, so that
+    /// a repetition after a failure still finds their rows.
     package func deleteUnused(ids: [String] = [], owners: [String] = [], in transaction: Transaction) async throws {
         let rows = try await transaction.query(
             """
@@ -152,19 +162,21 @@ package struct Attachments: Sendable {
                 SELECT FROM conversation_files WHERE file = files.id AND conversation = ANY(\(conversations))))
             """)
         let missing = Problem.notFound("file '\(id)'")
-        guard let row = rows.first else { throw missing }
-        let reservation = try Self.transfers.reserve(row.get("size"), for: client)
+        guard let file = try rows.first?.decode(Record.self) else { throw missing }
+        let reservation = try Self.transfers.reserve(file.size, for: client)
         guard let content = try await services.files.get(id) else { throw missing }
         let body = ResponseBody(content, holding: reservation)
-        return Response(file: try row.get("name"), type: try row.get("content_type"), body: body)
+        return Response(file: file.name, type: file.contentType, body: body)
     }
 
     var discardJob: JobKind {
         JobKind(Self.discardKind, .atLeastOnce(attempts: 20)) { job in
             // The row goes first, which stops anything from linking the file; a retry then finds no row and goes on.
             try await services.database.query(
-                "DELETE FROM files WHERE id = \(job.key) AND NOT EXISTS (SELECT FROM conversation_files WHERE file = files.id)"
-            )
+                """
+                DELETE FROM files WHERE id = \(job.key) AND NOT EXISTS (SELECT FROM conversation_files
+                    WHERE file = files.id)
+                """)
             if try await services.database.query("SELECT FROM files WHERE id = \(job.key)").isEmpty {
                 try await services.files.delete(job.key)
             }

@@ -4,8 +4,8 @@ import TandemSDK
 
 /// Puts each message from a channel into the cluster exactly once, however often the sender repeats it.
 ///
-/// The message's row names its conversation before the cluster is called, because an idempotency key belongs to one path. The key
-/// is the row's id and attempt, and the attempt rises only after the cluster has definitely refused.
+/// The message's row names its conversation before the cluster is called, because an idempotency key belongs to one
+/// path. The key is the row's id and attempt, and the attempt rises only after the cluster has definitely refused.
 package struct InboundMessages: Sendable {
     /// The place of a message in the cluster.
     package struct Receipt: Sendable {
@@ -35,7 +35,17 @@ package struct InboundMessages: Sendable {
         }
     }
 
-    /// The pause before each attempt. A conversation that is about to end refuses messages for a moment before it reopens.
+    private struct Record: Decodable {
+        let id: String
+        /// Nil until a conversation is chosen for the present attempt.
+        let conversation: String?
+        let attempt: Int
+        /// Set once the cluster has the message.
+        let number: Int?
+    }
+
+    /// The pause before each attempt. A conversation that is about to end refuses messages for a moment before it
+    /// reopens.
     private static let pauses: [Duration] = [.zero, .zero, .milliseconds(50), .milliseconds(250), .seconds(1)]
 
     private let channel: String
@@ -50,23 +60,26 @@ package struct InboundMessages: Sendable {
 
     /// - Parameter outsideID: the sender's id of the message, unique within `thread`.
     package func deliver(_ outsideID: String, in thread: String, _ delivery: Delivery) async throws -> Receipt {
-        var row = try await database.query(
+        var record = try await single(
             """
             INSERT INTO inbound_messages (channel, thread, outside_id, conversation)
             VALUES (\(channel), \(thread), \(outsideID), \(delivery.current))
             ON CONFLICT (channel, thread, outside_id) DO UPDATE SET channel = excluded.channel RETURNING *
-            """)[0]
-        let id: String = try row.get("id")
+            """)
+        let id = record.id
         for pause in Self.pauses {
             if pause > .zero { try await Task.sleep(for: pause) }
-            if try row.optional("conversation", as: String.self) == nil {
+            if record.conversation == nil {
                 let opened = try await delivery.open()
-                row = try await single(
-                    "UPDATE inbound_messages SET conversation = coalesce(conversation, \(opened)) WHERE id = \(id) RETURNING *"
-                )
+                record = try await single(
+                    """
+                    UPDATE inbound_messages SET conversation = coalesce(conversation, \(opened)) WHERE id = \(id)
+                    RETURNING *
+                    """)
             }
-            let (conversation, attempt): (String, Int) = (try row.get("conversation"), try row.get("attempt"))
-            if let number: Int = try row.optional("number") {
+            guard let conversation = record.conversation else { continue }
+            let attempt = record.attempt
+            if let number = record.number {
                 return Receipt(conversation: conversation, number: number)
             }
             do {
@@ -78,7 +91,7 @@ package struct InboundMessages: Sendable {
                 if let refusal = delivery.refusalAfterEnd { throw refusal }
             }
             // A concurrent repetition may have moved on already; then its attempt stands.
-            row = try await single(
+            record = try await single(
                 """
                 UPDATE inbound_messages SET attempt = greatest(attempt, \(attempt + 1)),
                     conversation = CASE WHEN attempt = \(attempt) THEN NULL ELSE conversation END
@@ -93,10 +106,10 @@ package struct InboundMessages: Sendable {
         try await transaction.query("DELETE FROM inbound_messages WHERE channel = \(channel) AND thread = \(thread)")
     }
 
-    private func single(_ sql: SQL) async throws -> Row {
+    private func single(_ sql: SQL) async throws -> Record {
         guard let row = try await database.query(sql).first else {
             throw Problem.conflict("The thread has just been deleted.")
         }
-        return row
+        return try row.decode()
     }
 }

@@ -8,8 +8,10 @@ struct MessagingData: PersonalData {
     func conversations(after cursor: String, limit: Int) -> SQL {
         """
         (SELECT DISTINCT conversation FROM conversation_files WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))
-        UNION (SELECT DISTINCT conversation FROM inbound_messages WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))
-        UNION (SELECT DISTINCT conversation FROM spoken_messages WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))
+        UNION (SELECT DISTINCT conversation FROM inbound_messages WHERE conversation > \(cursor)
+            ORDER BY 1 LIMIT \(limit))
+        UNION (SELECT DISTINCT conversation FROM spoken_messages WHERE conversation > \(cursor)
+            ORDER BY 1 LIMIT \(limit))
         UNION (SELECT conversation FROM read_marks WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit))
         ORDER BY 1 LIMIT \(limit)
         """
@@ -28,14 +30,17 @@ struct MessagingData: PersonalData {
         [
             "files": """
             SELECT json_build_object(
-                'conversation', conversation, 'name', name, 'contentType', content_type, 'size', size, 'time', created_at,
+                'conversation', conversation, 'name', name, 'contentType', content_type, 'size', size, 'time',
+                created_at,
                 'url', format('/api/v1/conversations/%s/files/%s', conversation, id)) AS item
             FROM files JOIN conversation_files ON file = id WHERE conversation = ANY(\(conversations))
             ORDER BY created_at LIMIT \(limit)
             """,
             "inboundMessages": """
-            SELECT json_build_object('conversation', conversation, 'number', number, 'channel', channel, 'externalId', outside_id) AS item
-            FROM inbound_messages WHERE conversation = ANY(\(conversations)) ORDER BY conversation, number LIMIT \(limit)
+            SELECT json_build_object('conversation', conversation, 'number', number, 'channel', channel, 'externalId',
+                outside_id) AS item
+            FROM inbound_messages WHERE conversation = ANY(\(conversations)) ORDER BY conversation, number
+                LIMIT \(limit)
             """,
             "spokenMessages": """
             SELECT to_json(spoken_messages) AS item FROM spoken_messages WHERE conversation = ANY(\(conversations))

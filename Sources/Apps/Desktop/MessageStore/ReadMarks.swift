@@ -19,7 +19,8 @@ package struct ReadMarks: APIModel {
         let rows = try await services.database.query(
             """
             INSERT INTO read_marks VALUES (\(conversation), \(customer), \(agent)) ON CONFLICT (conversation) DO UPDATE
-            SET customer = greatest(read_marks.customer, excluded.customer), agent = greatest(read_marks.agent, excluded.agent)
+            SET customer = greatest(read_marks.customer, excluded.customer), agent = greatest(read_marks.agent,
+                excluded.agent)
             RETURNING *
             """)
         services.hub.publish(ConversationSignal.read.on(conversation, ["from": agent > 0 ? "agent" : "customer"]))

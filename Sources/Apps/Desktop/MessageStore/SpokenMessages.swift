@@ -2,8 +2,8 @@ import AppCore
 import Database
 import TandemSDK
 
-/// The transcript of a call with an agent. The cluster holds only a call's self-service part, and these messages continue
-/// its numbers.
+/// The transcript of a call with an agent. The cluster holds only a call's self-service part, and these messages
+/// continue its numbers.
 package struct SpokenMessages: Sendable {
     /// For one conversation. Later speech is not transcribed.
     private static let limit = 2_000
