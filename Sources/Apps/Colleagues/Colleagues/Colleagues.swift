@@ -31,8 +31,8 @@ package enum Colleagues: PersonalRecordingFeature {
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        try await transaction.query("DELETE FROM staff_status WHERE user_id = \(id)")
-        try await PersonalRecordings(services).delete(where: "user_id = \(id)", in: transaction)
+        try await StaffStatusStore(services: services).delete(id, in: transaction)
+        try await PersonalRecordings(services).delete(ofUser: id, in: transaction)
     }
 
     package static func store(
@@ -44,7 +44,9 @@ package enum Colleagues: PersonalRecordingFeature {
     package static func install(in registry: inout Registry, _ services: Services) {
         let recordings = PersonalRecordings(services)
         registry.add(ConfigurationStore<VoicemailPolicy>(services))
-        registry.routes += DirectoryRoutes(services).routes + OwnSettingsRoutes(services).routes + recordings.routes
+        registry.routes +=
+            DirectoryRoutes(services).routes + OwnSettingsRoutes(services).routes
+            + PersonalRecordingRoutes(recordings: recordings).routes
         registry.jobs += [recordings.expiryJob] + VoicemailJobs(recordings: recordings).kinds
     }
 }
@@ -67,7 +69,7 @@ private struct CallerRecordings: AddressKeyedData {
     }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await PersonalRecordings(services).delete(where: "numbers && \(identifiers)::text[]", in: transaction)
+        try await PersonalRecordings(services).delete(withNumbers: identifiers, in: transaction)
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {

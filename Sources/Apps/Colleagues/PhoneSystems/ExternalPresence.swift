@@ -7,7 +7,8 @@ import Synchronization
 package final class ExternalPresence: Sendable {
     private static let timeout = Duration.seconds(2)
     /// Zoom needs a request for each user.
-    private static let (zoomUserLimit, zoomRequestsAtOnce) = (20, 5)
+    private static let zoomUserLimit = 20
+    private static let zoomRequestsAtOnce = 5
     private static let pause: TimeInterval = 4
     /// By the platforms' names of a status, in lower case and without underscores.
     private static let meanings: [ColleaguePresence: [String]] = [

@@ -5,7 +5,7 @@ import JSONDocuments
 import PhoneNumbers
 
 /// A user of another phone system.
-package struct ExternalUser: Sendable {
+package struct ExternalUser: Decodable, Sendable {
     struct Malformed: Error {
         let reason: String
     }
@@ -20,11 +20,6 @@ package struct ExternalUser: Sendable {
 }
 
 extension ExternalUser {
-    init(_ row: Row) throws {
-        try self.init(
-            system: row.get("system"), id: row.get("id"), name: row.get("name"), number: row.get("number"),
-            department: row.optional("department"), title: row.optional("title"), presenceID: row.get("presence_id"))
-    }
 
     /// Reads a SCIM user (RFC 7643). Returns nil if it is inactive or has no number.
     init?(scim user: JSONValue, of system: String, presenceKey: String, country: String?) throws(Malformed) {
@@ -105,7 +100,7 @@ extension JSONValue {
     }
 }
 
-/// Reads the stored users.
+/// Stores the users of other phone systems.
 package struct ExternalUsers: Sendable {
     private let services: Services
 
@@ -119,16 +114,38 @@ package struct ExternalUsers: Sendable {
     package func all(for divisions: [String]) async throws -> [ExternalUser] {
         try await users(of: systemIDs(for: divisions))
     }
+
     package func users(of systems: [String]) async throws -> [ExternalUser] {
-        try await services.database.query("SELECT * FROM external_users WHERE system = ANY(\(systems))").map(
-            ExternalUser.init)
+        try await services.database.query("SELECT * FROM external_users WHERE system = ANY(\(systems))").decode()
     }
 
     /// Returns nil also while the database is down.
     package func name(ofNumber number: String, for divisions: [String]) async -> String? {
         try? await services.database.query(
-            "SELECT name FROM external_users WHERE number = \(number) AND system = ANY(\(systemIDs(for: divisions))) ORDER BY 1 LIMIT 1"
+            """
+            SELECT name FROM external_users WHERE number = \(number) AND system = ANY(\(systemIDs(for: divisions)))
+            ORDER BY 1 LIMIT 1
+            """
         ).first?.get("name")
+    }
+
+    /// Replaces a system's users, except those with the ids in `kept`.
+    func replace(
+        with users: [ExternalUser], keeping kept: [String], of id: String, in transaction: Transaction
+    ) async throws {
+        let rows: [JSONValue] = users.map { user in
+            .fields([
+                "system": .text(id), "id": .text(user.id), "name": .text(user.name), "number": .text(user.number),
+                "department": user.department.map { .text($0) }, "title": user.title.map { .text($0) },
+                "presence_id": .text(user.presenceID),
+            ])
+        }
+        try await transaction.query("DELETE FROM external_users WHERE system = \(id) AND id <> ALL(\(kept))")
+        try await transaction.query(
+            """
+            INSERT INTO external_users SELECT * FROM json_populate_recordset(NULL::external_users,
+                \(JSONValue.list(rows).encodedText)) ON CONFLICT DO NOTHING
+            """)
     }
 
     private func systemIDs(for divisions: [String]) async throws -> [String] {

@@ -57,7 +57,9 @@ struct PlatformClient: Sendable {
     }
 
     private func signIn() async throws -> String {
-        let (account, client, secret) = (system.accountId ?? "", system.clientId ?? "", system.clientSecret ?? "")
+        let account = system.accountId ?? ""
+        let client = system.clientId ?? ""
+        let secret = system.clientSecret ?? ""
         var headers = ["Content-Type": FormEncoding.mediaType]
         let url: String
         let form: [String: String]

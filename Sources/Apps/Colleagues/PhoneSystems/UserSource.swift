@@ -1,7 +1,8 @@
 import AppCore
 import JSONDocuments
 
-/// Reads a phone system's list of users: by SCIM if it has an address for that, and otherwise by the platform's own API.
+/// Reads a phone system's list of users: by SCIM if it has an address for that, and otherwise by the platform's own
+/// API.
 struct UserSource: Sendable {
     private struct Page {
         let items: [JSONValue]
@@ -12,7 +13,9 @@ struct UserSource: Sendable {
 
     private typealias Failure = PlatformClient.Failure
 
-    private static let (userLimit, pageLimit, pageAttempts) = (50_000, 5_000, 3)
+    private static let userLimit = 50_000
+    private static let pageLimit = 5_000
+    private static let pageAttempts = 3
 
     private let client: PlatformClient
     private let scim: String?
@@ -33,7 +36,9 @@ struct UserSource: Sendable {
 
     /// - Throws: unless every user was read.
     func read(_ take: (JSONValue) -> Void) async throws {
-        var (last, count, ids): (Page?, Int, Set<String>) = (nil, 0, [])
+        var last: Page? = nil
+        var count: Int = 0
+        var ids: Set<String> = []
         for _ in 0..<Self.pageLimit where count <= Self.userLimit {
             let page = try await page(last?.next, after: count)
             let own = Set(page.items.compactMap { $0.attribute("id")?.plainText })

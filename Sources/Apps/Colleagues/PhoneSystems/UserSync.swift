@@ -7,27 +7,6 @@ import TandemSDK
 
 /// Copies a phone system's users. A malformed one is listed and skipped, and a failed read removes nobody.
 package struct UserSync: Sendable {
-    private struct PhoneSystemSync: APIModel {
-        struct SyncError: APIModel {
-            let user: String
-            let reason: String
-        }
-
-        static let rules = [
-            "problem": FieldRule(note: "Why the last sync failed. The users of the one before it stay."),
-            "skipped": FieldRule(note: "Users who are inactive or have no phone number."),
-            "errors": FieldRule(note: "The first 200 malformed users. Each keeps its earlier entry."),
-            "presenceProblem": FieldRule(note: "Why presence could not be read after the sync."),
-        ]
-
-        var syncedAt: Date?
-        var problem: String?
-        var users = 0
-        var skipped = 0
-        var malformed = 0
-        var errors: [SyncError] = []
-        var presenceProblem: String?
-    }
 
     /// Signalled after each sync.
     package static let topic = "external-users"
@@ -42,15 +21,19 @@ package struct UserSync: Sendable {
         systems = ConfigurationStore(services)
     }
 
+    private var results: SyncResultStore { SyncResultStore(services: services) }
+
     var routes: [Route] {
-        let (path, access) = ("/phone-systems/{id}/sync", Access.permission(.managePhoneSystems))
+        let path = "/phone-systems/{id}/sync"
+        let access = Access.permission(.managePhoneSystems)
         return [
             Route(.get, path, "Read the result of the last sync", access: access) { call, user in
                 _ = try await systems.document(call["id"], for: user)
-                return try await last(of: call["id"])
+                return try await results.last(of: call["id"])
             },
             Route(.post, path, "Sync the users now", access: access) { call, user in
-                let (id, system) = (call["id"], try await systems.document(call["id"], for: user))
+                let id = call["id"]
+                let system = try await systems.document(call["id"], for: user)
                 return try await running.value(for: id) { try await sync(id, system) }
             },
         ]
@@ -64,15 +47,11 @@ package struct UserSync: Sendable {
         }
     }
 
-    private func last(of id: String) async throws -> PhoneSystemSync {
-        try await services.database.query("SELECT result FROM phone_system_syncs WHERE system = \(id)").first?.json(
-            "result") ?? PhoneSystemSync()
-    }
-
     private func sync(_ id: String, _ system: PhoneSystem) async throws -> PhoneSystemSync {
         let began = services.now
         var result = PhoneSystemSync(syncedAt: began)
-        var (users, kept): ([String: ExternalUser], [String]) = ([:], [])
+        var users: [String: ExternalUser] = [:]
+        var kept: [String] = []
         let country = try await services.cluster.client(forChannel: "phone-systems").json("organization")["country"]?
             .text
         let source = UserSource(PlatformClient(system: system, services: services, timeout: .seconds(30)))
@@ -96,20 +75,20 @@ package struct UserSync: Sendable {
                 result.presenceProblem = await ExternalPresence.problem(of: system, with: sample, services)
             }
         } catch let failure as PlatformClient.Failure {
-            result = try await last(of: id)
+            result = try await results.last(of: id)
             result.problem = failure.description
         }
         try await services.database.transaction { transaction in
             try await transaction.lock(ConfigurationStore<PhoneSystem>.topic)
-            let newer = try await transaction.query(
-                "SELECT FROM phone_system_syncs WHERE system = \(id) AND (result->>'syncedAt')::timestamptz > \(began)")
-            guard newer.isEmpty, try await systems.document(id, in: transaction)?.json() == system.json() else {
+            let isOutdated = try await results.hasResult(of: id, after: began, in: transaction)
+            guard !isOutdated, try await systems.document(id, in: transaction)?.json() == system.json() else {
                 return
             }
-            if result.problem == nil { try await store(Array(users.values), keeping: kept, of: id, in: transaction) }
-            try await transaction.query(
-                "INSERT INTO phone_system_syncs VALUES (\(id), \(try result.json().encodedText)) ON CONFLICT (system) DO UPDATE SET result = excluded.result"
-            )
+            if result.problem == nil {
+                try await ExternalUsers(services).replace(
+                    with: Array(users.values), keeping: kept, of: id, in: transaction)
+            }
+            try await results.save(result, of: id, in: transaction)
             let alerts = [result.problem].compactMap(\.self).map {
                 Alert(
                     key: "phone-systems/\(id)/sync", severity: .warning,
@@ -123,19 +102,4 @@ package struct UserSync: Sendable {
         return result
     }
 
-    private func store(
-        _ users: [ExternalUser], keeping kept: [String], of id: String, in transaction: Transaction
-    ) async throws {
-        let rows: [JSONValue] = users.map { user in
-            .fields([
-                "system": .text(id), "id": .text(user.id), "name": .text(user.name), "number": .text(user.number),
-                "department": user.department.map { .text($0) }, "title": user.title.map { .text($0) },
-                "presence_id": .text(user.presenceID),
-            ])
-        }
-        try await transaction.query("DELETE FROM external_users WHERE system = \(id) AND id <> ALL(\(kept))")
-        try await transaction.query(
-            "INSERT INTO external_users SELECT * FROM json_populate_recordset(NULL::external_users, \(JSONValue.list(rows).encodedText)) ON CONFLICT DO NOTHING"
-        )
-    }
 }

@@ -22,9 +22,12 @@ struct Chat: Sendable {
     ) async throws -> Int {
         let number: Int = try await transaction.query(
             """
-            WITH chat AS (UPDATE team_chats SET last_message = last_message + 1, updated = \(services.now) WHERE id = \(id) RETURNING last_message),
-                own AS (UPDATE team_members SET read = last_message FROM chat WHERE team_members.chat = \(id) AND user_id = \(user.id))
-            INSERT INTO team_messages SELECT \(id), last_message, \(kind.rawValue), \(user.id), \(user.name), \(clientID), \(text),
+            WITH chat AS (UPDATE team_chats SET last_message = last_message + 1, updated = \(services.now)
+                WHERE id = \(id) RETURNING last_message),
+                own AS (UPDATE team_members SET read = last_message FROM chat WHERE team_members.chat = \(id)
+                AND user_id = \(user.id))
+            INSERT INTO team_messages SELECT \(id), last_message, \(kind.rawValue), \(user.id), \(user.name),
+                \(clientID), \(text),
                 \(conversation), \(services.now) FROM chat RETURNING number
             """)[0].get("number")
         try await announce(in: transaction)
@@ -37,8 +40,12 @@ struct Chat: Sendable {
         try await transaction.query("DELETE FROM team_members WHERE chat = \(id) AND user_id = \(user)")
         try await transaction.query("DELETE FROM team_meeting_peers WHERE chat = \(id) AND user_id = \(user)")
         guard try await members(in: transaction).isEmpty else { return }
-        try await ChatFiles(services: services).delete(where: "chat = \(id)", in: transaction)
+        try await ChatFiles(services: services).delete(of: id, in: transaction)
         try await transaction.query("DELETE FROM team_chats WHERE id = \(id)")
+    }
+
+    func hasMember(_ user: String) async throws -> Bool {
+        try await !services.database.query("SELECT FROM team_members WHERE chat = \(id) AND user_id = \(user)").isEmpty
     }
 
     func members(in database: some SQLExecutor) async throws -> [String] {
@@ -64,10 +71,9 @@ extension Access where Identity == ChatMember {
         Access(.permission(.useTeamChat)) { call in
             let user = try await call.principal()
             try user.require(.useTeamChat)
-            let rows = try await call.services.database.query(
-                "SELECT FROM team_members WHERE chat = \(call["id"]) AND user_id = \(user.id)")
-            guard !rows.isEmpty else { throw Problem.notFound("chat of yours with this id") }
-            return ChatMember(user: user, chat: Chat(id: call["id"], services: call.services))
+            let chat = Chat(id: call["id"], services: call.services)
+            guard try await chat.hasMember(user.id) else { throw Problem.notFound("chat of yours with this id") }
+            return ChatMember(user: user, chat: chat)
         }
     }
 }

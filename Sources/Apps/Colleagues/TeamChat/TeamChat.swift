@@ -44,19 +44,17 @@ package enum TeamChat: Feature {
 
     /// The user's messages stay for the others, under the user's name.
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        try await transaction.query("UPDATE team_messages SET author = NULL WHERE author = \(id)")
-        for row in try await transaction.query("SELECT chat FROM team_members WHERE user_id = \(id)") {
-            let chat = Chat(id: try row.get("chat"), services: services)
-            try await transaction.query("UPDATE team_chats SET pair = NULL WHERE id = \(chat.id)")
-            try await chat.remove(id, in: transaction)
-        }
+        try await TeamMessageStore(services: services).removeAuthor(id, in: transaction)
+        try await ChatStore(services: services).removeUser(id, in: transaction)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        let (files, meetings) = (ChatFiles(services: services), MeetingRoutes(services))
+        let files = ChatFiles(services: services)
+        let meetings = MeetingRoutes(services)
         registry.add(meetings.relays)
         registry.routes +=
-            ChatRoutes(services: services).routes + MessageRoutes(services: services).routes + files.routes
+            ChatRoutes(services: services).routes + MessageRoutes(services: services).routes
+            + FileRoutes(files: files).routes
             + meetings.routes
         registry.jobs.append(files.discardJob)
     }
@@ -77,14 +75,14 @@ private struct LinkedMessages: PersonalData {
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        try await MessageRoutes(services: services).delete(
-            where: "conversation = ANY(\(conversations))", in: transaction)
+        try await TeamMessageStore(services: services).delete(linkedTo: conversations, in: transaction)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "teamMessages": """
-            SELECT json_build_object('conversation', conversation, 'time', time, 'text', text) AS item FROM team_messages
+            SELECT json_build_object('conversation', conversation, 'time', time, 'text', text) AS item
+            FROM team_messages
             WHERE conversation = ANY(\(conversations)) ORDER BY time LIMIT \(limit)
             """
         ]

@@ -125,7 +125,8 @@ final class DirectoryRoutes: Sendable {
         let systems = index.systems.filter { $0.document.isVisible(to: user) }
         let words = (call.query["q"] ?? "").searchable.split(separator: " ").map { Array($0.utf8) }
         let users = call.query["users"].map { Set($0.split(separator: ",").map(String.init)) }
-        let (system, kind) = (call.query["system"], call.query["kind"])
+        let system = call.query["system"]
+        let kind = call.query["kind"]
         let matches = index.entries.filter { listed in
             let entry = listed.entry
             guard system ?? entry.system == entry.system, kind ?? entry.kind.rawValue == entry.kind.rawValue,
@@ -164,7 +165,8 @@ final class DirectoryRoutes: Sendable {
         return page.map(\.entry).map { entry in
             var entry = entry
             if entry.kind == .user {
-                (entry.presence, entry.note) = (statuses[entry.id]?.presence, statuses[entry.id]?.note)
+                entry.presence = statuses[entry.id]?.presence
+                entry.note = statuses[entry.id]?.note
             }
             if let system = entry.system { entry.presence = outside[system]?[entry.id] }
             return entry
@@ -172,7 +174,8 @@ final class DirectoryRoutes: Sendable {
     }
 
     private func load() async throws -> Index {
-        let (plan, users) = (try await plans.current(), ExternalUsers(services))
+        let plan = try await plans.current()
+        let users = ExternalUsers(services)
         let systems = try await users.systems()
         let skills = await skillsByAgent()
         let shortest = plan.shortestNumbers
@@ -208,7 +211,8 @@ final class DirectoryRoutes: Sendable {
     /// The directory works without them while the cluster is down.
     private func skillsByAgent() async -> [String: [String]] {
         func all(_ path: String) async -> [Named] {
-            var (items, cursor): ([Named], String?) = ([], nil)
+            var items: [Named] = []
+            var cursor: String? = nil
             for _ in 0..<Self.pageLimit {
                 guard
                     let page: Page<Named> = try? await own.cluster.get(

@@ -1,25 +1,10 @@
 import AppCore
-import Database
 import JSONDocuments
 import PhoneSetup
 import Calls
 
 /// A user's own status, forwarding and voicemail settings.
 struct OwnSettingsRoutes: Sendable {
-    private struct OwnStatus: APIModel {
-        enum Status: String, Choice {
-            case available, busy, inMeeting, away, offline
-        }
-
-        static let rules = [
-            "status": FieldRule(
-                note: "An agent's presence replaces it, unless that is offline.", standard: "available"),
-            "note": FieldRule(.text(1...100)),
-        ]
-
-        let status: Status
-        let note: String?
-    }
 
     private let services: Services
     private let profiles: ConfigurationStore<StaffProfile>
@@ -31,28 +16,18 @@ struct OwnSettingsRoutes: Sendable {
     }
 
     var routes: [Route] {
-        let (directory, phone) = (Access.permission(.readDirectory), Access.permission(.usePhone))
+        let directory = Access.permission(.readDirectory)
+        let phone = Access.permission(.usePhone)
         return [
             Route(
                 .post, "/directory/heartbeat", "Stay online for the next two minutes, and read your status",
                 access: directory
             ) { _, user in
-                let row = try await services.database.query(
-                    """
-                    INSERT INTO staff_status VALUES (\(user.id), 'available', NULL, \(services.now))
-                    ON CONFLICT (user_id) DO UPDATE SET seen_at = excluded.seen_at RETURNING *
-                    """)[0]
-                return OwnStatus(
-                    status: try OwnStatus.Status(rawValue: row.get("status")) ?? .available,
-                    note: try row.optional("note"))
+                try await StaffStatusStore(services: services).heartbeat(of: user.id)
             },
             Route(.put, "/directory/status", "Set your status", access: directory) {
                 (_: Call, user: Principal, own: OwnStatus) in
-                try await services.database.query(
-                    """
-                    INSERT INTO staff_status VALUES (\(user.id), \(own.status.rawValue), \(own.note), \(services.now))
-                    ON CONFLICT (user_id) DO UPDATE SET status = excluded.status, note = excluded.note, seen_at = excluded.seen_at
-                    """)
+                try await StaffStatusStore(services: services).set(own, of: user.id)
                 return own
             },
             Route(.get, "/phone/settings", "Read your forwarding and voicemail settings", access: phone) { _, user in

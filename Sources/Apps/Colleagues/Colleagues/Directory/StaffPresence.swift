@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import PhoneSystems
 import TandemSDK
@@ -45,15 +44,14 @@ struct StaffPresence: Sendable {
                     agents: Dictionary((agents?.items ?? []).map { ($0.id, $0.presence) }) { first, _ in first })
             }
         }
-        let rows = try await services.database.query("SELECT * FROM staff_status WHERE user_id = ANY(\(users))")
-        let statuses: [String: Row] = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.get("user_id"), $0) })
+        let reports = try await StaffStatusStore(services: services).reports(of: users)
         var result: [String: (presence: ColleaguePresence, note: String?)] = [:]
         for user in users {
-            let row = statuses[user]
+            let report = reports[user]
             let isOnline =
-                try live.phones.reachable.contains(user)
-                || row?.get("seen_at") ?? .distantPast > services.now - Self.onlineSeconds
-            let chosen = try row.flatMap { ColleaguePresence(rawValue: try $0.get("status")) } ?? .available
+                live.phones.reachable.contains(user)
+                || report?.seenAt ?? .distantPast > services.now - Self.onlineSeconds
+            let chosen = report?.status ?? .available
             let presence: ColleaguePresence =
                 switch live.agents[user] ?? "offline" {
                 case _ where live.phones.onCall.contains(user): .onCall
@@ -64,7 +62,7 @@ struct StaffPresence: Sendable {
                 case "meeting", "training": .inMeeting
                 default: .away
                 }
-            result[user] = (presence, try row?.optional("note"))
+            result[user] = (presence, report?.note)
         }
         return result
     }

@@ -4,94 +4,39 @@ import AppCore
 import Database
 import FileStorage
 import Foundation
-import Hummingbird
-import JSONDocuments
-import MessageStore
 import PhoneAudio
 import Recordings
 import Calls
 
-/// A user's voicemail, or a call that the user has recorded.
-struct PersonalRecording: APIModel {
-    static let rules = [
-        "number": FieldRule(note: "The other party's."),
-        "transcript": FieldRule(note: "Of a voicemail, once it is transcribed. Card numbers are masked."),
-    ]
-
-    let id: String
-    let kind: RecordingPart.Kind
-    let number: String?
-    let name: String?
-    let time: Date
-    let seconds: Double
-    let isHeard: Bool
-    let transcript: String?
-
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        kind = try RecordingPart.Kind(rawValue: row.get("kind")) ?? .call
-        number = try row.optional("other_number")
-        name = try row.optional("other_name")
-        time = try row.get("time")
-        seconds = try row.get("samples", as: Double.self) / Double(WAV.rate)
-        isHeard = try row.get("is_heard")
-        transcript = try row.optional("transcript")
-    }
-}
-
-/// Stores recordings encrypted, and serves them to their user alone.
+/// Stores recordings encrypted.
 struct PersonalRecordings: Sendable {
-    private struct PersonalRecordingPage: APIModel {
-        static let rules = ["unheard": FieldRule(note: "All voicemails that are not heard.")]
-        let items: [PersonalRecording]
-        let nextCursor: String?
-        let unheard: Int
+
+    /// A stored recording, with the fields that its user does not see.
+    struct Record: Decodable {
+        let id: String
+        let userID: String
+        let name: String?
+        let number: String?
+        let division: String?
+        let language: String
+        let samples: Int
+        let channels: Int
+        let transcript: String?
+        let isMailed: Bool
     }
 
-    private struct HeardMark: APIModel {
-        let isHeard: Bool
-    }
-
+    /// For both ``Record`` and ``PersonalRecording``.
+    private static let columns: SQL = """
+        id, user_id, kind, other_name AS name, other_number AS number, number AS position, division, language, time,
+        samples, samples::float8 / \(WAV.rate) AS seconds, channels, is_heard, transcript, is_mailed
+        """
     private static let expiryName = "voicemail.expire"
     /// A shorter voicemail is a hang-up.
     private static let fewestSamples = WAV.rate
-    private static let transfers = TransferBudget(total: 200 << 20, perClient: 100 << 20)
 
     let services: Services
 
     init(_ services: Services) { self.services = services }
-
-    var routes: [Route] {
-        let (path, access) = ("/phone/recordings", Access.permission(.usePhone))
-        let kind = Schema.Field.optional("kind", .choice(RecordingPart.Kind.allCases.map(\.rawValue)))
-        return [
-            Route(
-                .get, path, "List your voicemail and recordings, newest first", access: access,
-                query: Route.paging + [kind], handler: list),
-            Route(.get, path + "/{id}/audio", "Play one as WAV", access: access, output: .bytes) { call, user in
-                let row = try await own(call, user)
-                let reservation = try Self.transfers.reserve(4 * row.get("samples") * row.get("channels"), for: user.id)
-                return Response(
-                    file: "\(call["id"].prefix(8)).wav", type: "audio/wav",
-                    body: ResponseBody(try await wav(of: row), holding: reservation))
-            },
-            Route(.put, path + "/{id}/heard", "Mark one as heard or new", access: access) {
-                (call: Call, user: Principal, mark: HeardMark) in
-                _ = try await own(call, user)
-                try await services.database.transaction { transaction in
-                    try await transaction.query(
-                        "UPDATE personal_recordings SET is_heard = \(mark.isHeard) WHERE id = \(call["id"])")
-                    try await didChange(call["id"], of: user.id, in: transaction)
-                }
-                return NoContent()
-            },
-            Route(.delete, path + "/{id}", "Delete one", access: access) { call, user in
-                _ = try await own(call, user)
-                try await services.database.transaction { try await delete(where: "id = \(call["id"])", in: $0) }
-                return NoContent()
-            },
-        ]
-    }
 
     /// Deletes a recording at the end of its retention, and the file of a deleted one.
     var expiryJob: JobKind {
@@ -103,7 +48,8 @@ struct PersonalRecordings: Sendable {
     }
 
     func store(_ tracks: [[UInt8]], as part: RecordingPart, of owner: RecordingOwner.Personal) async throws {
-        let (samples, isVoicemail) = (tracks.map(\.count).max() ?? 0, part.kind == .voicemail)
+        let samples = tracks.map(\.count).max() ?? 0
+        let isVoicemail = part.kind == .voicemail
         guard samples >= (isVoicemail ? Self.fewestSamples : 1),
             try await !StaffMember.read([owner.user], in: services.database).isEmpty
         else { return }
@@ -114,8 +60,10 @@ struct PersonalRecordings: Sendable {
             let added = try await transaction.query(
                 """
                 INSERT INTO personal_recordings VALUES (
-                    \(part.id), DEFAULT, \(owner.user), \(part.kind.rawValue), \(owner.otherNumber), \(owner.otherName), \(owner.division),
-                    \(owner.language), \(part.startedAt), \(samples), \(tracks.count), \(!isVoicemail), NULL, \(owner.numbers))
+                    \(part.id), DEFAULT, \(owner.user), \(part.kind.rawValue), \(owner.otherNumber), \(owner.otherName),
+                    \(owner.division),
+                    \(owner.language), \(part.startedAt), \(samples), \(tracks.count), \(!isVoicemail), NULL,
+                    \(owner.numbers))
                 ON CONFLICT DO NOTHING RETURNING id
                 """)
             guard !added.isEmpty else { return }
@@ -132,22 +80,82 @@ struct PersonalRecordings: Sendable {
         }
     }
 
-    func delete(where condition: SQL, in transaction: Transaction) async throws {
+    func record(_ id: String) async throws -> Record? {
+        try await services.database.query("SELECT \(sql: Self.columns) FROM personal_recordings WHERE id = \(id)")
+            .first?.decode()
+    }
+
+    /// - Throws: a 404 problem unless the recording is this user's.
+    func record(_ id: String, of user: String) async throws -> Record {
+        guard let record = try await record(id), record.userID == user else {
+            throw Problem.notFound("recording of yours with this id")
+        }
+        return record
+    }
+
+    /// Returns the newest first.
+    func page(
+        of user: String, kind: RecordingPart.Kind?, before: Int, limit: Int
+    ) async throws -> ItemList<PersonalRecording> {
+        try await services.database.query(
+            """
+            SELECT \(sql: Self.columns) FROM personal_recordings own
+            WHERE user_id = \(user) AND own.number < \(before) AND kind = coalesce(\(kind?.rawValue), kind)
+            ORDER BY own.number DESC LIMIT \(limit + 1)
+            """
+        ).decodePage(limit: limit, cursor: "position", services)
+    }
+
+    func unheardCount(of user: String) async throws -> Int {
+        try await services.database.query(
+            "SELECT count(*) FROM personal_recordings WHERE user_id = \(user) AND NOT is_heard")[0].get("count")
+    }
+
+    func mark(_ record: Record, asHeard isHeard: Bool) async throws {
+        try await services.database.transaction { transaction in
+            try await transaction.query("UPDATE personal_recordings SET is_heard = \(isHeard) WHERE id = \(record.id)")
+            try await didChange(record.id, of: record.userID, in: transaction)
+        }
+    }
+
+    func setTranscript(_ transcript: String, of record: Record) async throws {
+        try await services.database.query(
+            "UPDATE personal_recordings SET transcript = \(transcript) WHERE id = \(record.id)")
+        services.hub.publish(Self.signal(for: record.userID))
+    }
+
+    func markMailed(_ record: Record) async throws {
+        try await services.database.query("UPDATE personal_recordings SET is_mailed = true WHERE id = \(record.id)")
+    }
+
+    func delete(_ record: Record) async throws {
+        try await services.database.transaction { try await delete(where: "id = \(record.id)", in: $0) }
+    }
+
+    func delete(ofUser user: String, in transaction: Transaction) async throws {
+        try await delete(where: "user_id = \(user)", in: transaction)
+    }
+
+    func delete(withNumbers numbers: [String], in transaction: Transaction) async throws {
+        try await delete(where: "numbers && \(numbers)::text[]", in: transaction)
+    }
+
+    private func delete(where condition: SQL, in transaction: Transaction) async throws {
         for id in try await remove(where: condition, in: transaction) {
             try await services.jobs.schedule(Self.expiryName, key: id, at: services.now, in: transaction)
         }
     }
 
-    func wav(of row: Row) async throws -> [UInt8] {
-        let id: String = try row.get("id")
+    func wav(of record: Record) async throws -> [UInt8] {
+        let id = record.id
         guard let sealed = try await services.files.get(id) else { throw Problem.notFound("recording '\(id)'") }
         guard let bytes = services.secrets.open(bytes: sealed, for: Self.purpose(id)) else {
             throw Problem.conflict("The recording cannot be decrypted: it is damaged, or keys.secret has changed.")
         }
-        return WAV.file(of: MuLaw.samples(in: bytes), channels: try row.get("channels"))
+        return WAV.file(of: MuLaw.samples(in: bytes), channels: record.channels)
     }
 
-    static func signal(for user: String) -> Signal { TabAudience(user: user).signal("voicemail") }
+    private static func signal(for user: String) -> Signal { TabAudience(user: user).signal("voicemail") }
 
     private static func purpose(_ id: String) -> String { "personal-recordings/\(id)" }
 
@@ -164,26 +172,4 @@ struct PersonalRecordings: Sendable {
         try await services.hub.publish(Self.signal(for: user), onCommitOf: transaction)
     }
 
-    private func own(_ call: Call, _ user: Principal) async throws -> Row {
-        guard
-            let row = try await services.database.query(
-                "SELECT * FROM personal_recordings WHERE id = \(call["id"]) AND user_id = \(user.id)"
-            ).first
-        else { throw Problem.notFound("recording of yours with this id") }
-        return row
-    }
-
-    @Sendable private func list(_ call: Call, _ user: Principal) async throws -> PersonalRecordingPage {
-        let kind = call.query["kind"]
-        let rows = try await services.database.query(
-            """
-            SELECT * FROM personal_recordings WHERE user_id = \(user.id) AND number < \(try call.descendingCursor())
-                AND (\(kind)::text IS NULL OR kind = \(kind)) ORDER BY number DESC LIMIT \(call.limit + 1)
-            """)
-        return PersonalRecordingPage(
-            items: try rows.prefix(call.limit).map(PersonalRecording.init),
-            nextCursor: rows.count > call.limit ? try rows[call.limit - 1].get("number", as: String.self) : nil,
-            unheard: try await services.database.query(
-                "SELECT count(*) FROM personal_recordings WHERE user_id = \(user.id) AND NOT is_heard")[0].get("count"))
-    }
 }

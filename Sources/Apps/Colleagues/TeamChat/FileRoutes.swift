@@ -1,0 +1,45 @@
+import AppCore
+import FileStorage
+import Hummingbird
+import MessageStore
+
+/// Uploads and downloads the files of chats.
+struct FileRoutes: Sendable {
+    private static let uploads = RateLimiter(60, per: 600, of: "uploads")
+    private static let transfers = TransferBudget(total: 200 << 20, perClient: 60 << 20)
+
+    let files: ChatFiles
+
+    var routes: [Route] {
+        let path = "/team-chats/{id}/files"
+        return [
+            Route(
+                .post, path, "Upload a file to send in a chat", access: .member, query: Attachments.uploadQuery,
+                input: .bytes, statuses: [201], handler: upload),
+            Route(.get, path + "/{file}", "Download a file of a chat", access: .member, output: .bytes) {
+                call, member in
+                let missing = Problem.notFound("file '\(call["file"])'")
+                guard let file = try await files.file(call["file"], for: member) else { throw missing }
+                let reservation = try Self.transfers.reserve(file.size, for: member.user.id)
+                guard let content = try await call.services.files.get(call["file"]) else { throw missing }
+                return Response(
+                    file: file.name, type: file.contentType,
+                    body: ResponseBody(content, holding: reservation))
+            },
+        ]
+    }
+
+    @Sendable private func upload(_ call: Call, _ member: ChatMember) async throws -> TeamFile {
+        try Self.uploads.take(member.user.id, now: call.services.now)
+        let reservation = try Self.transfers.reserve(Attachments.sizeLimit, for: member.user.id)
+        defer { withExtendedLifetime(reservation) {} }
+        let name = FileType.safeName(call.query["name"] ?? "")
+        let content = try await call.bytes(limit: Attachments.sizeLimit)
+        let file = TeamFile(
+            id: Signer.randomID(), name: name,
+            contentType: try FileType.of(name: name, content: content, allowsMedia: true).contentType,
+            size: content.count)
+        try await files.store(file, content: content, by: member)
+        return file
+    }
+}
