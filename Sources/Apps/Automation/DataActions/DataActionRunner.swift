@@ -27,7 +27,10 @@ package struct DataActionRunner: Sendable {
         guard var action = try await actions.document(id, usableFrom: division) else {
             return .failure(DataActionFailure(.missing, "There is no data action '\(id)' in this division."))
         }
-        if let attemptSeconds { (action.timeoutSeconds, action.retries) = (attemptSeconds, 0) }
+        if let attemptSeconds {
+            action.timeoutSeconds = attemptSeconds
+            action.retries = 0
+        }
         let health = ActionHealth(id: id, action: action, services: services)
         let began = ContinuousClock.now
         let result: Result<JSONValue, DataActionFailure>

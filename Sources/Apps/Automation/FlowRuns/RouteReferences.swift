@@ -4,10 +4,6 @@ import TandemSDK
 
 /// Checks the queues, service lines, skills and flow that a channel's configuration names.
 package struct RouteReferences {
-    private struct Referenced: Decodable {
-        let division: String?
-        let mediaTypes: [String]?
-    }
 
     private let division: String?
     private let mediaType: String
@@ -47,10 +43,11 @@ package struct RouteReferences {
 
     private func problem(with id: String, in kind: String) async throws -> String? {
         let cluster = services.cluster.client(forChannel: "configuration")
-        guard let found: Referenced = try await cluster.referencedDocument(kind, id) else { return "does not exist" }
+        guard let found: DocumentScope = try await cluster.referencedDocument(kind, id) else { return "does not exist" }
         if let division, let other = found.division, !other.isEmpty, other != division {
             return "belongs to another division"
         }
-        return found.mediaTypes?.contains(mediaType) ?? true ? nil : "does not take the media type \(mediaType)"
+        return found.mediaTypes?.contains(MediaType(rawValue: mediaType)) ?? true
+            ? nil : "does not take the media type \(mediaType)"
     }
 }

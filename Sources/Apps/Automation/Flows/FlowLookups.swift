@@ -68,8 +68,8 @@ package struct FlowLookups: Sendable {
     }
 
     private func hours(of line: String, at time: Date?, _ cluster: TandemClient) async throws -> FlowResult {
-        let body = JSONValue.fields(["at": time.map { .text(TandemJSON.text(of: $0)) }])
-        let reception = try await cluster.json("service-lines/\(line)/evaluate", posting: body)
+        let reception = try await cluster.receptionDocument(
+            ofServiceLine: line, at: time.map { TandemJSON.text(of: $0) })
         let value = reception.setting("message", to: reception["action"]?["text"]).picking(Self.hoursFields)
         let exits = ["open": "next", "specialDay": "holiday", "emergency": "emergency"]
         return FlowResult(exit: exits[reception["state"]?.text ?? ""] ?? "closed", value: value)
@@ -78,7 +78,7 @@ package struct FlowLookups: Sendable {
     private func evaluate(
         _ id: String, _ body: JSONValue, division: String?, _ cluster: TandemClient
     ) async throws -> FlowResult {
-        let evaluation = try await cluster.json("decision-tables/\(id)/evaluate", posting: body)
+        let evaluation = try await cluster.evaluateTable(id, document: body)
         guard FlowReference.Kind.tables.isUsable(owner: evaluation["division"]?.text, from: division) else {
             return .failure("The decision table \(id) belongs to another division.")
         }

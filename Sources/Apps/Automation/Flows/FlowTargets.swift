@@ -50,7 +50,7 @@ struct FlowTargets {
             case .paymentApplications:
                 targets[reference] = try await review.services.division(ofDocument: reference.name).map(FlowTarget.init)
             case .queues, .skills, .serviceLines, .workbins:
-                guard let document = try await document(reference.name) else { continue }
+                guard let document = try await document(reference) else { continue }
                 var target = FlowTarget(division: document["division"]?.text)
                 if reference.kind == .serviceLines { target.outputs = FlowLookups.hoursFields.map { .init($0) } }
                 if reference.kind == .queues, let agents { target.memberSkills = memberSkills(reference.id, agents) }
@@ -61,10 +61,17 @@ struct FlowTargets {
     }
 
     /// An entry that the batch refuses counts as empty, so that its mistake is reported only once.
-    private func document(_ path: String) async throws -> JSONValue? {
-        if let change = planned[path] { return change.outcome == .deleted ? nil : change.document ?? .object([]) }
+    private func document(_ reference: FlowReference) async throws -> JSONValue? {
+        if let change = planned[reference.name] {
+            return change.outcome == .deleted ? nil : change.document ?? .object([])
+        }
+        return try await read(.configuration(DocumentKind(rawValue: reference.kind.rawValue), reference.id))
+    }
+
+    /// Returns nil if the document does not exist or has no published version.
+    private func read(_ address: DocumentAddress) async throws -> JSONValue? {
         do {
-            return try await cluster.json(path)
+            return try await cluster.document(address)
         } catch let error as TandemError where error.status == 404 || error.status == 409 {
             return nil
         }
@@ -101,16 +108,18 @@ struct FlowTargets {
 
     private func table(_ reference: FlowReference) async throws -> FlowTarget? {
         if isPlanned(reference) {
-            guard let table = try await document(reference.name) else { return nil }
+            guard let table = try await document(reference) else { return nil }
             guard let id = table["schema"]?.text else { return FlowTarget(division: nil) }
-            let stored = try await document("rules-schemas/\(id)/versions/latest")
+            let stored = try await read(.version(.rulesSchemas, id))
             return Self.target(table: table, schema: planned["rules-schemas/\(id)"]?.document ?? stored?["document"])
         }
-        let number = reference.version.map { "\(min(max($0, 1), 1_000_000))" } ?? "latest"
-        if let version = try await document("\(reference.name)/versions/\(number)"), let table = version["document"] {
+        let number = reference.version.map { min(max($0, 1), 1_000_000) }
+        if let version = try await read(.version(.decisionTables, reference.id, number: number)),
+            let table = version["document"]
+        {
             return Self.target(table: table, schema: version["schemaDocument"])
         }
-        return try await document(reference.name).map { unpublished(in: $0["division"]?.text) }
+        return try await document(reference).map { unpublished(in: $0["division"]?.text) }
     }
 
     /// Any attribute of the schema is an input, because a cell can compare with one that has no column.
@@ -130,24 +139,26 @@ struct FlowTargets {
         return target
     }
 
-    private func agents() async throws -> [String: JSONValue]? {
-        var agents = [String: JSONValue]()
-        var cursor = ""
+    private func agents() async throws -> [String: AgentSummary]? {
+        var agents: [String: AgentSummary] = [:]
+        var cursor: String?
         for _ in 0..<Self.agentPageLimit {
-            let page = try await cluster.json("agents?limit=500\(cursor)")
-            for agent in page["items"]?.list ?? [] { agents[agent["id"]?.text ?? ""] = agent }
-            guard let next = page["nextCursor"]?.text else { return agents }
-            cursor = "&cursor=\(next)"
+            let page = try await cluster.agents(after: cursor)
+            for agent in page.items { agents[agent.id] = agent }
+            cursor = page.nextCursor
+            if cursor == nil { return agents }
         }
         return nil
     }
 
-    private func memberSkills(_ queue: String, _ agents: [String: JSONValue]) -> [Set<String>] {
-        let stored: [String] = agents.filter { $0.value["queues"]?.list?.contains(.text(queue)) == true }.map(\.key)
+    private func memberSkills(_ queue: String, _ agents: [String: AgentSummary]) -> [Set<String>] {
+        let stored: [String] = agents.filter { $0.value.queues.contains(queue) }.map(\.key)
         let listed: [String]? = planned["members/\(queue)"]?.document?["items"]?.list?.compactMap { $0["agent"]?.text }
         return (listed ?? stored).map { id in
-            let agent: JSONValue? = planned["agents/\(id)"]?.document ?? agents[id]
-            return Set((agent?["skills"]?.list ?? []).compactMap { $0["skill"]?.text })
+            guard let changed = planned["agents/\(id)"]?.document else {
+                return Set((agents[id]?.skills ?? []).map(\.skill))
+            }
+            return Set(changed.items(at: "skills").compactMap { $0.string(at: "skill") })
         }
     }
 }

@@ -52,8 +52,7 @@ package struct UserSync: Sendable {
         var result = PhoneSystemSync(syncedAt: began)
         var users: [String: ExternalUser] = [:]
         var kept: [String] = []
-        let country = try await services.cluster.client(forChannel: "phone-systems").json("organization")["country"]?
-            .text
+        let country = try await services.cluster.client(forChannel: "phone-systems").organization().country
         let source = UserSource(PlatformClient(system: system, services: services, timeout: .seconds(30)))
         do {
             try await source.read { item in

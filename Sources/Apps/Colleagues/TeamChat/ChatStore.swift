@@ -126,10 +126,10 @@ struct ChatStore {
             SELECT id, name, read, last_message - read AS unread,
                 to_json(ARRAY(SELECT user_id FROM team_members WHERE chat = id ORDER BY 1)) AS members,
                 to_json(ARRAY(SELECT DISTINCT user_id FROM team_meeting_peers
-                    WHERE chat = team_chats.id AND seen_at > \(services.now - MeetingPeerStore.absenceLimit))) AS
-                    in_meeting,
+                    WHERE chat = team_chats.id AND seen_at > \(services.now - MeetingPeerStore.absenceLimit)))
+                    AS in_meeting,
                 (SELECT \(sql: TeamMessage.json) FROM team_messages AS message
-                WHERE chat = id AND number = last_message) AS last
+                    WHERE chat = id AND number = last_message) AS last
             FROM team_chats JOIN team_members ON chat = id WHERE user_id = \(user.id) AND \(sql: condition)
             ORDER BY last_message > read DESC, updated DESC LIMIT \(Self.listLimit)
             """)

@@ -116,26 +116,19 @@ struct GuidanceRoutes: Sendable {
     }
 
     private func scope(of conversation: Conversation, for user: Principal) async throws -> GuidanceScope {
-        struct Names: Decodable { let queues: [String: String]? }
-        struct Profile: Decodable {
-            let name, segment: String?
-            let emails, phones: [String]?
-        }
         let cluster = services.cluster.client(for: user)
-        let path = ["conversations", conversation.id]
-        let names: Names = try await cluster.get(path + ["names"])
-        var profile: Profile?
-        do {
-            if conversation.customerId != nil { profile = try await cluster.get(path + ["customer"], as: Profile.self) }
-        } catch let error as TandemError where error.status == 404 {
-            // The customer is being erased, or is unverified and belongs to another division.
+        let names = try await cluster.names(inConversation: conversation.id)
+        var profile: Customer?
+        if conversation.customerId != nil {
+            // Absent if the customer is being erased, or is unverified and belongs to another division.
+            profile = try await cluster.ifPresent { try await $0.customer(ofConversation: conversation.id) }
         }
         let name = profile?.name ?? conversation.attributes["visitorName"]
         return GuidanceScope(
             conversation: [
                 "id": conversation.id, "mediaType": conversation.mediaType, "direction": conversation.direction,
             ],
-            queue: ["id": conversation.queue, "name": names.queues?[conversation.queue]],
+            queue: ["id": conversation.queue, "name": names.queues[conversation.queue]],
             customer: [
                 "id": conversation.customerId, "name": name, "segment": profile?.segment,
                 "email": profile?.emails?.first,

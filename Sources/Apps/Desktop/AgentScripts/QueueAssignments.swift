@@ -18,11 +18,10 @@ package enum QueueAssignments: String {
     package static func problems(
         of queues: [String], in division: String?, _ services: Services
     ) async throws -> [FieldProblem] {
-        struct Queue: Decodable { let division: String? }
         let cluster = services.cluster.client(forChannel: AgentScripts.name)
         var problems: [FieldProblem] = []
         for (index, id) in queues.enumerated() {
-            let queue: Queue? = try await cluster.referencedDocument("queues", id)
+            let queue: DocumentScope? = try await cluster.referencedDocument("queues", id)
             guard queue == nil || (division != nil && queue?.division != division) else { continue }
             problems.append(
                 FieldProblem("/queues/\(index)", "does not exist" + (division == nil ? "" : " in this division")))

@@ -76,13 +76,11 @@ struct CodeHistory: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let coded = "com.tandem.conversation.wrappedUp.v1"
-        let reopened = "com.tandem.conversation.reopened.v1"
-        let relevant = events.filter { $0.type == coded || $0.type == reopened }
+        let relevant = events.filter { $0.typeValue == .conversationWrappedUp || $0.typeValue == .conversationReopened }
         guard !relevant.isEmpty, try await QueueAssignments.copilot.isUsed(in: transaction) else { return }
         for event in relevant {
             let conversation = String(event.subject.trimmingPrefix("conversation/"))
-            if event.type == coded {
+            if event.typeValue == .conversationWrappedUp {
                 try await services.jobs.schedule(Self.learnJob, key: conversation, at: services.now, in: transaction)
             } else {
                 try await transaction.query(
@@ -98,8 +96,7 @@ struct CodeHistory: FeedConsumer {
     private func backfill(_ queue: String) async throws -> JobKind.Outcome {
         var cursor: String?
         for _ in 0..<Self.exampleLimit / 500 {
-            let page: Page<Conversation> = try await cluster.get(
-                ["conversations"], query: ["queue": queue, "state": "ended", "limit": "500", "cursor": cursor])
+            let page = try await cluster.conversations(queue: queue, state: .ended, after: cursor, limit: 500)
             for conversation in page.items where conversation.segments.contains(where: { $0.wrapUpCode != nil }) {
                 try await services.jobs.schedule(Self.learnJob, key: conversation.id, at: services.now)
             }

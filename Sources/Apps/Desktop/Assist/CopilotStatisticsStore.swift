@@ -19,8 +19,8 @@ struct CopilotStatisticsStore {
                 FROM assist_suggestions WHERE \(sql: selected) GROUP BY 1),
             counts AS (
                 SELECT count(*) FILTER (WHERE has_text) AS summaries, count(*) FILTER (WHERE is_edited) AS edited,
-                    count(chosen = predicted ->> 0) AS predictions, count(*) FILTER (WHERE chosen = predicted ->> 0) AS
-                    accepted
+                    count(chosen = predicted ->> 0) AS predictions,
+                    count(*) FILTER (WHERE chosen = predicted ->> 0) AS accepted
                 FROM assist_summaries WHERE \(sql: selected))
             SELECT to_jsonb(counts) || jsonb_build_object(
                 'suggestions', ARRAY(SELECT to_json(suggestions) FROM suggestions ORDER BY kind),

@@ -53,9 +53,8 @@ struct SuggestionRoutes: Sendable {
         guard !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue) else {
             return Suggestions()
         }
-        let (store, suggester) = (
-            SuggestionStore(sources: sources, turn: turn), Suggester(sources: sources, copilot: own.copilot, turn: turn)
-        )
+        let store = SuggestionStore(sources: sources, turn: turn)
+        let suggester = Suggester(sources: sources, copilot: own.copilot, turn: turn)
         var result = Suggestions(isEnabled: true, canSearch: !own.copilot.knowledgeBases.isEmpty)
         if let query = request.query {
             let findings = try await suggester.findings(for: query)

@@ -33,11 +33,6 @@ struct SummaryRoutes: Sendable {
         let resolution: String
     }
 
-    private struct CodeChoices: Decodable {
-        struct Code: Decodable { let id, name: String }
-        let items: [Code]
-    }
-
     let sources: AssistSources
 
     private var store: SummaryStore { SummaryStore(services: sources.services) }
@@ -69,7 +64,7 @@ struct SummaryRoutes: Sendable {
         guard turn.segment.state != "connected" else {
             throw Problem.conflict("Your part in the conversation has not ended yet.")
         }
-        let allowed: CodeChoices = try await turn.cluster.get(["conversations", reader.conversation, "wrap-up-codes"])
+        let allowed = try await turn.cluster.wrapUpChoices(inConversation: reader.conversation)
         let codes = Dictionary(allowed.items.map { ($0.id, $0.name) }) { first, _ in first }
         var wrapUp = try await store.wrapUp(of: turn.segment.id)
         if wrapUp == nil, !turn.conversation.isErased, let own = try await sources.copilot(of: turn.segment.queue),

@@ -45,7 +45,7 @@ struct CustomerIndex: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let links = try events.filter { $0.type == "com.tandem.conversation.identified.v1" }
+        let links = try events.filter { $0.typeValue == .conversationIdentified }
             .map { (link: try $0.data(as: Identified.self), division: $0.division ?? "") }
         let contacts = links.filter { $0.link.unverified != true }.map { ($0.link.customerId, $0.division) }
         // Only the cluster knows whether an unverified conversation is the customer's first, and so gives it a

@@ -11,6 +11,14 @@ enum SearchRoutes {
         let segment: String?
         let emails: [String]
         let phones: [String]
+
+        init(_ match: CustomerMatches.Match) {
+            id = match.id
+            name = match.name
+            segment = match.segment
+            emails = match.emails ?? []
+            phones = match.phones ?? []
+        }
     }
 
     struct CustomerSearchResult: APIModel {
@@ -22,11 +30,6 @@ enum SearchRoutes {
         let items: [FoundCustomer]
         let hasMore: Bool
         let isIndexComplete: Bool
-    }
-
-    private struct VisibleCustomers: Decodable {
-        let items: [FoundCustomer]
-        let divisions: [String]?
     }
 
     private static let defaultLimit = 20
@@ -55,11 +58,8 @@ enum SearchRoutes {
         let index = CustomerIndex(services: call.services)
         let text = call.query["q"] ?? ""
         let limit = call.query["limit"].flatMap { Int($0) } ?? defaultLimit
-        func visible(_ name: String, _ value: String?) async throws -> VisibleCustomers {
-            try await cluster.get(["customer-matches"], query: [name: value, "conversation": conversation])
-        }
         // The cluster knows the country's numbering plan, and customers that the index has not reached yet.
-        let exact = try await visible("identifier", text.isEmpty ? nil : text)
+        let exact = try await cluster.customerMatches(identifier: text.isEmpty ? nil : text, conversation: conversation)
         var found = exact.items
         var rest = ArraySlice<String>()
         var isComplete = false
@@ -75,10 +75,13 @@ enum SearchRoutes {
             let batch = rest.prefix(limit - found.count)
             rest = rest.dropFirst(batch.count)
             let known = Set(found.map(\.id))
-            found += try await visible("ids", batch.joined(separator: ",")).items.filter { !known.contains($0.id) }
+            found += try await cluster.customerMatches(ids: Array(batch), conversation: conversation).items.filter {
+                !known.contains($0.id)
+            }
         }
         return CustomerSearchResult(
-            items: Array(found.prefix(limit)), hasMore: found.count + rest.count > limit, isIndexComplete: isComplete)
+            items: found.prefix(limit).map(FoundCustomer.init), hasMore: found.count + rest.count > limit,
+            isIndexComplete: isComplete)
     }
 
 }

@@ -52,7 +52,8 @@ package struct FileType: Sendable {
             name.contains(".") ? name.split(separator: ".", omittingEmptySubsequences: false).last?.lowercased() : nil
         guard let suffix, let named = allowed.first(where: { $0.extensions.contains(suffix) }) else {
             throw refusal(
-                "This type of file is not allowed. Allowed types: \(allowed.flatMap(\.extensions).joined(separator: ", "))."
+                "This type of file is not allowed. "
+                    + "Allowed types: \(allowed.flatMap(\.extensions).joined(separator: ", "))."
             )
         }
         guard !content.isEmpty else { throw refusal("The file is empty.") }

@@ -7,8 +7,8 @@ package struct ReadMarks: APIModel {
     package let agent: Int
 
     package static func of(_ conversation: String, _ services: Services) async throws -> ReadMarks {
-        try ReadMarks(
-            await services.database.query("SELECT * FROM read_marks WHERE conversation = \(conversation)").first)
+        try await services.database.query("SELECT * FROM read_marks WHERE conversation = \(conversation)").first?
+            .decode() ?? ReadMarks(customer: 0, agent: 0)
     }
 
     /// Moves the marks forward, never back, and signals the change.
@@ -19,13 +19,11 @@ package struct ReadMarks: APIModel {
         let rows = try await services.database.query(
             """
             INSERT INTO read_marks VALUES (\(conversation), \(customer), \(agent)) ON CONFLICT (conversation) DO UPDATE
-            SET customer = greatest(read_marks.customer, excluded.customer), agent = greatest(read_marks.agent,
-                excluded.agent)
+            SET customer = greatest(read_marks.customer, excluded.customer),
+                agent = greatest(read_marks.agent, excluded.agent)
             RETURNING *
             """)
         services.hub.publish(ConversationSignal.read.on(conversation, ["from": agent > 0 ? "agent" : "customer"]))
-        return try ReadMarks(rows.first)
+        return try rows[0].decode()
     }
-
-    private init(_ row: Row?) throws { (customer, agent) = (try row?.get("customer") ?? 0, try row?.get("agent") ?? 0) }
 }

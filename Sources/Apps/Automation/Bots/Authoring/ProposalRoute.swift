@@ -73,8 +73,7 @@ struct ProposalRoute: Sendable {
     /// Reads transcripts with the user's own rights.
     private func requests(in queue: String, _ user: Principal) async throws -> [String] {
         let cluster = runner.services.cluster.client(for: user)
-        let page: Page<Conversation> = try await cluster.get(
-            ["conversations"], query: ["queue": queue, "state": "ended", "limit": "\(Self.transcriptLimit)"])
+        let page = try await cluster.conversations(queue: queue, state: .ended, limit: Self.transcriptLimit)
         var requests: [String] = []
         for conversation in page.items where conversation.messageCount ?? 0 > 0 && !conversation.isErased {
             let lines = try await cluster.messages(in: conversation.id, limit: 100).filter { $0.from == "customer" }

@@ -31,7 +31,8 @@ package struct BotSession: APIModel {
     package static let rules = [
         "ending": FieldRule(note: "Absent until the flow has finished, like summary and wrapUpCode."),
         "reason": FieldRule(
-            .choice(["requested", "notUnderstood", "intent", "failure"]), note: "Why the bot gave the conversation up."),
+            .choice(["requested", "notUnderstood", "intent", "failure"]),
+            note: "Why the bot gave the conversation up."),
     ]
 
     let bot: String

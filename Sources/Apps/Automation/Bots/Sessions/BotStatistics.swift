@@ -14,7 +14,8 @@ struct BotStatistics: APIModel {
         "reasons": FieldRule(note: "Hand-overs by reason. With flow, the flow itself chose to transfer."),
         "messages": FieldRule(
             note:
-                "The customers' messages by what the bot made of them: intent, answer, slot, phrase, invalid or unmatched."
+                "The customers' messages by what the bot made of them: "
+                + "intent, answer, slot, phrase, invalid or unmatched."
         ),
     ]
 

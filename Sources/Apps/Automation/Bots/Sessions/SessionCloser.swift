@@ -24,7 +24,7 @@ struct SessionCloser: FeedConsumer {
     func resynchronize(in database: Database) async throws {}
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let released = events.filter { $0.type == "com.tandem.conversation.leaseReleased.v1" }
+        let released = events.filter { $0.typeValue == .conversationLeaseReleased }
             .map { String($0.subject.trimmingPrefix("conversation/")) }
         guard !released.isEmpty else { return }
         let conversations = try await runner.sessions.conversationsWithOpenSessions(among: released, in: transaction)

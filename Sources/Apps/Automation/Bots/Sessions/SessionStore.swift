@@ -35,9 +35,8 @@ package struct SessionStore: Sendable {
 
     /// Starts a session, unless it exists, and returns its bot. Two bots take turns in exact proportion.
     func open(for request: BotRequest, _ caller: BotCaller, bots: ConfigurationStore<Bot>) async throws -> String {
-        let (first, second) = (
-            try await bots.document(request.bot), try await bots.document(request.challenger ?? request.bot)
-        )
+        let first = try await bots.document(request.bot)
+        let second = try await bots.document(request.challenger ?? request.bot)
         return try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(caller.conversation.id, in: transaction)
             let existing = try await transaction.query(
@@ -52,7 +51,10 @@ package struct SessionStore: Sendable {
                     ON CONFLICT (flow, step) DO UPDATE SET sessions = bot_splits.sessions + 1 RETURNING sessions
                     """)[0].get("sessions")
                 let share = request.challengerPercent
-                if count * share / 100 > (count - 1) * share / 100 { (id, language) = (challenger, second.language) }
+                if count * share / 100 > (count - 1) * share / 100 {
+                    id = challenger
+                    language = second.language
+                }
             }
             try await transaction.query(
                 """

@@ -14,9 +14,8 @@ package enum IntentModels {
     private static let started = ExpiringCache<Int, Bool>(lifetime: 30, capacity: 100)
     private static let work = SharedWork<Int, TextClassifier>()
     /// Training takes up to seconds, and must hold neither a thread that serves requests nor a customer's turn.
-    private static let (liveQueue, otherQueue) = (
-        DispatchQueue(label: "bot training"), DispatchQueue(label: "other training")
-    )
+    private static let liveQueue = DispatchQueue(label: "bot training")
+    private static let otherQueue = DispatchQueue(label: "other training")
     private static let embeddingSeconds = 300
 
     /// - Parameter isLive: whether a customer waits for it.

@@ -1,7 +1,7 @@
 /// Unknown targets, unreachable steps and loops.
 extension FlowChecker {
     mutating func checkPaths() {
-        let ids = flow.document.items("steps").map { $0.string("id") }
+        let ids = flow.document.items(at: "steps").map { $0.string("id") }
         let known = Set(ids)
         func unknown(_ id: String) -> String { "there is no step \"\(id)\"\(Spelling.hint(for: id, among: ids))" }
         if !ids.isEmpty, !known.contains(flow.start) {

@@ -18,7 +18,8 @@ extension FlowChecker {
         for (index, name) in flow.inputs.enumerated() {
             if let problem = problem(ofName: name) { report(FlowFinding(.schema, "/inputs/\(index)", problem)) }
         }
-        let (variables, sensitive) = (variables, sensitivePaths)
+        let variables = variables
+        let sensitive = sensitivePaths
         let names = variables.keys.sorted()
         var setAt: [String: Set<String>] = [:]
         for step in flow.steps {
@@ -42,7 +43,8 @@ extension FlowChecker {
                 } else if !read.acceptsSensitive, sensitive.cover(path) {
                     add(
                         .sensitive,
-                        "\(path.joined(separator: ".")) has a sensitive value, which only a data action or a question's validation can use"
+                        "\(path.joined(separator: ".")) has a sensitive value, "
+                            + "which only a data action or a question's validation can use"
                     )
                 } else if let writers = variable.writers {
                     let later = setAt[name] ?? reachable(from: writers.flatMap(\.exits).map(\.target))
@@ -83,7 +85,7 @@ extension FlowChecker {
                 variables[write.name] = variable
             }
         }
-        let ofUnknownType = flow.document.items("steps").filter { flow[$0.string("id")] == nil }
+        let ofUnknownType = flow.document.items(at: "steps").filter { flow[$0.string("id")] == nil }
         let saved: [String] = ofUnknownType.compactMap { $0["saveAs"]?.text }
         for name in flow.inputs + saved + ["now"] { variables[name] = Variable() }
         for (name, fields) in flow.kind.variables { variables[name] = Variable(fields: fields) }

@@ -38,7 +38,7 @@ package struct FlowChecker {
     /// Compares the step's `inputs` with the contract of its table, action or flow.
     mutating func checkInputs(of step: Step) {
         guard let subject = step.subject, let contract = targets[subject]?.inputs else { return }
-        for input in step.fields.entries("inputs") {
+        for input in step.fields.entries(at: "inputs") {
             let path = "inputs/\(input.name.pointerEscaped)"
             guard let field = contract.first(where: { $0.name == input.name }) else {
                 let hint = Spelling.hint(for: input.name, among: contract.map(\.name))

@@ -59,6 +59,6 @@ package struct FlowTarget: Sendable {
     package init(_ flow: Flow) {
         division = flow.division
         inputs = flow.inputs.map { Field($0) }
-        outputs = flow.steps.flatMap { $0.fields.entries("outputs") }.map { Field($0.name) }
+        outputs = flow.steps.flatMap { $0.fields.entries(at: "outputs") }.map { Field($0.name) }
     }
 }

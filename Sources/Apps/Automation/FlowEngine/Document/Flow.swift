@@ -21,7 +21,7 @@ package struct Flow: Sendable {
     package init(_ document: JSONValue) {
         self.document = document
         findings = Self.outline(step: .anything).problems(of: document).map { .init(.schema, $0.pointer, $0.detail) }
-        let items = Array(document.items("steps").prefix(FlowLimits.steps))
+        let items = Array(document.items(at: "steps").prefix(FlowLimits.steps))
         start = document["start"]?.text ?? items.first?.string("id") ?? ""
         let budget = SharedStepBudget(FlowLimits.expressionSteps, "to check")
         for (index, item) in items.enumerated() {
@@ -55,8 +55,8 @@ package struct Flow: Sendable {
     package var name: String { document.string("name") }
     package var kind: FlowKind { FlowKind(of: document) }
     package var division: String? { document["division"]?.text }
-    package var inputs: [String] { document.strings("inputs") }
-    package var tests: [FlowTest] { document.items("tests").map(FlowTest.init) }
+    package var inputs: [String] { document.strings(at: "inputs") }
+    package var tests: [FlowTest] { document.items(at: "tests").map(FlowTest.init) }
 
     /// The parts that could not be read. A flow that has any must not run, even in a simulation.
     package var obstacles: [FieldProblem] { findings.filter { $0.code != .missingPath }.map(\.problem) }

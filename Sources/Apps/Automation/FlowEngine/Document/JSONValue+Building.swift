@@ -16,15 +16,8 @@ extension JSONValue {
         return 1 + (children.map(\.nesting).max() ?? 0)
     }
 
-    func string(_ name: String) -> String { self[name]?.text ?? "" }
-
-    func int(_ name: String) -> Int? { self[name]?.integer.map { Int($0) } }
-
-    func items(_ name: String) -> [JSONValue] { self[name]?.list ?? [] }
-
-    func strings(_ name: String) -> [String] { items(name).compactMap(\.text) }
-
-    func entries(_ name: String) -> [Member] { self[name]?.members ?? [] }
+    /// Returns the member's text, or an empty string.
+    func string(_ name: String) -> String { string(at: name) ?? "" }
 
     /// Returns this object with the other's members in place of its own.
     func merging(_ other: JSONValue?) -> JSONValue {

@@ -52,7 +52,9 @@ struct Step: Sendable {
             fields = fields.setting(field.name, to: field.standard)
         }
         read(info.fields, of: fields, at: "", following: following)
-        writes += json.entries("variables").map { Write(path: "variables/\($0.name.pointerEscaped)", name: $0.name) }
+        writes += json.entries(at: "variables").map {
+            Write(path: "variables/\($0.name.pointerEscaped)", name: $0.name)
+        }
     }
 
     /// The document that the step is about, such as its table.
@@ -111,7 +113,7 @@ struct Step: Sendable {
         case .template, .value, .expression: compile(text, as: field, at: path)
         }
         guard let kind = field.references, field.role == .plain || constant(value) != nil else { return }
-        references.append((path, FlowReference(kind, text, version: fields.int("version"))))
+        references.append((path, FlowReference(kind, text, version: fields.int(at: "version"))))
     }
 
     private mutating func compile(_ text: String, as field: StepField, at path: String) {

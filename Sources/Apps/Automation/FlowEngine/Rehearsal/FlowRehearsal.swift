@@ -62,7 +62,7 @@ package struct FlowRehearsal: Sendable {
     package mutating func advance(with input: FlowInput?, resolve: Resolver) async throws {
         if let input { record(program.step(state, input, now: now)) }
         while state.status == .result {
-            let earlier = resultCounts.int(step) ?? 0
+            let earlier = resultCounts.int(at: step) ?? 0
             var result = script.result(for: step, after: earlier)
             if result == nil, let request { result = try await resolve(request) }
             guard let result else { return }

@@ -38,10 +38,10 @@ package struct FlowScript: Sendable {
         if json["context"]?["now"] != nil, now == nil {
             problems.append(FieldProblem("/context/now", "must be a time such as 2026-01-31T12:00:00Z"))
         }
-        for input in json.entries("inputs") where !program.flow.inputs.contains(input.name) {
+        for input in json.entries(at: "inputs") where !program.flow.inputs.contains(input.name) {
             problems.append(FieldProblem("/inputs/\(input.name.pointerEscaped)", "is not an input of this flow"))
         }
-        for (index, result) in json.items("results").enumerated() {
+        for (index, result) in json.items(at: "results").enumerated() {
             guard let step = program.step(labelled: result.string("step")),
                 step.kind.info.awaits == .result || step.kind is AuthenticateStep.Type
             else {
@@ -59,7 +59,7 @@ package struct FlowScript: Sendable {
 
     /// - Parameter earlier: the number of results that the step has had.
     func result(for step: String, after earlier: Int) -> FlowResult? {
-        json.items("results").filter { $0.string("step") == step }.prefix(earlier + 1).last.map {
+        json.items(at: "results").filter { $0.string("step") == step }.prefix(earlier + 1).last.map {
             FlowResult(exit: $0["exit"]?.text ?? "next", value: $0["value"] ?? .null)
         }
     }

@@ -44,7 +44,7 @@ package struct FlowTest: Sendable {
 
     package func run(_ program: FlowProgram, now: Date, resolve: FlowRehearsal.Resolver) async throws -> Result {
         var run = FlowRehearsal(program, script: script, now: now)
-        var replies = script.json.items("replies")[...]
+        var replies = script.json.items(at: "replies")[...]
         try await run.advance(with: nil, resolve: resolve)
         while run.state.status == .timer || (run.state.status == .message && !replies.isEmpty) {
             let text = run.state.status == .message ? replies.removeFirst().text : nil
@@ -60,7 +60,7 @@ package struct FlowTest: Sendable {
             failures = differences(from: seen)
             if !replies.isEmpty { failures.append(FieldProblem("/replies", "the flow finished before the last reply")) }
         }
-        return Result(name: script.json.string("name"), path: seen.strings("path"), failures: failures)
+        return Result(name: script.json.string("name"), path: seen.strings(at: "path"), failures: failures)
     }
 
     /// Returns what happened, in the shape of `expect`.
@@ -80,8 +80,8 @@ package struct FlowTest: Sendable {
     private func differences(from seen: JSONValue) -> [FieldProblem] {
         let expected = script.json["expect"] ?? [:]
         var failures = Self.compare(expected.setting("says", to: nil), seen, at: [])
-        var messages = seen.strings("says")[...]
-        for (index, part) in expected.strings("says").enumerated() {
+        var messages = seen.strings(at: "says")[...]
+        for (index, part) in expected.strings(at: "says").enumerated() {
             if let found = messages.firstIndex(where: { $0.contains(part) }) {
                 messages = messages[(found + 1)...]
             } else {

@@ -42,13 +42,13 @@ package struct FlowState: Sendable {
         expectsSensitiveMessage = json["expectsSensitiveMessage"] == true
         isWithBot = json["isWithBot"] == true
         frame = Frame(json: json["frame"] ?? .null)
-        callers = json.items("callers").map(Frame.init(json:))
-        context = .object(json.entries("context"))
-        versions = .object(json.entries("versions"))
-        decisions = .object(json.entries("decisions"))
-        attempts = json.int("attempts") ?? 0
-        stepCount = json.int("stepCount") ?? 0
-        stepsWithoutAnswer = json.int("stepsWithoutAnswer") ?? 0
+        callers = json.items(at: "callers").map(Frame.init(json:))
+        context = .object(json.entries(at: "context"))
+        versions = .object(json.entries(at: "versions"))
+        decisions = .object(json.entries(at: "decisions"))
+        attempts = json.int(at: "attempts") ?? 0
+        stepCount = json.int(at: "stepCount") ?? 0
+        stepsWithoutAnswer = json.int(at: "stepsWithoutAnswer") ?? 0
     }
 
     package var json: JSONValue {
@@ -67,7 +67,7 @@ package struct FlowState: Sendable {
     /// The flow with which the run started.
     package var root: FlowVersion { FlowVersion((callers.first ?? frame).place) }
 
-    package func pinnedVersion(of flow: String) -> Int? { versions.int(flow) }
+    package func pinnedVersion(of flow: String) -> Int? { versions.int(at: flow) }
 
     var attributes: JSONValue { (context["conversation"] ?? context["item"])?["attributes"] ?? [:] }
 
@@ -81,10 +81,10 @@ package struct FlowState: Sendable {
 
 extension FlowState.Frame {
     fileprivate init(json: JSONValue) {
-        place = FlowPlace(flow: json.string("flow"), version: json.int("version") ?? 0, step: json.string("step"))
-        variables = .object(json.entries("variables"))
-        sensitive = SensitivePaths(paths: Set(json.strings("sensitive")))
-        dialogs = .object(json.entries("dialogs"))
+        place = FlowPlace(flow: json.string("flow"), version: json.int(at: "version") ?? 0, step: json.string("step"))
+        variables = .object(json.entries(at: "variables"))
+        sensitive = SensitivePaths(paths: Set(json.strings(at: "sensitive")))
+        dialogs = .object(json.entries(at: "dialogs"))
         taskOf = json["taskOf"]?.text
     }
 

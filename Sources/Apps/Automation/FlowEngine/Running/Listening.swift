@@ -20,15 +20,15 @@ package struct Listening: Sendable {
 
     init(_ step: Step, isSensitive: Bool) {
         let type = step.fields.string("answer")
-        let options = step.fields.items("options")
-        let isOneKey = !options.isEmpty || type == "yesNo" || step.fields.int("maximum") ?? 10 < 10
+        let options = step.fields.items(at: "options")
+        let isOneKey = !options.isEmpty || type == "yesNo" || step.fields.int(at: "maximum") ?? 10 < 10
         self.init(maximumKeys: isOneKey ? 1 : 32)
         needsSpeech = step.kind is BotStep.Type && !isSensitive
-        let hasKeywords = options.contains { !$0.strings("keywords").isEmpty }
+        let hasKeywords = options.contains { !$0.strings(at: "keywords").isEmpty }
         // The audio of a sensitive answer never goes to a speech server.
         acceptsSpeech = !isSensitive && (needsSpeech || hasKeywords || ["text", "email", "date"].contains(type))
-        if let own = step.fields.int("timeoutSeconds"), own <= Self.longestWait { seconds = own }
-        expected = options.flatMap { [$0.string("label")] + $0.strings("keywords") }
+        if let own = step.fields.int(at: "timeoutSeconds"), own <= Self.longestWait { seconds = own }
+        expected = options.flatMap { [$0.string("label")] + $0.strings(at: "keywords") }
         hasTenOptions = options.count == 10
     }
 

@@ -19,7 +19,8 @@ struct Question {
                 "retries", "Retries", .integer(0...10), "How often to ask again after an invalid answer.", standard: 2),
             .message("retryText", "Retry message", "The message after an invalid answer. Default: the question."),
             StepField(
-                "timeoutSeconds", "Timeout (seconds)", .integer(1...43_200), "The time for each answer.", standard: 300),
+                "timeoutSeconds", "Timeout (seconds)", .integer(1...43_200), "The time for each answer.",
+                standard: 300),
             isOptional ? invalid : invalid.required,
             .exit("timeout", "Timeout", "The step if no answer arrives in time.", fallback: "invalid"),
         ]
@@ -36,7 +37,7 @@ struct Question {
     func ask(_ turn: inout Turn) throws -> Transition {
         let retryText = turn.state.attempts > 0 ? try turn.text("retryText", of: step) : nil
         turn.say(try retryText ?? turn.requiredText("text", of: step), choices: choices)
-        turn.actions.append(.startTimer(seconds: step.fields.int("timeoutSeconds") ?? 0))
+        turn.actions.append(.startTimer(seconds: step.fields.int(at: "timeoutSeconds") ?? 0))
         turn.state.expectsSensitiveMessage = step.fields["sensitive"] == true
         return .wait(.message)
     }
@@ -53,10 +54,12 @@ struct Question {
             }
         case .unheard(let reason): turn.warn(reason)
         case .silence: exit = "timeout"
-        case .timeout, .result: (exit, turn.state.attempts) = ("timeout", step.fields.int("retries") ?? 0)
+        case .timeout, .result:
+            exit = "timeout"
+            turn.state.attempts = step.fields.int(at: "retries") ?? 0
         }
         turn.state.attempts += 1
-        if turn.state.attempts <= step.fields.int("retries") ?? 0 { return try ask(&turn) }
+        if turn.state.attempts <= step.fields.int(at: "retries") ?? 0 { return try ask(&turn) }
         turn.save(.null, at: step)
         return .exit(exit)
     }

@@ -20,8 +20,9 @@ enum AuthenticateStep: StepKind {
         summary: "Identifies the customer in another system, and verifies a secret code.",
         description: """
             It sets the attributes authentication, customerIdentifier, customerName, authenticationMethod, \
-            authenticationAttempts and, after a failure, authenticationFailure. Anything but digits, and silence on the \
-            phone, is a failed attempt. The key * opts out. The code is sensitive. A call is not asked again for what it has proved.
+            authenticationAttempts and, after a failure, authenticationFailure. Anything but digits, and silence on \
+            the phone, is a failed attempt. The key * opts out. The code is sensitive. A call is not asked again for \
+            what it has proved.
             """,
         example: """
             {"numberAction": "find-by-phone", "identifierAction": "find-by-account", "verifyAction": "check-pin",
@@ -154,7 +155,7 @@ enum AuthenticateStep: StepKind {
 
     private static func retry(_ stage: Stage, _ step: Step, _ turn: inout Turn) throws -> Transition {
         turn.state.attempts += 1
-        guard turn.state.attempts <= step.fields.int(stage == .code ? "codeRetries" : "retries") ?? 0 else {
+        guard turn.state.attempts <= step.fields.int(at: stage == .code ? "codeRetries" : "retries") ?? 0 else {
             return giveUp(stage, &turn)
         }
         if let text = try turn.text("retryText", of: step) { turn.say(text) }
@@ -163,7 +164,7 @@ enum AuthenticateStep: StepKind {
 
     private static func ask(_ stage: Stage, _ step: Step, _ turn: inout Turn) throws -> Transition {
         turn.say(try turn.requiredText(stage == .code ? "codeText" : "identifierText", of: step))
-        turn.actions.append(.startTimer(seconds: step.fields.int("timeoutSeconds") ?? 0))
+        turn.actions.append(.startTimer(seconds: step.fields.int(at: "timeoutSeconds") ?? 0))
         turn.state.expectsSensitiveMessage = stage == .code
         return .wait(.message)
     }

@@ -8,11 +8,12 @@ enum BotStep: StepKind {
         description: """
             The bot recognizes intents, asks for their slots and answers from its knowledge bases. When an intent's \
             slots are filled, the flow takes that task's path. Lead the path back to this step, and the bot resumes an \
-            interrupted task or asks whether there is anything else. A request for an agent also works at the questions \
-            on a task's path. The variable has the fields intent and reason, and one for each slot.
+            interrupted task or asks whether there is anything else. A request for an agent also works at the \
+            questions on a task's path. The variable has the fields intent and reason, and one for each slot.
             """,
         example: """
-            {"bot": "shop", "saveAs": "request", "tasks": [{"intent": "track-order", "next": "find-order"}], "agent": "agent"}
+            {"bot": "shop", "saveAs": "request", "tasks": [{"intent": "track-order", "next": "find-order"}], "agent": \
+            "agent"}
             """,
         fields: fields, awaits: .message)
 
@@ -62,7 +63,7 @@ enum BotStep: StepKind {
             turn.say(text, choices: index == reply.messages.count - 1 ? reply.choices : [])
         }
         guard reply.outcome != .question else {
-            turn.actions.append(.startTimer(seconds: step.fields.int("timeoutSeconds") ?? 0))
+            turn.actions.append(.startTimer(seconds: step.fields.int(at: "timeoutSeconds") ?? 0))
             turn.state.expectsSensitiveMessage = reply.expectsSensitiveMessage
             turn.state.isWithBot = true
             return .wait(.message)
@@ -92,12 +93,14 @@ enum BotStep: StepKind {
         }
     }
 
-    private static func intents(of step: Step) -> [String] { step.fields.items("tasks").map { $0.string("intent") } }
+    private static func intents(of step: Step) -> [String] {
+        step.fields.items(at: "tasks").map { $0.string("intent") }
+    }
 
     private static func request(_ step: Step, message: String?, _ turn: inout Turn) throws -> Transition {
         var request = BotRequest(bot: step.fields.string("bot"))
         request.challenger = step.fields["challenger"]?.text
-        request.challengerPercent = step.fields.int("challengerPercent") ?? 0
+        request.challengerPercent = step.fields.int(at: "challengerPercent") ?? 0
         request.flow = turn.state.place.flow
         request.step = step.id
         request.tasks = intents(of: step)
@@ -117,7 +120,7 @@ extension Turn {
         guard let bot = state.frame.taskOf, case .message(let text) = input, Phrases.requestsAgent(text) else {
             return nil
         }
-        let options = program.step(at: state.place)?.fields.items("options") ?? []
+        let options = program.step(at: state.place)?.fields.items(at: "options") ?? []
         guard MenuStep.choice(Question.folded(text), among: options) == nil else { return nil }
         actions.append(.left(state.place, exit: "agent"))
         state.frame.place.step = bot

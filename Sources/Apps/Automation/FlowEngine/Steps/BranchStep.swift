@@ -14,7 +14,7 @@ enum BranchStep: StepKind {
     ]
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
-        for (index, item) in step.fields.items("cases").enumerated()
+        for (index, item) in step.fields.items(at: "cases").enumerated()
         where try turn.isTrue(item.string("when"), at: "cases/\(index)/when", of: step) {
             return .exit("cases/\(index)/next")
         }

@@ -21,7 +21,8 @@ enum DecisionTableStep: StepKind {
         let inputs = try turn.value("inputs", of: step).members?.filter { $0.value != .null } ?? []
         return turn.request(
             .lookup(
-                .table(id: step.fields.string("table"), version: step.fields.int("version"), inputs: .object(inputs))))
+                .table(
+                    id: step.fields.string("table"), version: step.fields.int(at: "version"), inputs: .object(inputs))))
     }
 
     static func check(_ step: Step, _ checker: inout FlowChecker) { checker.checkInputs(of: step) }

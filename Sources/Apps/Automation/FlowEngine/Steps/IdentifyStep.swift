@@ -34,7 +34,7 @@ enum IdentifyStep: StepKind {
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
         if let earlier = turn.state.context["customer"]?["id"], let id = input.result.value["id"], id != earlier {
             // The gaps in this profile must not be filled from another customer's.
-            let blank = JSONValue.object(turn.state.context.entries("customer").map { .init($0.name, .null) })
+            let blank = JSONValue.object(turn.state.context.entries(at: "customer").map { .init($0.name, .null) })
             turn.state.context = turn.state.context.setting(
                 "customer", to: blank.setting("attributes", to: .object([])))
         }

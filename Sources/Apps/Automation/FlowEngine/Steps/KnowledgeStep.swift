@@ -5,8 +5,8 @@ enum KnowledgeStep: StepKind {
         type: "knowledge", title: "Search knowledge", group: .data,
         summary: "Finds the article that answers a question.",
         description: """
-            The result has the fields article, title, url, score, passage (the sentence that fits best) and excerpt (the \
-            passage with its context). The step says nothing itself.
+            The result has the fields article, title, url, score, passage (the sentence that fits best) and excerpt \
+            (the passage with its context). The step says nothing itself.
             """,
         example: #"{"knowledgeBase": "help", "query": "{{question}}", "saveAs": "found", "noMatch": "agent"}"#,
         fields: [

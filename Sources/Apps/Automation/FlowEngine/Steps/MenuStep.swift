@@ -29,7 +29,7 @@ enum MenuStep: StepKind {
 
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
         try question(step).resume(with: input, &turn) { text, turn in
-            let options = step.fields.items("options")
+            let options = step.fields.items(at: "options")
             guard let index = choice(Question.folded(text), among: options) else { return nil }
             turn.save(options[index]["value"] ?? .text(options[index].string("label")), at: step)
             return .exit("options/\(index)/next")
@@ -46,7 +46,7 @@ enum MenuStep: StepKind {
     }
 
     private static func question(_ step: Step) -> Question {
-        Question(step: step, choices: step.fields.items("options").map { $0.string("label") })
+        Question(step: step, choices: step.fields.items(at: "options").map { $0.string("label") })
     }
 
     static func choice(_ answer: String, among options: [JSONValue]) -> Int? {
@@ -54,7 +54,7 @@ enum MenuStep: StepKind {
         if let number = Int(answer), number >= 1, number <= options.count { return number - 1 }
         let sentence = words(answer)
         let matches = options.indices.filter { index in
-            options[index].strings("keywords").contains { sentence.contains(words(Question.folded($0))) }
+            options[index].strings(at: "keywords").contains { sentence.contains(words(Question.folded($0))) }
         }
         return matches.count == 1 ? matches[0] : nil
     }

@@ -2,8 +2,8 @@ enum OutcomeStep: StepKind {
     static let info = StepInfo(
         type: "outcome", title: "Outcome", group: .data, summary: "Records whether a goal was reached.",
         description: """
-            The flow's report counts the successes and failures of each outcome. A start counts as a failure until the run \
-            records a success, and the time between the two is reported.
+            The flow's report counts the successes and failures of each outcome. A start counts as a failure until the \
+            run records a success, and the time between the two is reported.
             """,
         example: #"{"name": "identified", "result": "success"}"#,
         fields: [

@@ -4,8 +4,8 @@ enum PaymentStep: StepKind {
     static let info = StepInfo(
         type: "payment", title: "Card payment", group: .data, summary: "Takes a card payment by the phone's keys.",
         description: """
-            Only for calls. The card's digits never reach the flow. It sets the attributes paymentResult, paymentAmount, \
-            paymentCurrency, paymentTransaction, paymentCard (the last four digits) and paymentDeclines.
+            Only for calls. The card's digits never reach the flow. It sets the attributes paymentResult, \
+            paymentAmount, paymentCurrency, paymentTransaction, paymentCard (the last four digits) and paymentDeclines.
             """,
         example: #"{"application": "shop", "amount": "49.90", "reference": "Order 1001", "failure": "agent"}"#,
         fields: fields, awaits: .result)

@@ -30,8 +30,8 @@ enum SurveyStep: StepKind {
     }
 
     private static func question(_ step: Step) -> Question {
-        let minimum = step.fields.int("minimum") ?? 0
-        let maximum = step.fields.int("maximum") ?? 0
+        let minimum = step.fields.int(at: "minimum") ?? 0
+        let maximum = step.fields.int(at: "maximum") ?? 0
         return Question(step: step, choices: (0...10).filter { $0 >= minimum && $0 <= maximum }.map { "\($0)" })
     }
 }

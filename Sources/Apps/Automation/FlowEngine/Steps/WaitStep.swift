@@ -6,7 +6,7 @@ enum WaitStep: StepKind {
         awaits: .timer)
 
     static func enter(_ step: Step, _ turn: inout Turn) -> Transition {
-        turn.actions.append(.startTimer(seconds: step.fields.int("seconds") ?? 0))
+        turn.actions.append(.startTimer(seconds: step.fields.int(at: "seconds") ?? 0))
         return .wait(.timer)
     }
 }

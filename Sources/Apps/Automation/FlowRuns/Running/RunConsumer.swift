@@ -18,8 +18,8 @@ struct RunConsumer: FeedConsumer {
         var numbers: [Int] = []
         for event in events {
             let data = event.document["data"]
-            let isAnswer = event.type == "com.tandem.conversation.messagePosted.v1" && data?["from"]?.text == "customer"
-            guard isAnswer || event.type == "com.tandem.conversation.leaseReleased.v1" else { continue }
+            let isAnswer = event.typeValue == .conversationMessagePosted && data?["from"]?.text == "customer"
+            guard isAnswer || event.typeValue == .conversationLeaseReleased else { continue }
             conversations.append(String(event.subject.trimmingPrefix("conversation/")))
             numbers.append(Int(data?["number"]?.integer ?? .max))
         }

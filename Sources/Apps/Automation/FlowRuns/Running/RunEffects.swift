@@ -7,10 +7,6 @@ import TandemSDK
 
 /// A run's commands to the cluster. Each is safe to repeat.
 struct RunEffects {
-    private struct Link: Encodable {
-        let customer: String
-        let unverified: Bool?
-    }
 
     /// The subject that holds the leases. Running flows and their idempotency keys depend on it, so it never changes.
     static let holder = "apps:flows"
@@ -70,9 +66,7 @@ struct RunEffects {
     mutating func end() async throws { conversation = try await cluster.endConversation(conversation.id, lease: lease) }
 
     mutating func transfer(_ body: JSONValue, by client: TandemClient) async throws {
-        let command = body.setting("lease", to: .integer(Int64(lease)))
-        conversation = try await TandemJSON.decode(
-            from: client.json("\(path)/lease/transfer", posting: command).encoded)
+        conversation = try await client.transferConversation(conversation.id, lease: lease, document: body)
     }
 
     mutating func fallBack() async throws { try await transfer(["queue": .text(conversation.queue)], by: cluster) }
@@ -83,7 +77,7 @@ struct RunEffects {
     mutating func identify(_ request: JSONValue, by client: TandemClient, key: String) async throws -> FlowResult {
         let isVerified = request["verified"] == true
         let contact = request.setting("verified", to: nil)
-        let found = try await client.json("customers/resolve", posting: contact)
+        let found = try await client.resolveCustomer(document: contact)
         guard found["match"] != "several" else { return .failure("Several customers match.") }
         var record = found["customer"]
         guard conversation.customerId == nil || (isVerified && isUnverified) else {
@@ -91,13 +85,13 @@ struct RunEffects {
         }
         if record == nil {
             // A second record would make the identifier ambiguous for another division's customer.
-            let elsewhere = try await cluster.json("customers/resolve", posting: contact)
+            let elsewhere = try await cluster.resolveCustomer(document: contact)
             if elsewhere["match"] != "none" {
                 if conversation.customerId == nil, let id = elsewhere["customer"]?["id"]?.text { try await claim(id) }
                 return FlowResult(value: profile(.null, contact))
             }
             let lists = (contact.members ?? []).map { JSONValue.Member($0.name + "s", [$0.value]) }
-            record = try await client.json("customers", posting: .object(lists), key: key)
+            record = try await client.createCustomer(document: .object(lists), key: key)
         }
         conversation = try await link(conversation.id, to: record?["id"]?.text ?? "", isUnverified: !isVerified)
         return FlowResult(value: profile(record ?? .null, contact))
@@ -109,14 +103,12 @@ struct RunEffects {
         body = body.setting("attributes", to: JSONValue(texts: conversation.attributes))
         if conversation.customerId == nil { body = body.setting("customer", to: .fields(["phone": request["number"]])) }
         let callback = try await marking(conversation.customerId == nil) { mark in
-            try await client.json(
-                "callbacks", posting: body.setting("customerUnverified", to: mark.map(JSONValue.flag)))
+            try await client.createCallback(document: body.setting("customerUnverified", to: mark.map(JSONValue.flag)))
         }
-        guard let customer = conversation.customerId, callback["customerId"] == nil else { return }
-        _ = try await link(callback["id"]?.text ?? "", to: customer, isUnverified: isUnverified)
+        guard let customer = conversation.customerId, callback.customerId == nil else { return }
+        _ = try await link(callback.id, to: customer, isUnverified: isUnverified)
     }
 
-    private var path: String { "conversations/\(conversation.id)" }
     private var isUnverified: Bool { conversation.customerUnverified == true }
 
     /// Returns the customer's record. An unverified link gives only what routing needs, and no name or identifier.
@@ -133,24 +125,19 @@ struct RunEffects {
 
     /// Nil if the customer is being erased, or is hidden from the client.
     private func record(by client: TandemClient) async throws -> JSONValue? {
-        do {
-            return try await client.json("\(path)/customer")
-        } catch let error as TandemError where error.status == 404 {
-            return nil
-        }
+        try await client.documentIfPresent(.customerOfConversation(conversation.id))
     }
 
     private func link(_ id: String, to customer: String, isUnverified: Bool) async throws -> Conversation {
         try await marking(isUnverified) { mark in
-            try await cluster.put(["conversations", id, "customer"], Link(customer: customer, unverified: mark))
+            try await cluster.linkCustomer(customer, toConversation: id, unverified: mark)
         }
     }
 
     /// Makes an unverified link to another division's customer, so that an erasure reaches the conversation.
     private mutating func claim(_ customer: String) async throws {
         do {
-            conversation = try await cluster.put(
-                ["conversations", conversation.id, "customer"], Link(customer: customer, unverified: true))
+            conversation = try await cluster.linkCustomer(customer, toConversation: conversation.id, unverified: true)
         } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
             // An unmarked link would give this division access, so the conversation stays anonymous.
         }

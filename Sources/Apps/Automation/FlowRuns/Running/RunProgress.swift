@@ -122,8 +122,16 @@ struct RunProgress: Codable {
                 question = nil
                 isEarly = nil
             case .left(let place, let exit): path.leave(place, by: exit)
-            case .outcome(let name, let isSuccess): path.update { ($0.name, $0.success) = (name, isSuccess) }
-            case .survey(let name, let score): path.update { ($0.name, $0.score) = (name, score) }
+            case .outcome(let name, let isSuccess):
+                path.update {
+                    $0.name = name
+                    $0.success = isSuccess
+                }
+            case .survey(let name, let score):
+                path.update {
+                    $0.name = name
+                    $0.score = score
+                }
             case .warning(_, let text): path.note(text)
             case .say(let text, let choices): pending.append(.say(text: text, choices: choices))
             case .startTimer(let seconds): pending.append(.timer(seconds: seconds))

@@ -28,7 +28,8 @@ package struct Stemmer {
         }
         let rows = try await database.query(
             """
-            SELECT array_to_string(tsvector_to_array(to_tsvector(\(Self.configurations[language] ?? "simple")::regconfig, text)), ' ') AS terms
+            SELECT array_to_string(tsvector_to_array(
+                to_tsvector(\(Self.configurations[language] ?? "simple")::regconfig, text)), ' ') AS terms
             FROM unnest(\(prepared)::text[]) WITH ORDINALITY AS given (text, position) ORDER BY position
             """)
         return try rows.map { Set(Words.of(try $0.get("terms"))) }

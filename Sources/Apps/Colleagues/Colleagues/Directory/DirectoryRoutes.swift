@@ -72,16 +72,6 @@ final class DirectoryRoutes: Sendable {
         let entries: [Listed]
     }
 
-    private struct Named: Decodable, Sendable {
-        struct Skill: Decodable {
-            let skill: String
-        }
-
-        let id: String
-        let name: String
-        let skills: [Skill]?
-    }
-
     /// The most pages of the cluster's agents and skills that are read.
     private static let pageLimit = 100
 
@@ -210,13 +200,12 @@ final class DirectoryRoutes: Sendable {
 
     /// The directory works without them while the cluster is down.
     private func skillsByAgent() async -> [String: [String]] {
-        func all(_ path: String) async -> [Named] {
-            var items: [Named] = []
+        func all<Item: Decodable & Sendable>(_ kind: DocumentKind, as type: Item.Type) async -> [Item] {
+            var items: [Item] = []
             var cursor: String? = nil
             for _ in 0..<Self.pageLimit {
                 guard
-                    let page: Page<Named> = try? await own.cluster.get(
-                        [path], query: ["limit": "500", "cursor": cursor])
+                    let page = try? await own.cluster.configurations(kind, after: cursor, as: type)
                 else { break }
                 items = items + page.items
                 cursor = page.nextCursor
@@ -224,8 +213,11 @@ final class DirectoryRoutes: Sendable {
             }
             return items
         }
-        let names = Dictionary(await all("skills").map { ($0.id, $0.name) }) { first, _ in first }
-        return Dictionary(await all("agents").map { ($0.id, ($0.skills ?? []).map { names[$0.skill] ?? $0.skill }) }) {
+        let names = Dictionary(await all(.skills, as: DocumentSummary.self).map { ($0.id, $0.name) }) { first, _ in
+            first
+        }
+        let agents = await all(.agents, as: AgentSummary.self)
+        return Dictionary(agents.map { ($0.id, ($0.skills ?? []).map { names[$0.skill] ?? $0.skill }) }) {
             first, _ in first
         }
     }

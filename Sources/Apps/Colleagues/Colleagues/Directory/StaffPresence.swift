@@ -7,14 +7,10 @@ import Calls
 
 /// Combines what the phones, the cluster and the users themselves report.
 struct StaffPresence: Sendable {
-    private struct AgentState: Decodable, Sendable {
-        let id: String
-        let presence: String
-    }
 
     private struct Live: Sendable {
         let phones: PhoneActivity
-        let agents: [String: String]
+        let agents: [String: Presence]
     }
 
     /// A user is online for this long after the web app's last report.
@@ -38,7 +34,7 @@ struct StaffPresence: Sendable {
         guard !users.isEmpty else { return [:] }
         let live = try await live.value(for: true, now: services.now) {
             try await reads.value(for: true) {
-                async let agents: Page<AgentState>? = try? cluster.get(["activity", "agents"])
+                async let agents = try? cluster.agentActivity()
                 return await Live(
                     phones: Calls.activity(services),
                     agents: Dictionary((agents?.items ?? []).map { ($0.id, $0.presence) }) { first, _ in first })
@@ -53,13 +49,13 @@ struct StaffPresence: Sendable {
                 || report?.seenAt ?? .distantPast > services.now - Self.onlineSeconds
             let chosen = report?.status ?? .available
             let presence: ColleaguePresence =
-                switch live.agents[user] ?? "offline" {
+                switch live.agents[user] ?? .offline {
                 case _ where live.phones.onCall.contains(user): .onCall
                 case _ where plan.handling(of: user).doNotDisturb: .doNotDisturb
-                case "offline": isOnline ? chosen : .offline
-                case "available": .available
-                case "busy": .busy
-                case "meeting", "training": .inMeeting
+                case .offline: isOnline ? chosen : .offline
+                case .available: .available
+                case .busy: .busy
+                case .meeting, .training: .inMeeting
                 default: .away
                 }
             result[user] = (presence, report?.note)
