@@ -124,6 +124,8 @@ let package = Package(
         system("Base", "CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
         library("Base", "HTTPServing", ["Primitives", "CZlib", httpTypes, nio, nioHTTP1]),
         .target(name: "CShims", path: "Sources/Base/CShims", exclude: ["README.md"]),
+        .target(name: "CSpawn", path: "Sources/Base/CSpawn", exclude: ["README.md"]),
+        library("Base", "ChildProcesses", ["CSpawn"]),
         library("Base", "Cryptography", ["Primitives", "JSONDocuments", "COpenSSL", nio]),
         library("Base", "ServerRuntime", ["Primitives", "Cryptography", logging, signals]),
 
@@ -182,7 +184,7 @@ let package = Package(
             "Client", "OperatorCommands",
             [
                 "APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", "JSONDocuments", "TextFiles",
-                "YAMLDocuments", "ConfigurationBatches", nio, nioPosix, arguments, yams,
+                "YAMLDocuments", "ConfigurationBatches", "ChildProcesses", nio, nioPosix, arguments, yams,
             ]),
         library("Client", "TandemSDK", ["APIClient", "JSONDocuments", nio, nioPosix]),
         program("Client", "tandemctl", ["OperatorCommands"]),
@@ -206,7 +208,6 @@ let package = Package(
         system("Apps/Libraries", "CPostgres", pkgConfig: "libpq", apt: "libpq-dev"),
         system("Apps/Libraries", "CArgon2", pkgConfig: "libargon2", apt: "libargon2-dev"),
         system("Apps/Libraries", "CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
-        .target(name: "CSpawn", path: "Sources/Apps/Libraries/CSpawn", exclude: ["README.md"]),
         system("Apps/Libraries", "CXlsxWriter", pkgConfig: "xlsxwriter", apt: "libxlsxwriter-dev"),
         .target(
             name: "CPDFCanvas", path: "Sources/Apps/Libraries/CPDFCanvas", exclude: ["README.md"],
@@ -220,14 +221,13 @@ let package = Package(
         library("Apps/Libraries", "HTMLText", ["CGumbo"]),
         library("Apps/Libraries", "MailFormat", ["CGMime", "COpenSSL", "HTMLText", "MailAddresses"]),
         library("Apps/Libraries", "Sentiment", []),
-        library("Apps/Core", "Database", ["CPostgres", "CSpawn", logging]),
+        library("Apps/Core", "Database", ["CPostgres", "ChildProcesses", logging]),
         library("Apps/Core", "FileStorage", ["CCurl", "Cryptography", nioPosix]),
         library(
             "Apps/Core", "AppCore",
             [
-                "ConfigurationBatches",
                 "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments",
-                "Primitives", "HTTPServing", "ServerRuntime",
+                "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses",
                 hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
             ]),
         library("Apps/Core", "SCIM", ["JSONDocuments", "TandemSDK"]),
@@ -349,7 +349,7 @@ let package = Package(
         test(
             "Cluster/HTTPAPITests",
             ["HTTPAPI", "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes]),
-        test("Cluster/TandemctlTests", ["OperatorCommands", nio, nioPosix, yams]),
+        test("Cluster/TandemctlTests", ["OperatorCommands", "ChildProcesses", nio, nioPosix, yams]),
         test("Cluster/NodeConfigurationTests", ["NodeIO", "Primitives"]),
         test("Cluster/APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
         test(

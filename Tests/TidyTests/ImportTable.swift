@@ -83,23 +83,24 @@ enum ImportTable {
         "OperatorCommands": Row(
             5,
             "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc "
-                + "Synchronization JSONDocuments TextFiles YAMLDocuments ConfigurationBatches"),
+                + "Synchronization JSONDocuments TextFiles YAMLDocuments ConfigurationBatches ChildProcesses"),
         "tandemctl": Row(6, "OperatorCommands"),
         "TandemSDK": Row(5, "APIClient JSONDocuments NIOCore NIOPosix Foundation Synchronization"),
         "CPostgres": Row(0, ""),
         "CArgon2": Row(0, ""),
         "CCurl": Row(0, ""),
         "CSpawn": Row(0, ""),
+        "ChildProcesses": Row(1, "CSpawn Foundation Synchronization"),
         "CPDFCanvas": Row(0, ""),
         "CXlsxWriter": Row(0, ""),
-        "Database": Row(4, "CPostgres CSpawn Logging Foundation Synchronization"),
+        "Database": Row(4, "CPostgres ChildProcesses Logging Foundation Synchronization"),
         "FileStorage": Row(4, "CCurl Cryptography NIOPosix Foundation"),
         "Expressions": Row(4, "JSONDocuments Foundation Synchronization"),
         "AppCore": Row(
             7,
             "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
-                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches"),
+                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses"),
         "FlowEngine": Row(8, "Expressions JSONDocuments MailAddresses PhoneNumbers TextAnalysis Foundation"),
         "TextAnalysis": Row(4, "Primitives Foundation"),
         "PhoneAudio": Row(4, "Foundation"),
@@ -138,7 +139,7 @@ enum ImportTable {
         "ExternalRouting": Row(10, feature + " Alerts Webhooks"),
         "Supervision": Row(9, feature + " Alerts"),
         "Webhooks": Row(9, feature + " Alerts Cryptography"),
-        "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix"),
+        "WhatIf": Row(9, feature + " Reporting Primitives NIOPosix ChildProcesses"),
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
         "HTMLText": Row(1, "CGumbo Foundation"),
@@ -160,7 +161,7 @@ enum ImportTable {
             12,
             feature
                 + " Accounts CallControl ConfigurationBatches Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
-                + "PhoneNumbers TextAnalysis"),
+                + "PhoneNumbers TextAnalysis ChildProcesses"),
         "Payments": Row(9, feature + " Alerts FlowEngine"),
         "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird MessageStore PhoneAudio"),
         "Calls": Row(
@@ -190,7 +191,10 @@ enum ImportTable {
                 + "PhoneAudio Recordings Reporting Sentiment TextAnalysis Calls"),
         "Planning": Row(2, "Foundation Primitives TextFiles"),
         "Workforce": Row(
-            10, feature + " Alerts Cryptography Hummingbird NIOPosix Planning Primitives Reporting TextFiles WhatIf"),
+            10,
+            feature
+                + " Alerts ChildProcesses Cryptography Hummingbird NIOPosix Planning Primitives Reporting TextFiles WhatIf"
+        ),
         "Coaching": Row(11, feature + " Alerts Hummingbird MessageStore Planning Reporting Workforce"),
         "tandem-apps": Row(
             18,

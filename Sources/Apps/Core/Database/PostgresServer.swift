@@ -1,3 +1,4 @@
+import ChildProcesses
 import Foundation
 import Logging
 
@@ -10,7 +11,7 @@ package final class PostgresServer: Sendable {
         package let description: String
     }
 
-    private static let childFolder = ChildProgram.inheritedPath
+    private static let childFolder = ChildProcess.inheritedPath
     private static let installations = "/usr/lib/postgresql"
     /// A socket address holds 107 bytes, of which the socket's name takes 14.
     private static let socketFolderLimit = 93
@@ -92,7 +93,7 @@ package final class PostgresServer: Sendable {
         let log = openat(folder, "postgres.log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0o600)
         defer { close(log) }
         if lseek(log, 0, SEEK_END) > Self.logLimit { ftruncate(log, 0) }
-        return await ChildProgram.run(["\(programs)/\(name)"] + arguments, as: owner, inheriting: folder, output: log)
+        return await ChildProcess.run(["\(programs)/\(name)"] + arguments, as: owner, inheriting: folder, output: log)
     }
 
     /// PostgreSQL refuses to run as root.

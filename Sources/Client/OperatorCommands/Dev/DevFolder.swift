@@ -1,3 +1,4 @@
+import ChildProcesses
 import Foundation
 
 /// The folder of a development stack, locked against a second `tandemctl dev`.

@@ -1,4 +1,5 @@
 import APIClient
+import ChildProcesses
 import Foundation
 import NIOPosix
 import Primitives

@@ -1,3 +1,4 @@
+import ChildProcesses
 import Foundation
 
 /// The Asterisk and the rtpengine of a development stack.
@@ -88,13 +89,13 @@ package struct DevVoice: Sendable, Equatable {
         let log = ChildLog(file: directory + "/setup.log")
         let process = try await ChildProcess.start(command, logFile: log.file)
         while !StopSignal.isReceived {
-            if let ending = process.reap() {
-                guard ending != ChildProcess.success else { return }
+            if let ending = process.ending {
+                guard process.status != 0 else { return }
                 throw CommandFailure(.failed, "\(purpose) has failed: it \(ending). \(log.excerpt())")
             }
             try? await Task.sleep(for: .milliseconds(10))
         }
-        process.killGroup()
+        process.send(SIGKILL, toGroup: true)
         throw CommandFailure(.failed, "\(purpose) was interrupted.")
     }
 }

@@ -1,3 +1,4 @@
+import ChildProcesses
 import Foundation
 
 /// Runs one child process, and restarts it when it exits.
@@ -48,7 +49,7 @@ actor ProcessSupervisor {
     func poll() async throws {
         switch phase {
         case .running(let process, let since):
-            guard let ending = process.reap() else { return }
+            guard let ending = process.ending else { return }
             phase = .stopped
             unlink(pidFile)
             guard hasBeenReady else {
@@ -77,13 +78,13 @@ actor ProcessSupervisor {
         phase = .stopped
         hasBeenReady = false
         guard case .running(let process, _) = previous else { return }
-        process.terminate()
+        process.send(SIGTERM)
         let wait = Task { [name] in
             var deadline: ContinuousClock.Instant? = .now + Self.stopTimeout
-            while process.reap() == nil {
+            while process.status == nil {
                 if let time = deadline, time <= .now || isUrgent() {
                     Console.complain("\(name) has not stopped yet, and is killed.")
-                    process.killGroup()
+                    process.send(SIGKILL, toGroup: true)
                     deadline = nil
                 }
                 try? await Task.sleep(for: .milliseconds(10))

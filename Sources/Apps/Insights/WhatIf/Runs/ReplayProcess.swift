@@ -1,5 +1,5 @@
 import AppCore
-import Database
+import ChildProcesses
 import Foundation
 import JSONDocuments
 
@@ -21,8 +21,8 @@ package enum ReplayProcess {
             throw Problem.conflict("tandem-lab is missing. An operator must install it beside tandem-apps.")
         }
         let options = [output, "--max-seconds", "\(seconds)", "--max-memory", "\(memoryMiB)"]
-        let (status, bytes) = try await ChildProgram.filter(
-            scenario, through: [program, "replay", ChildProgram.inheritedPath] + options, outputLimit: outputLimit)
+        let (status, bytes) = try await ChildProcess.filter(
+            scenario, through: [program, "replay", ChildProcess.inheritedPath] + options, outputLimit: outputLimit)
         switch status & 0x7F {
         case 0 where status == 0:
             // Warnings on standard error precede the result, which is one line.

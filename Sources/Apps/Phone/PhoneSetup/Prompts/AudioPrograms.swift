@@ -1,5 +1,5 @@
 import AppCore
-import Database
+import ChildProcesses
 import Foundation
 import PhoneAudio
 
@@ -62,7 +62,7 @@ enum AudioPrograms {
         try Data(input).write(to: folder.appending(path: "in"))
         let command = [path] + arguments(folder.path + "/in", folder.path + "/out")
         let status = await withTaskGroup(of: Int32.self) { group in
-            group.addTask { await ChildProgram.run(command, inheriting: null, output: null) }
+            group.addTask { await ChildProcess.run(command, inheriting: null, output: null) }
             group.addTask { (try? await Task.sleep(for: timeLimit)) == nil ? -1 : -2 }
             defer { group.cancelAll() }
             return await group.next()

@@ -1,5 +1,5 @@
 import AppCore
-import Database
+import ChildProcesses
 import Foundation
 import Planning
 
@@ -15,10 +15,10 @@ enum CBCProcess {
         }
         // Equal optima abound, which stalls the simplex method. The barrier method heeds neither signals nor its own time limit.
         let command = [
-            "/usr/bin/timeout", "--kill-after=1", "\(seconds)", path, ChildProgram.inheritedPath, "-barrier",
+            "/usr/bin/timeout", "--kill-after=1", "\(seconds)", path, ChildProcess.inheritedPath, "-barrier",
             "-solution", "stdout",
         ]
-        let (_, output) = try await ChildProgram.filter(program.file, through: command, outputLimit: outputLimit)
+        let (_, output) = try await ChildProcess.filter(program.file, through: command, outputLimit: outputLimit)
         return LinearProgram.Solution(output: String(decoding: output, as: UTF8.self))
     }
 }

@@ -1,7 +1,7 @@
-import Database
+import ChildProcesses
 import Foundation
 
-extension ChildProgram {
+extension ChildProcess {
     private static let niceness: Int32 = 5
 
     /// Runs a command at a low priority with its input at ``inheritedPath``, and returns its wait status and its output.

@@ -1,0 +1,43 @@
+import ChildProcesses
+import Foundation
+import Testing
+
+@Suite struct ChildProcessTests {
+    private let null = FileHandle(forUpdatingAtPath: "/dev/null")
+
+    private func output(of command: [String], in context: ChildProcess.Context) async throws -> (Int32, String) {
+        let pipe = Pipe()
+        let child = try await ChildProcess.start(command, in: context, output: pipe.fileHandleForWriting.fileDescriptor)
+        try pipe.fileHandleForWriting.close()
+        let status = await child.wait()
+        return (status >> 8, String(decoding: try pipe.fileHandleForReading.readToEnd() ?? Data(), as: UTF8.self))
+    }
+
+    @Test func `an isolated child has only its file and a fixed environment`() async throws {
+        let file = try #require(null).fileDescriptor
+        let script = "pwd; echo $PATH $HOME; readlink \(ChildProcess.inheritedPath); exit 4"
+        let context = ChildProcess.Context.isolated(owner: (geteuid(), getegid()), file: file)
+        #expect(try await output(of: ["/bin/sh", "-c", script], in: context) == (4, "/\n/usr/bin:/bin\n/dev/null\n"))
+    }
+
+    @Test func `a program that is missing says so in its output`() async throws {
+        let expected = "failed to execute no-such-program: No such file or directory\n"
+        #expect(try await output(of: ["no-such-program"], in: .inherited) == (127, expected))
+    }
+
+    @Test func `a signal right after the start is not lost`() async throws {
+        let child = try await ChildProcess.start(
+            ["sleep", "30"], in: .inherited, output: #require(null).fileDescriptor)
+        child.send(SIGTERM, toGroup: true)
+        #expect(await child.wait() == SIGTERM)
+        #expect(child.status == SIGTERM)
+    }
+
+    @Test func `cancelling a run interrupts the child`() async throws {
+        let file = try #require(null).fileDescriptor
+        let run = Task { await ChildProcess.run(["/bin/sleep", "30"], inheriting: file, output: file) }
+        try await Task.sleep(for: .milliseconds(50))
+        run.cancel()
+        #expect([SIGINT, -1].contains(await run.value))
+    }
+}
