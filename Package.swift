@@ -122,7 +122,7 @@ let package = Package(
         system("Base", "COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
         system("Base", "CLZ4", pkgConfig: "liblz4", apt: "liblz4-dev"),
         system("Base", "CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
-        library("Base", "HTTPServing", ["Primitives", "CZlib", httpTypes, nio, nioHTTP1]),
+        library("Base", "HTTPServing", ["Primitives", "JSONDocuments", "CZlib", httpTypes, nio, nioHTTP1]),
         .target(name: "CShims", path: "Sources/Base/CShims", exclude: ["README.md"]),
         .target(name: "CSpawn", path: "Sources/Base/CSpawn", exclude: ["README.md"]),
         library("Base", "ChildProcesses", ["CSpawn"]),

@@ -23,7 +23,7 @@ enum ImportTable {
         "COpenSSL": Row(0, ""),
         "CLZ4": Row(0, ""),
         "CZlib": Row(0, ""),
-        "HTTPServing": Row(1, "Primitives CZlib HTTPTypes NIOCore NIOHTTP1 Glibc Synchronization"),
+        "HTTPServing": Row(1, "Primitives JSONDocuments CZlib HTTPTypes NIOCore NIOHTTP1 Glibc Synchronization"),
         "CShims": Row(0, ""),
         "CIDN": Row(0, ""),
         "PhoneNumbers": Row(0, ""),

@@ -29,7 +29,7 @@ enum OpenAPIDocument {
                         ["type": "string"])
                 ],
                 "schemas": components(routes),
-                "responses": .object(problems.map { .init($0.name, problem($0.note)) }),
+                "responses": .object(problems.map { .init($0.name, OpenAPI.problemResponse($0.note)) }),
             ],
         ]
     }
@@ -62,13 +62,6 @@ enum OpenAPIDocument {
         ("OutcomeUnknown", 504, "It may have happened: repeat with the same Idempotency-Key."),
     ]
 
-    private static func problem(_ note: String) -> JSONValue {
-        [
-            "description": .text(note),
-            "content": ["application/problem+json": ["schema": Schema.problem.openAPI]],
-        ]
-    }
-
     private static func operation(_ route: Route) -> JSONValue {
         .fields([
             "operationId": .text(identifier(route)), "summary": .text(route.summary),
@@ -86,17 +79,10 @@ enum OpenAPIDocument {
     }
 
     private static func parameters(_ route: Route) -> [JSONValue] {
-        var all = route.segments.filter { $0.hasPrefix("{") }.map { segment -> JSONValue in
-            [
-                "name": .text(String(segment.dropFirst().dropLast())), "in": "path", "required": true,
-                "schema": ["type": "string", "minLength": 1, "maxLength": 512],
-            ]
-        }
-        all += route.query.filter { route.queryRule?.names.contains($0.name) != true }.map { parameter in
-            [
-                "name": .text(parameter.name), "in": "query", "required": .flag(parameter.isRequired),
-                "description": .text(parameter.note), "schema": parameter.schema.openAPI,
-            ]
+        var all = OpenAPI.pathParameters(
+            of: route.template, schema: ["type": "string", "minLength": 1, "maxLength": 512])
+        all += route.query.filter { route.queryRule?.names.contains($0.name) != true }.map {
+            OpenAPI.queryParameter($0.name, isRequired: $0.isRequired, note: $0.note, schema: $0.schema)
         }
         if let rule = route.queryRule { all.append(filter(rule, of: route.query)) }
         if route.isKeyed {
@@ -146,14 +132,10 @@ enum OpenAPIDocument {
     private static func body(_ route: Route) -> JSONValue? {
         switch route.body {
         case .unread: nil
-        case .json(let schema):
-            ["required": true, "content": ["application/json": ["schema": schema.openAPI]]]
-        case .optional(let schema):
-            ["required": false, "content": ["application/json": ["schema": schema.openAPI]]]
-        case .lines(let schema):
-            ["required": true, "content": .object([.init(Route.jsonLines, ["schema": schema.openAPI])])]
-        case .empty:
-            ["required": false, "content": ["application/json": ["schema": Schema.noFields.openAPI]]]
+        case .json(let schema): OpenAPI.requestBody(OpenAPI.content(schema.openAPI))
+        case .optional(let schema): OpenAPI.requestBody(OpenAPI.content(schema.openAPI), isRequired: false)
+        case .lines(let schema): OpenAPI.requestBody(OpenAPI.content(schema.openAPI, type: Route.jsonLines))
+        case .empty: OpenAPI.requestBody(OpenAPI.content(Schema.noFields.openAPI), isRequired: false)
         }
     }
 
@@ -184,9 +166,9 @@ enum OpenAPIDocument {
     }
 
     private static func content(_ answer: Route.Answer) -> JSONValue? {
-        if let schema = answer.schema { return .object([.init(answer.contentType, ["schema": schema.openAPI])]) }
+        if let schema = answer.schema { return OpenAPI.content(schema.openAPI, type: answer.contentType) }
         guard answer.contentType != "application/json" else { return nil }
-        return .object([.init(answer.contentType, ["schema": ["type": "string"]])])
+        return OpenAPI.content(["type": "string"], type: answer.contentType)
     }
 }
 

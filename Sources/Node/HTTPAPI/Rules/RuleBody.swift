@@ -86,9 +86,5 @@ extension CentreState {
 extension JSONValue {
     static func whole(_ number: some BinaryInteger) -> JSONValue { .integer(Int64(clamping: number)) }
 
-    static func problems(_ problems: [FieldProblem]) -> JSONValue {
-        .list(problems.map { ["pointer": .text($0.pointer), "detail": .text($0.detail)] })
-    }
-
     func `in`(division: String) -> JSONValue { setting("division", to: division.isEmpty ? nil : .text(division)) }
 }

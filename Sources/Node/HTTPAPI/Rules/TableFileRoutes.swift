@@ -1,6 +1,7 @@
 import ContactCentre
 import DecisionDocuments
 import DecisionTables
+import HTTPServing
 internal import JSONDocuments
 import Routing
 

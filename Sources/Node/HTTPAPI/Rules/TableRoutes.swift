@@ -2,6 +2,7 @@ import Cluster
 import ContactCentre
 import DecisionDocuments
 import DecisionTables
+import HTTPServing
 internal import JSONDocuments
 import Routing
 

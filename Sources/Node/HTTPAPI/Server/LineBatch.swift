@@ -1,3 +1,4 @@
+import HTTPServing
 internal import JSONDocuments
 import Primitives
 

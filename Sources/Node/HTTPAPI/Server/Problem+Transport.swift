@@ -7,8 +7,7 @@ extension Problem {
 
     static func rateLimited(retryAfter seconds: Int) -> Problem {
         var problem = Problem(
-            429, "rate-limited", "Too many requests",
-            "This client has exceeded its rate limit. Nothing changed. Try again in \(seconds) s.")
+            .rateLimited, "This client has exceeded its rate limit. Nothing changed. Try again in \(seconds) s.")
         problem.headers = [("Retry-After", "\(seconds)")]
         return problem
     }

@@ -1,8 +1,9 @@
 import Cluster
+import HTTPServing
 internal import JSONDocuments
 
 /// An answer that says why a request was not carried out (RFC 9457).
-struct Problem: Error, Sendable {
+struct Problem: ProblemDocument {
     let status: Int
     /// The kind of problem: a short name that programs may compare.
     let type: String
@@ -19,23 +20,13 @@ struct Problem: Error, Sendable {
         self.title = title
         self.detail = detail
     }
-
-    /// - Parameter trace: the id of the request's trace, for whoever looks for it in the nodes' logs.
-    func body(trace: String) -> JSONValue {
-        .fields([
-            "type": .text(type), "title": .text(title), "status": .integer(Int64(status)), "detail": .text(detail),
-            "traceId": .text(trace), "typeUri": .text("urn:tandem:problem:\(type)"),
-            "errors": fields.isEmpty ? nil : .problems(fields),
-        ])
-    }
 }
 
 extension Problem {
     static let retryAfterSeconds = 1
-    private static let unknownOutcomeTitle = "The outcome is unknown"
 
     static func malformed(_ detail: String) -> Problem {
-        Problem(400, "malformed-request", "The request cannot be read", "\(detail). Nothing changed.")
+        Problem(.malformed, "\(detail). Nothing changed.")
     }
 
     static func malformedQuery(_ name: String, _ detail: String) -> Problem {
@@ -55,20 +46,20 @@ extension Problem {
 
     /// A request without a token gets no error code in its challenge (RFC 6750, section 3.1).
     static func unauthorized(_ detail: String, hasToken: Bool = true) -> Problem {
-        var problem = Problem(401, "unauthorized", "Credentials are required", "\(detail). Nothing changed.")
+        var problem = Problem(.unauthorized, "\(detail). Nothing changed.")
         let code = hasToken ? #", error="invalid_token""# : ""
         problem.headers = [("WWW-Authenticate", #"Bearer realm="tandem""# + code)]
         return problem
     }
 
     static func forbidden(_ detail: String) -> Problem {
-        var problem = Problem(403, "forbidden", "Not allowed", "\(detail). Nothing changed.")
+        var problem = Problem(.forbidden, "\(detail). Nothing changed.")
         problem.headers = [("WWW-Authenticate", #"Bearer realm="tandem", error="insufficient_scope""#)]
         return problem
     }
 
     static func notFound(_ what: String) -> Problem {
-        Problem(404, "not-found", "Not found", "There is no \(what), or the token may not see it.")
+        Problem(.notFound, "There is no \(what), or the token may not see it.")
     }
 
     static func methodNotAllowed(_ method: String, _ allowed: [String]) -> Problem {
@@ -85,7 +76,7 @@ extension Problem {
     }
 
     static func conflict(_ detail: String, state: String = "Nothing changed") -> Problem {
-        Problem(409, "conflict", "The current state does not allow this", "\(detail). \(state).")
+        Problem(.conflict, "\(detail). \(state).")
     }
 
     static func gone(_ detail: String) -> Problem {
@@ -101,18 +92,16 @@ extension Problem {
     }
 
     static func tooLarge(_ limit: Int) -> Problem {
-        Problem(
-            413, "content-too-large", "The content is too large", "At most \(limit) bytes are read. Nothing changed.")
+        Problem(.tooLarge, "At most \(limit) bytes are read. Nothing changed.")
     }
 
     static func unsupportedMediaType(_ detail: String, send type: String) -> Problem {
-        Problem(415, "unsupported-media-type", "The body has another type", "\(detail). Send \(type) in UTF-8.")
+        Problem(.unsupportedMediaType, "\(detail). Send \(type) in UTF-8.")
     }
 
     static func invalid(_ fields: [FieldProblem]) -> Problem {
         let count = fields.count == 1 ? "One field breaks" : "\(fields.count) fields break"
-        var problem = Problem(
-            422, "invalid-fields", "The content breaks a rule", "\(count) the rules; see errors. Nothing changed.")
+        var problem = Problem(.invalidFields, "\(count) the rules; see errors. Nothing changed.")
         problem.fields = fields
         return problem
     }
@@ -130,22 +119,17 @@ extension Problem {
     }
 
     static func contentTooLarge() -> Problem {
-        Problem(
-            413, "content-too-large", "The content is too large",
-            "The request holds more than one step of the log takes. Nothing changed.")
+        Problem(.tooLarge, "The request holds more than one step of the log takes. Nothing changed.")
     }
 
     static func notExecuted(_ detail: String) -> Problem {
-        var problem = Problem(
-            503, "not-executed", "The service is not available", "\(detail). Nothing changed. Try again.")
+        var problem = Problem(.notExecuted, "\(detail). Nothing changed. Try again.")
         problem.headers = [("Retry-After", "\(retryAfterSeconds)")]
         return problem
     }
 
     static func outcomeUnknown(_ detail: String) -> Problem {
-        Problem(
-            504, "outcome-unknown", unknownOutcomeTitle,
-            "\(detail). Repeat the request with the same Idempotency-Key, or read the state.")
+        Problem(.outcomeUnknown, "\(detail). Repeat the request with the same Idempotency-Key, or read the state.")
     }
 
     /// Looks at what a command has changed. Where that cannot be looked at now, the answer must not be that nothing changed.
@@ -163,14 +147,12 @@ extension Problem {
         problem.detail = detail.replacing("Nothing changed", with: state)
         // 503 promises that nothing has happened.
         return status == 503
-            ? Problem(504, "outcome-unknown", Self.unknownOutcomeTitle, "It is done in part. \(problem.detail)")
+            ? Problem(.outcomeUnknown, "It is done in part. \(problem.detail)")
             : problem
     }
 
     static func failure() -> Problem {
-        Problem(
-            500, "internal-error", "The request failed",
-            "It may have happened. Read the state; the node's log has the reason.")
+        Problem(.internalError, "It may have happened. Read the state; the node's log has the reason.")
     }
 
     /// The answer to a call that has no reply.

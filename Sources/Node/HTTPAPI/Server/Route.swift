@@ -75,7 +75,6 @@ struct Route: Sendable {
             if answer.status < 300, !types.contains(answer.contentType) { types.append(answer.contentType) }
         }
     }
-    var segments: [Substring] { template.split(separator: "/", omittingEmptySubsequences: true) }
 
     /// The same route, handled and encoded on the global pool, so that it does not delay the shards on its event loop.
     var offLoop: Route {

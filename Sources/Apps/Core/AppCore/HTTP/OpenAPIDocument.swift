@@ -1,3 +1,4 @@
+import HTTPServing
 import Hummingbird
 import JSONDocuments
 import TandemSDK
@@ -8,10 +9,8 @@ enum OpenAPIDocument {
         let cache = ExpiringCache<Bool, [UInt8]>(lifetime: 60, capacity: 1)
         return Route(.get, "/openapi.json", "Read this document", access: .open, output: .json(.anything)) { call, _ in
             let document = try await cache.value(for: true, now: call.services.now) {
-                let node = try await call.services.cluster.client(token: nil)
-                    .send("GET", TandemClient.basePath + "/openapi.json")
-                guard node.status == 200 else { throw TandemError(node) }
-                return merge(routes, into: try JSONParser.parse(node.body, valueLimit: 1_000_000)).encoded
+                let node = try await call.services.cluster.client(token: nil).document(.openAPI)
+                return merge(routes, into: node).encoded
             }
             return Response(200, document)
         }
@@ -38,23 +37,11 @@ enum OpenAPIDocument {
     }
 
     private static func operation(_ route: Route) -> JSONValue {
-        let segments = route.path.split(separator: "/")
-        let inPath: [JSONValue] = segments.filter { $0.hasPrefix("{") }.map {
-            [
-                "name": .text(String($0.dropFirst().dropLast())), "in": "path", "required": true,
-                "schema": Schema.identifier.openAPI,
-            ]
+        let inPath = OpenAPI.pathParameters(of: route.path, schema: Schema.identifier.openAPI)
+        let inQuery = route.query.map {
+            OpenAPI.queryParameter($0.name, isRequired: $0.isRequired, note: $0.note, schema: $0.schema)
         }
-        let inQuery: [JSONValue] = route.query.map {
-            .fields([
-                "name": .text($0.name), "in": "query", "required": .flag($0.isRequired),
-                "description": $0.note.map { .text($0) }, "schema": $0.schema.openAPI,
-            ])
-        }
-        let problem: JSONValue = [
-            "description": "The request was refused or failed.",
-            "content": ["application/problem+json": ["schema": ["$ref": "#/components/schemas/Problem"]]],
-        ]
+        let problem = OpenAPI.problemResponse("The request was refused or failed.")
         let responses = route.statuses.map { status in
             let description = JSONValue.text(status == 201 ? "Created." : "Done.")
             return JSONValue.Member(
@@ -66,7 +53,7 @@ enum OpenAPIDocument {
         let operation = JSONValue.fields([
             "operationId": .text(route.method.rawValue.lowercased() + words.joined()), "summary": .text(route.summary),
             "tags": ["applications"], "parameters": .list(inPath + inQuery),
-            "requestBody": route.input.openAPI.map { ["required": true, "content": $0] },
+            "requestBody": route.input.openAPI.map { OpenAPI.requestBody($0) },
             "responses": .object(responses + [.init("default", problem)]),
         ])
         return .object((operation.members ?? []) + (security(route.security).members ?? []))
@@ -95,7 +82,7 @@ extension Route.Content {
     fileprivate var openAPI: JSONValue? {
         switch self {
         case .none: nil
-        case .json(let schema): ["application/json": ["schema": schema.openAPI]]
+        case .json(let schema): OpenAPI.content(schema.openAPI)
         case .bytes: ["application/octet-stream": [:]]
         }
     }

@@ -6,7 +6,7 @@ import JSONDocuments
 import TandemSDK
 
 /// An error response (RFC 9457). Types that the cluster also has keep the cluster's names.
-package struct Problem: Error, Sendable, CustomStringConvertible {
+package struct Problem: ProblemDocument, CustomStringConvertible {
     package let status: Int
     package let type: String
     package let title: String
@@ -28,29 +28,29 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
     }
 
     package static func malformed(_ detail: String) -> Problem {
-        Problem(400, "malformed-request", "The request cannot be read", detail)
+        Problem(.malformed, detail)
     }
 
     package static func unauthorized(_ detail: String) -> Problem {
-        Problem(401, "unauthorized", "Credentials are required", detail)
+        Problem(.unauthorized, detail)
     }
 
     package static func forbidden(_ detail: String) -> Problem {
-        var problem = Problem(403, "forbidden", "Not allowed", detail)
+        var problem = Problem(.forbidden, detail)
         problem.headers[.wwwAuthenticate] = #"Bearer realm="tandem", error="insufficient_scope""#
         return problem
     }
 
     package static func notFound(_ thing: String) -> Problem {
-        Problem(404, "not-found", "Not found", "There is no \(thing), or you may not see it.")
+        Problem(.notFound, "There is no \(thing), or you may not see it.")
     }
 
     package static func conflict(_ detail: String) -> Problem {
-        Problem(409, "conflict", "The current state does not allow this", detail)
+        Problem(.conflict, detail)
     }
 
     package static func tooLarge(_ detail: String) -> Problem {
-        Problem(413, "content-too-large", "The content is too large", detail)
+        Problem(.tooLarge, detail)
     }
 
     package static func invalid(_ fields: [FieldProblem]) -> Problem {
@@ -58,7 +58,7 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
             "\($0.pointer.isEmpty ? "The body" : String($0.pointer.dropFirst())) \($0.detail)"
         }
         let more = fields.count > 1 ? ", and \(fields.count - 1) more; see errors" : ""
-        var problem = Problem(422, "invalid-fields", "The content breaks a rule", "\(first ?? "")\(more).")
+        var problem = Problem(.invalidFields, "\(first ?? "")\(more).")
         problem.fields = Array(fields.prefix(Schema.problemLimit))
         return problem
     }
@@ -74,8 +74,7 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
 
     /// - Parameter subject: completes "Too many …".
     static func rateLimited(_ subject: String, retryAfter seconds: Int) -> Problem {
-        var problem = Problem(
-            429, "rate-limited", "Too many requests", "Too many \(subject). Try again in \(seconds) s.")
+        var problem = Problem(.rateLimited, "Too many \(subject). Try again in \(seconds) s.")
         problem.headers[.retryAfter] = "\(seconds)"
         return problem
     }
@@ -87,15 +86,13 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
             self = .tooLarge("The content is larger than the limit of \(size).")
         case .invalidGzip: self = .malformed("The body is not valid gzip data.")
         case .unsupportedCoding:
-            self.init(
-                415, "unsupported-media-type", "The body has another type",
-                "The only supported Content-Encoding is gzip.")
+            self.init(.unsupportedMediaType, "The only supported Content-Encoding is gzip.")
             headers[.acceptEncoding] = "gzip"
         }
     }
 
     package static func unavailable(_ detail: String) -> Problem {
-        Problem(503, "not-executed", "The service is not available", detail)
+        Problem(.notExecuted, detail)
     }
 
     /// Maps an error to the response that the client gets. Internal details stay out of it.
@@ -106,25 +103,17 @@ package struct Problem: Error, Sendable, CustomStringConvertible {
         case is FileStoreError: self = .unavailable("The file store is not available. Try again.")
         case TandemError.unavailable: self = .unavailable("The cluster is not available. Nothing changed. Try again.")
         case TandemError.outcomeUnknown, is CancellationError:
-            self.init(
-                504, "outcome-unknown", "The outcome is unknown",
-                "The request may have been executed. Repeat it with the same key.")
+            self.init(.outcomeUnknown, "The request may have been executed. Repeat it with the same key.")
         case TandemError.refused(let refusal):
             self.init(refusal.status, refusal.type, refusal.title, refusal.detail)
             fields = (refusal.errors ?? []).map { FieldProblem($0.pointer, $0.detail) }
         default:
-            self.init(500, "internal-error", "The request failed", "The server's log has the cause under the trace id.")
+            self.init(.internalError, "The server's log has the cause under the trace id.")
         }
     }
 
     func response(trace: String) -> Response {
-        let body = JSONValue.fields([
-            "type": .text(type), "title": .text(title), "status": .integer(Int64(status)), "detail": .text(detail),
-            "traceId": .text(trace), "typeUri": .text("urn:tandem:problem:\(type)"),
-            "errors": fields.isEmpty
-                ? nil : .list(fields.map { ["pointer": .text($0.pointer), "detail": .text($0.detail)] }),
-        ])
-        var response = Response(status, body.encoded, type: "application/problem+json")
+        var response = Response(status, body(trace: trace).encoded, type: "application/problem+json")
         response.headers.append(contentsOf: headers)
         return response
     }
