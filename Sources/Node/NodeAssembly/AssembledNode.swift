@@ -89,6 +89,7 @@ public struct AssembledNode: Sendable {
             APIServer.Settings(
                 host: configuration.http.endpoint.host, port: configuration.http.endpoint.port,
                 tls: credentials.https, connectionLimit: host.limit.connections, version: Self.version,
+                journeyAge: configuration.data.wholeJourneyAge,
                 zones: { TimeZones.offsets(of: $0) }
             )
             .applying(configuration.api.policy, logsSampledTraces: configuration.api.logsSampledTraces),

@@ -30,14 +30,17 @@ public struct APIServer: Service {
         public var zones: @Sendable (String) -> ZoneOffsets?
         /// From the first byte of a request to that of its answer; then the connection is closed.
         public var requestLimit = TimeAmount.seconds(60)
+        /// The age up to which journeys are certain to be whole.
+        public var journeyAge: Span
         private(set) var policy = APIPolicy()
         /// Logs every request whose `traceparent` is sampled, not only those that ask for it in `tracestate`.
         private(set) var logsSampledTraces = false
 
         public init(
             host: String, port: Int, tls: (any TLSAcceptor)? = nil, connectionLimit: Int = .max, version: String,
-            zones: @escaping @Sendable (String) -> ZoneOffsets?
+            journeyAge: Span = .seconds(36_500 * 86_400), zones: @escaping @Sendable (String) -> ZoneOffsets?
         ) {
+            self.journeyAge = journeyAge
             self.zones = zones
             self.host = host
             self.port = port
@@ -97,7 +100,8 @@ public struct APIServer: Service {
         services = APIServices(
             system: system, follower: follower, configuration: ConfigurationMirror(system: system), tokens: tokens,
             version: settings.version,
-            zones: settings.zones, started: system.node.world.clock.now, feeds: EventFeeds(), logger: logger,
+            zones: settings.zones, journeyAge: settings.journeyAge, started: system.node.world.clock.now,
+            feeds: EventFeeds(), logger: logger,
             document: OpenAPIDocument.make(routes, version: settings.version))
     }
 

@@ -16,6 +16,8 @@ struct APIServices: Sendable {
     let version: String
     /// What is known of a time zone by its IANA name.
     let zones: @Sendable (String) -> ZoneOffsets?
+    /// The age up to which journeys are certain to be whole.
+    let journeyAge: Span
     let agentSubjects = AgentSubjects()
     let accesses = AccessLog()
     let positions = WritePositions()

@@ -5,8 +5,8 @@ import Routing
 
 /// Decides which customers a caller may read and change.
 ///
-/// A customer belongs to the divisions in its profile and to those of its verified conversations. With neither, it belongs
-/// to the division of its first conversation, which has created it or could already see it; without any, to all.
+/// A customer belongs to the divisions in its profile and to those of its verified conversations. With neither, it
+/// belongs to the division of the conversation that has created it, or else to all. No other claim changes who sees it.
 /// The conversations are looked up for each request, so customers from format 23 need no migration.
 struct CustomerAccess {
     /// The most conversations that one search reads.
@@ -68,15 +68,16 @@ struct CustomerAccess {
         var journey = JourneyFilter(of: members, self)
         if try await journey.hasDeletedConversation(visible: true) { return true }
         guard assigned.isEmpty else { return false }
-        var first: ConversationView?
+        var origin: ConversationView?
         let hasVerified = try await hasConversation(members) { view in
-            if view.created < first?.created ?? .distantFuture { first = view }
+            if journey.isAtCreation(view.created), view.created < origin?.created ?? .distantFuture { origin = view }
             return !view.work.isUnverified
         }
         guard hasVerified == false, try await !journey.hasDeletedConversation(visible: false) else { return false }
         // The journey also has deleted and unlinked conversations, but receives a new one a moment late.
-        if let isVisible = try await journey.showsFirstConversation() { return isVisible }
-        return first.map { sees($0.work.division) } ?? false
+        if let isVisible = try await journey.showsOrigin() { return isVisible }
+        // A customer whose verified conversations may have left the journey stays hidden.
+        return origin.map { sees($0.work.division) } ?? journey.isUnexpired
     }
 
     /// Whether the caller has every division that the customers belong to.

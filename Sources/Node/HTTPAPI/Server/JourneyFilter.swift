@@ -11,12 +11,15 @@ struct JourneyFilter {
     private static let scanLimit = 10_000
     /// The most conversations that `divisions(including:)` reads.
     private static let sampleLimit = 20
+    /// A conversation that creates its customer begins within this time of the record.
+    private static let creationWindow = Span.seconds(5)
 
     /// The facts about conversations that the journey retains after their deletion.
     private struct Scan {
         /// The first queue of each, or its fallback if it never entered one.
         var queues: [ConversationID: QueueID] = [:]
-        var first: ConversationID?
+        /// The one that has created the customer.
+        var origin: ConversationID?
         /// Those whose link was never confirmed, or was undone.
         var unverified: Set<ConversationID> = []
         var isComplete = false
@@ -28,6 +31,10 @@ struct JourneyFilter {
     private var unverified: [ConversationID: Bool] = [:]
     private var scan: Scan?
     private var system: TandemSystem { access.services.system }
+    private var created: Instant { members.map(\.created).min() ?? .zero }
+
+    /// Whether retention cannot have removed any of the journey's events yet.
+    var isUnexpired: Bool { access.services.now - created < access.services.journeyAge }
 
     /// - Parameter handling: a conversation that the caller may read, whatever its division.
     init(of members: [CustomerView], _ access: CustomerAccess, handling: ConversationID? = nil) {
@@ -40,12 +47,16 @@ struct JourneyFilter {
         return try await shows(id)
     }
 
-    /// Nil if the journey has no conversation.
-    mutating func showsFirstConversation() async throws -> Bool? {
+    func isAtCreation(_ time: Instant) -> Bool {
+        created - time < Self.creationWindow && time - created < Self.creationWindow
+    }
+
+    /// Whether the caller sees the conversation that has created the customer. Nil if the journey has none.
+    mutating func showsOrigin() async throws -> Bool? {
         let scan = try await scanned()
         guard scan.isComplete else { return false }
-        guard let first = scan.first else { return nil }
-        return try await shows(first)
+        guard let origin = scan.origin else { return nil }
+        return try await shows(origin)
     }
 
     /// Whether the conversation's link is unverified, or was when retention deleted it.
@@ -81,12 +92,12 @@ struct JourneyFilter {
 
     /// Returns the divisions of the journey's queues, and of a sample of its conversations in case a queue has moved.
     ///
-    /// An unverified conversation counts only as the first one of a customer without divisions.
+    /// An unverified conversation counts only if it has created a customer without divisions.
     mutating func divisions(including open: [ConversationID]) async throws -> Set<String> {
         let scan = try await scanned()
         let centre = access.services.follower.current
-        let first = members.allSatisfy(\.profile.divisions.isEmpty) ? scan.first : nil
-        func counts(_ id: ConversationID) -> Bool { id == first || !scan.unverified.contains(id) }
+        let origin = members.allSatisfy(\.profile.divisions.isEmpty) ? scan.origin : nil
+        func counts(_ id: ConversationID) -> Bool { id == origin || !scan.unverified.contains(id) }
         let queues = scan.queues.filter { counts($0.key) }
         var divisions = Set(queues.values.compactMap { centre.queues[$0]?.document.division })
         for id in Set((open.filter(counts) + queues.keys.sorted()).prefix(Self.sampleLimit)) {
@@ -113,8 +124,8 @@ struct JourneyFilter {
             guard let id = event.conversation else { continue }
             if event.isUnverified { result.unverified.insert(id) }
             if event.type == JourneyEvent.Kind.customerConfirmedEvent.rawValue { confirmed.insert(id) }
+            if isAtCreation(event.time) { result.origin = id }
             guard let queue = event.attributes.first(where: { $0.name == "queue" }) else { continue }
-            result.first = id
             if result.queues[id] == nil || event.type == JourneyEvent.Kind.acdStartEvent.rawValue {
                 result.queues[id] = QueueID(queue.value)
             }

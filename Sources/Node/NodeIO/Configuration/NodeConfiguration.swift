@@ -52,6 +52,8 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var journeyAge = Span.seconds(36_500 * 86_400)
         /// So much of it a shard keeps, before compression; equal on all nodes. `journeyMiB`, default: no limit.
         public var journeyBytes = Int.max
+        /// The age up to which journeys are certain to be whole. `journeyMiB`, at most a TiB, can cut them at any age.
+        public var wholeJourneyAge: Span { journeyBytes > 1 << 40 ? journeyAge : .zero }
         /// How long the event feed retains events. `feedDays` in the file, default 7.
         public var feedAge = Span.seconds(7 * 86_400)
         /// How long an ended conversation stays in memory. `evictAfterSeconds` in the file, default 600.

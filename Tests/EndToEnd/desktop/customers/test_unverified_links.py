@@ -295,3 +295,36 @@ def test_the_mark_outlasts_the_retention_of_its_conversation():
             supervisor = Api(admin.url, sign_token(nodes.directory, name, ["supervisor"], [name]))
             assert supervisor.request("GET", f"/customers/{zoe}").status_code == status
         assert {each["conversation"] for each in admin.get(f"/customers/{zoe}/report")["journey"]} == {ids["confirmed"]}
+
+
+def test_a_claim_does_not_change_who_sees_a_customer_without_a_division():
+    with Nodes(1, shards=2, test_clock=True) as nodes:
+        admin = nodes.apis["n1"]
+        zoe = admin.post("/customers", {"emails": ["zoe@example.com"]})["id"]
+        until(lambda: admin.get("/customers", email="zoe@example.com")["items"], "the address to be known")
+        admin.post("/cluster/test-clock", {"advanceSeconds": 60})
+        admin.put("/queues/shop", {"name": "Shop", "division": "shop"})
+        claim = {"mediaType": "chat", "customer": {"email": "zoe@example.com"}, "customerUnverified": True}
+
+        admin.post("/conversations", claim | {"queue": "shop"})
+
+        until(lambda: admin.get(f"/customers/{zoe}/journey")["items"], "the chat to be in the journey")
+        assert admin.get("/customer-records", ids=zoe)["items"][0]["contactDivisions"] == []
+        for division in ("shop", "other"):
+            supervisor = Api(admin.url, sign_token(nodes.directory, division, ["supervisor"], [division]))
+            assert supervisor.get(f"/customers/{zoe}")["id"] == zoe
+
+
+def test_a_claim_does_not_open_a_customer_whose_journey_has_expired():
+    with Nodes(1, shards=2, test_clock=True, journeyDays=1) as nodes:
+        admin = nodes.apis["n1"]
+        zoe = admin.post("/customers", {"emails": ["zoe@example.com"]})["id"]
+        admin.put("/queues/shop", {"name": "Shop", "division": "shop"})
+        admin.post("/cluster/test-clock", {"advanceSeconds": 2 * 86_400})
+        claim = {"mediaType": "chat", "customer": {"email": "zoe@example.com"}, "customerUnverified": True}
+
+        admin.post("/conversations", claim | {"queue": "shop"})
+
+        until(lambda: admin.get(f"/customers/{zoe}/journey")["items"], "the chat to be in the journey")
+        supervisor = Api(admin.url, sign_token(nodes.directory, "shop", ["supervisor"], ["shop"]))
+        refused(supervisor.request("GET", f"/customers/{zoe}"), 404)
