@@ -38,9 +38,14 @@ extension ConversationTurn {
         setVerification(isUnverified: earlier.isUnverified)
     }
 
+    /// Only format 25 can confirm a link.
     mutating func setVerification(isUnverified: Bool) {
-        guard context.format >= .v25, state.work?.isUnverified != isUnverified else { return }
-        log(.verificationSet(isUnverified ? .unverified : .confirmed))
+        guard let work = state.work, work.isUnverified != isUnverified else { return }
+        if context.format >= .v25 {
+            log(.verificationSet(isUnverified ? .unverified : .confirmed))
+        } else if isUnverified {
+            log(.attributesSet(work.markedAttributes))
+        }
     }
 
     /// Offers name the customer, so the queue needs the change.

@@ -26,6 +26,21 @@ import Testing
         #expect(bench.state.decide(.identify(zoe), soft: &soft, in: &context).events == expected)
     }
 
+    @Test func `before format 25 a keyed number is marked by an attribute, which format 25 can overrule`() {
+        var bench = Bench<ConversationState>("c1")
+        bench.give(.create(NewConversation(queue: sales, media: .voice)))
+        var context = DecisionContext(now: bench.now, random: SeededRandom(seed: 1), shardCount: 64, format: .v24)
+        var soft = ConversationState.freshSoft()
+        var state = bench.state
+        for event in state.decide(.callBack(Callback(number: "+49"), boost: 0), soft: &soft, in: &context).events {
+            #expect(event.requiredFormat <= .v24)
+            state.apply(event, at: bench.now)
+        }
+        #expect(state.work?.isUnverified == true)
+        state.apply(.verificationSet(.confirmed), at: bench.now)
+        #expect(state.work?.isUnverified == false)
+    }
+
     @Test func `a claim that was in flight does not restore an undone link`() {
         var bench = Bench<ConversationState>("c1")
         bench.give(.follow(typed, within: .zero))

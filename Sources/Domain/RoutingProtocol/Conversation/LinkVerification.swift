@@ -9,8 +9,28 @@ public enum LinkVerification: UInt8, Sendable, WireValue {  // wire: since=25
 }
 
 extension NewConversation {
+    /// Stands in for ``verification`` in the formats before 25, which cannot store that.
+    private static let unverifiedMark = Attribute("customerUnverified", "true")
+
     /// Whether the person has only claimed the conversation's identifiers and customer.
-    public var isUnverified: Bool { verification.map { $0 != .confirmed } ?? hasVisitorInput }
+    public var isUnverified: Bool {
+        verification.map { $0 != .confirmed } ?? (hasVisitorInput || attributes.contains(Self.unverifiedMark))
+    }
+
+    /// The attributes that make the link unverified in any format. At their limit, the mark replaces the last one.
+    public var markedAttributes: [Attribute] {
+        [Self.unverifiedMark]
+            + attributes.filter { $0.name != Self.unverifiedMark.name }.prefix(Self.attributeLimit - 1)
+    }
+
+    /// Records that the person has only claimed the identifiers, in the way that the format allows.
+    public mutating func markUnverified(at format: FormatVersion) {
+        if format >= .v25 {
+            verification = .unverified
+        } else if !isUnverified {
+            attributes = markedAttributes
+        }
+    }
 
     /// The customer, unless the link is unverified.
     public var verifiedCustomer: CustomerID? { isUnverified ? nil : identification.customer }
@@ -26,14 +46,17 @@ extension NewConversation {
         return attributes.contains(Attribute("channel", "web")) && attributes.contains { $0.name == "deployment" }
     }
 
-    /// Takes the customer of a related conversation, with the same verification if the format can store it.
+    /// Takes the customer of a related conversation, with its verification. Only format 25 can inherit a confirmation.
     public mutating func inheritLink(of other: NewConversation, at format: FormatVersion) {
         if isUnverified, other.ignoresClaims { customer = other.customer }
         identification = other.identification
         routing.customer = other.identification.customer
         verification = other.verification
-        if format >= .v25, isUnverified != other.isUnverified {
-            verification = other.isUnverified ? .unverified : .confirmed
+        guard isUnverified != other.isUnverified else { return }
+        if other.isUnverified {
+            markUnverified(at: format)
+        } else if format >= .v25 {
+            verification = .confirmed
         }
     }
 

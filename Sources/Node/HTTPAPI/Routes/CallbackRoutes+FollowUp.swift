@@ -44,15 +44,13 @@ extension CallbackRoutes {
         var creation = ConversationRequest(
             client: request.principal.subject, idempotencyKey: request.idempotencyKey.map { "\(source.id) \($0)" },
             call: request.context(keyed: true))
-        // An older format cannot mark the callback's link, so there it inherits only a verified one.
-        let customer = services.node.format >= .v25 ? source.work.identification.customer : source.work.verifiedCustomer
         creation.medium = .callback
-        creation.customer = customer
+        creation.customer = source.work.identification.customer
         let (view, _) = try await ConversationCreator(services.useCases).create(creation) { _ in
             true
         } build: { centre in
             var work = try input.work(queue: centre.effective(input.queue), centre: centre, by: nil)
-            if source.work.isUnverified, services.node.format >= .v25 { work.verification = .unverified }
+            if source.work.isUnverified { work.markUnverified(at: services.node.format) }
             return work
         }
         return APIAnswer(201, ConversationBody(view, services).body).with(

@@ -45,7 +45,6 @@ extension ConversationRoutes {
         let input = NewConversationBody(body: request.body, medium: medium, now: services.now, zones: services.zones)
         if input.isAutomated { try services.require(.v24, for: "automated outbound conversations") }
         let isUnverified = request.body["customerUnverified"]?.flag == true
-        if isUnverified { try services.require(.v25, for: "unverified customer links") }
         let lease = try LeaseRoutes.requested(by: request, services)
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))
@@ -62,7 +61,7 @@ extension ConversationRoutes {
                 queue: queue.flatMap { principal.sees(division: $0.division) ? $0 : nil }, centre: centre,
                 by: principal.isOnlyAgent ? principal.agent : nil)
             (work.lease, work.isAutomated) = (lease, input.isAutomated)
-            if isUnverified { work.verification = .unverified }
+            if isUnverified { work.markUnverified(at: services.node.format) }
             return work
         }
         guard isNew else { return APIAnswer(200, show(try await body(of: view, services))) }

@@ -33,7 +33,7 @@ enum CustomerLinkRoutes {
         let access = try await ConversationAccess(request, services)
         let before = access.conversation.view
         var customer = try await access.customers(request, services).find(request.body["customer"]?.text ?? "").id
-        if request.body["unverified"]?.flag != nil { try services.require(.v25, for: "verifying customer links") }
+        if request.body["unverified"]?.flag == false { try services.require(.v25, for: "verifying customer links") }
         let isClaim = request.body["unverified"]?.flag == true
         if !isClaim, before.work.isUnverified, services.node.format >= .v25,
             let claimed = before.work.identification.customer, claimed != customer
@@ -45,9 +45,13 @@ enum CustomerLinkRoutes {
                 _ = try await remove(claimed, of: group, from: before, services)
             }
         }
-        let conversation = services.system.conversation(before.id)
-        guard let view = try await isClaim ? conversation.claim(toBe: customer) : conversation.identify(as: customer)
-        else { throw ConversationRoutes.missing(before.id.key) }
+        let linked =
+            if isClaim {
+                try await claim(customer, for: before, services)
+            } else {
+                try await services.system.conversation(before.id).identify(as: customer)
+            }
+        guard let view = linked else { throw ConversationRoutes.missing(before.id.key) }
         guard view.work.identification.customer == customer else {
             throw Problem.conflict(
                 view.work.verification == .removed
@@ -55,6 +59,22 @@ enum CustomerLinkRoutes {
                     : "The conversation belongs to another customer")
         }
         return APIAnswer(200, ConversationBody(view, services).body)
+    }
+
+    /// Before format 25 the mark is an attribute, which can change only until an agent is connected.
+    private static func claim(
+        _ customer: CustomerID, for view: ConversationView, _ services: APIServices
+    ) async throws -> ConversationView? {
+        let conversation = services.system.conversation(view.id)
+        if services.node.format < .v25 {
+            guard view.work.identification.customer == nil else { return view }
+            // The link keeps the mark, because these formats cannot confirm one.
+            if try await conversation.change(ConversationChange(attributes: view.work.markedAttributes)) == .done {
+                return try await conversation.identify(as: customer)
+            }
+            try services.require(.v25, for: "an unverified link of a connected or ended conversation")
+        }
+        return try await conversation.claim(toBe: customer)
     }
 
     private static func unlink(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
