@@ -76,6 +76,9 @@ final class Customer: @unchecked Sendable {
             if centre.settings.knowsCustomers, customer == nil, world.chance(400) {
                 world.after(world.span(1_000...10_000_000)) { [self] in identify() }
             }
+            if centre.settings.knowsCustomers, customer == nil, world.chance(300) {
+                world.after(world.span(1_000...10_000_000)) { [self] in impersonate() }
+            }
             if work.thread != nil, world.chance(100) {
                 world.after(world.span(1_000...5_000_000)) { [self] in closeAndWrite() }
             }
@@ -137,6 +140,36 @@ final class Customer: @unchecked Sendable {
             // One that was erased stays nobody's.
             if case .view(let view) = reply { customer = view.work.identification.customer }
             world.note("\(id) is identified as \(customer?.key ?? "nobody")")
+        }
+    }
+
+    /// Claims to be another customer, has that link undone, and repeats the claim in vain.
+    private func impersonate() {
+        let nodes = centre.cluster.alive
+        guard maySpeak, customer == nil, !nodes.isEmpty, nodes.allSatisfy({ $0.format >= .v25 }) else { return }
+        isIdentifying = true
+        let victim = CustomerID("victim")
+        changeLink("claim", .claim(victim), expecting: victim) { [self] in
+            changeLink("unlink", .unlink(victim, dropping: ["phone"]), expecting: nil) { [self] in
+                changeLink("claim again", .claim(victim), expecting: nil) { [self] in isIdentifying = false }
+            }
+        }
+    }
+
+    /// Checks that the command leaves this customer, and no verified link.
+    private func changeLink(
+        _ name: String, _ command: ConversationCommand, expecting expected: CustomerID?,
+        then next: @escaping @Sendable () -> Void
+    ) {
+        centre.calls.call(command, on: id.entity, key: "\(name) \(id)") { [self] reply in
+            if case .view(let view) = reply, view.work.identification != .forgotten, centre.cluster.wipes == 0,
+                view.work.identification.customer != expected || !view.work.isUnverified
+            {
+                centre.cluster.ledger.report(
+                    "link: after \(name), \(id) is \(view.work.identification), unverified: \(view.work.isUnverified)")
+            }
+            world.note("\(id) changes its link: \(name)")
+            next()
         }
     }
 
