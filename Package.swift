@@ -255,7 +255,7 @@ let package = Package(
             "Automation", "Flows",
             ["Bots", "ConfigurationBatches", "DataActions", "FlowEngine", "TextFiles", "YAMLDocuments", hummingbird]),
         feature("Automation", "FlowRuns", ["Alerts", "FlowEngine", "Flows"]),
-        feature("Desktop", "CustomerSearch", []),
+        feature("Desktop", "CustomerSearch", ["Alerts"]),
         feature("Desktop", "MessageStore", [hummingbird]),
         feature("Desktop", "Desktop", ["MessageStore"]),
         feature("Desktop", "AgentScripts", ["DataActions", "Desktop", "Expressions"]),

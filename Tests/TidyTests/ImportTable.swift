@@ -110,7 +110,7 @@ enum ImportTable {
         "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
         "Accounts": Row(9, feature + " CArgon2 ConfigurationBatches Cryptography Hummingbird NIOPosix Primitives SCIM"),
-        "CustomerSearch": Row(8, feature),
+        "CustomerSearch": Row(9, feature + " Alerts"),
         "Alerts": Row(8, feature),
         "MessageStore": Row(8, feature + " Hummingbird"),
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),

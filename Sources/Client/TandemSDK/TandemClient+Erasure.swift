@@ -1,3 +1,5 @@
+public import Foundation
+
 /// A system outside the cluster whose confirmation every erasure waits for.
 public struct ErasureParticipant: Decodable, Sendable {
     public let id: String
@@ -10,6 +12,13 @@ public struct ErasedCustomer: Decodable, Sendable {
     public let id: String
     /// The email addresses, phone numbers, handles and external ids that the customer had, also in their other spellings.
     public let identifiers: [String]
+}
+
+/// An erasure that waits for a participant's confirmation.
+public struct AwaitedErasure: Decodable, Sendable {
+    public let id: String
+    public let customers: [String]
+    public let createdAt: Date
 }
 
 extension TandemClient {
@@ -33,12 +42,12 @@ extension TandemClient {
 
     /// Returns the customers of an erasure, or none if it no longer waits for the participant.
     public func customers(ofErasure erasure: String, awaiting participant: String) async throws -> [String] {
-        struct Erasure: Decodable { let customers: [String] }
-        do {
-            return try await get(["erasure-participants", participant, "erasures", erasure], as: Erasure.self).customers
-        } catch let error as TandemError where error.status == 404 {
-            return []
-        }
+        try await self.erasure(erasure, awaiting: participant)?.customers ?? []
+    }
+
+    /// Returns nil if the erasure does not wait for the participant.
+    public func erasure(_ id: String, awaiting participant: String) async throws -> AwaitedErasure? {
+        try await ifPresent { try await $0.get(["erasure-participants", participant, "erasures", id]) }
     }
 
     /// Returns a page of the erased customers whose identifiers the cluster retains. Needs version floor 3.

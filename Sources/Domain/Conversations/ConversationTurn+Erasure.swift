@@ -11,7 +11,8 @@ extension ConversationTurn {
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
         if context.format >= .v24 {
-            notice("conversation.erased", [])
+            let owner = context.format >= .v25 ? customer : nil
+            notice("conversation.erased", owner.map { [.init("erasedCustomer", .text($0.key))] } ?? [])
             let report = ErasureCommand.conversationErased(state.id, division: work.division)
             outgoing.append(.logged(report, to: ErasureState.id.key))
         }

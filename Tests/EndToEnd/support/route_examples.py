@@ -173,7 +173,8 @@ class Examples:
         """All kinds of channel account share their routes' code, so one kind stands for them."""
         is_other_account = operation.path.split("/")[1] in self.other_accounts and "{" in operation.path
         needs_more = any(routes.match(operation.path) for routes in (MAIL_ROUTES, CALL_ROUTES, CAMPAIGN_ROUTES))
-        return not (is_other_account or needs_more)
+        needs_floor_2 = operation.path.startswith("/erased-customers/")
+        return not (is_other_account or needs_more or needs_floor_2)
 
     def request(self, operation, owner=None):
         """Returns the arguments of `Api.request`. Creates the document that the request is about."""
@@ -270,6 +271,7 @@ class Examples:
 
     def _bodies(self):
         return {
+            "/erased-customers/{id}/addresses": {"addresses": []},
             **self.outbound.bodies,
             **self.quality.bodies,
             **self.workforce.bodies,

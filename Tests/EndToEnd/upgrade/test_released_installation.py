@@ -7,8 +7,12 @@ import uuid
 import pytest
 
 from support.api import Api, refused
+from support.backups import run_backup
 from support.centre import Centre
+from support.customers import new_number
+from support.feed import stalled
 from support.json_server import JsonServer, Reply
+from support.outbound import Outbound
 from support.ports import reserve_fixed_port
 from support.providers.mail import Mail
 from support.released import RELEASES, ReleaseStack
@@ -97,3 +101,73 @@ def test_the_installation_gives_its_answers_three_years_later():
     with ReleaseStack(RELEASE, days_later=3 * 365) as stack:
         until_equal(stack.changed_answers, [])
         refused(stack.admin.request("GET", STATE["erased"]), 404)
+
+
+def numbers_on(stack, contact_list):
+    return [each["values"]["phone"] for each in stack.admin.get(f"/contact-lists/{contact_list}/contacts")["items"]]
+
+
+def wait_for(api, erasure, state):
+    until_equal(lambda: api.get(f"/cluster/operations/{erasure['id']}")["state"], state)
+
+
+def test_the_releases_backup_does_not_bring_back_a_contact_that_was_erased_after_the_upgrade(tmp_path):
+    with ReleaseStack(RELEASE) as stack:
+        erased, *others = numbers_on(stack, "shop-customers")
+        customer = stack.admin.post("/customers", {"phones": [erased]})["id"]
+        wait_for(stack.admin, stack.admin.delete(f"/customers/{customer}"), "awaitingBackup")
+        with stack.clock():
+            run_backup(stack, tmp_path, "keys", "keys")
+
+    with ReleaseStack(RELEASE, restored=True) as stack, stack.clock():
+        assert erased in numbers_on(stack, "shop-customers")
+        options = ["--keys", tmp_path / "keys", "--replace-applications", "--yes"]
+        run_backup(stack, stack.directory / "backup", "restore", "full", *options)
+
+        assert numbers_on(stack, "shop-customers") == others
+
+
+def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address():
+    with ReleaseStack(RELEASE) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
+        forwarded, direct, kept = numbers = [new_number() for _ in range(3)]
+        contacts = Outbound(centre).contact_list(numbers)
+        ann, ben = centre.customer("Ann"), centre.customer("Ben")
+        until(lambda: stack.admin.get("/customer-search")["isIndexComplete"], "the index to have both")
+        node = Api(stack.node_urls["n1"], stack.token("admin"))
+        with stalled(stack, "customerSearch"):
+            node.call("PATCH", f"/customers/{ann}", {"phones": [forwarded]})
+            wait_for(node, stack.admin.delete(f"/customers/{ann}"), "awaitingBackup")
+            assert numbers_on(stack, contacts) == [direct, kept]
+
+            node.call("PATCH", f"/customers/{ben}", {"phones": [direct]})
+            erasure = node.delete(f"/customers/{ben}")
+            until(lambda: ben in str(stack.admin.get("/alerts")["items"]), "the alert")
+            assert node.get(f"/cluster/operations/{erasure['id']}")["awaiting"] == ["tandem-apps"]
+
+        path = f"/erased-customers/{ben}/addresses"
+        refused(stack.admin.request("POST", path, {"addresses": ["030 123"]}), 422)
+        stack.admin.post(path, {"addresses": [direct]})
+
+        wait_for(node, erasure, "awaitingBackup")
+        assert numbers_on(stack, contacts) == [kept]
+        assert ben not in str(stack.admin.get("/alerts")["items"])
+        refused(stack.admin.request("POST", path, {"addresses": []}), 404)
+
+
+def test_at_floor_2_claims_outside_the_widget_are_unverified_and_stay_so():
+    with ReleaseStack(RELEASE) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
+        admin, phone = stack.admin, new_number()
+        zoe = centre.customer("Zoe", phones=[phone], divisions=["shop"])
+        until(lambda: admin.get("/customers", phone=phone)["items"], "the number to be known")
+        queue = centre.queue(callback={"enabled": True})
+        claim = {"queue": queue, "number": phone, "customer": {"phone": phone}, "customerUnverified": True}
+        callback = admin.post("/callbacks", claim)["id"]
+        chat = admin.post("/conversations", {"mediaType": "chat", "queue": queue})["id"]
+        admin.put(f"/conversations/{chat}/customer", {"customer": zoe, "unverified": True})
+        admin.call("PATCH", f"/conversations/{chat}", {"attributes": {}})
+
+        for id in (callback, chat):
+            conversation = centre.conversation(id)
+            assert (conversation["customerId"], conversation["customerUnverified"]) == (zoe, True)
+        supervisor = stack.api("supervisor", divisions=[centre.division])
+        refused(supervisor.request("GET", f"/customers/{zoe}"), 404)

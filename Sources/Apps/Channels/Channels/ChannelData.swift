@@ -63,9 +63,8 @@ struct ChannelData: AddressKeyedData {
         ]
     }
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        try await transaction.identifiers(
-            among: identifiers, where: "EXISTS (SELECT FROM consents WHERE address = identifier)")
+    func storedIdentifiers(in transaction: Transaction) -> SQL {
+        "SELECT address AS identifier FROM consents"
     }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {

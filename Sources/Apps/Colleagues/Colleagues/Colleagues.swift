@@ -63,9 +63,8 @@ private struct CallerRecordings: AddressKeyedData {
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
     func erase(_ conversations: [String], in transaction: Transaction) {}
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        try await transaction.identifiers(
-            among: identifiers, where: "EXISTS (SELECT FROM personal_recordings WHERE numbers && ARRAY[identifier])")
+    func storedIdentifiers(in transaction: Transaction) -> SQL {
+        "SELECT unnest(numbers) AS identifier FROM personal_recordings"
     }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {

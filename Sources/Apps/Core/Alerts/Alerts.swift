@@ -43,5 +43,5 @@ package enum Alerts: Feature {
 }
 
 extension Permission {
-    static let receiveSystemAlerts = Permission("alerts.system", roles: [.admin])
+    package static let receiveSystemAlerts = Permission("alerts.system", roles: [.admin])
 }

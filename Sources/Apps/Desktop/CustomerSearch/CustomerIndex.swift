@@ -12,7 +12,7 @@ struct CustomerIndex: FeedConsumer {
         let unverified: Bool?
     }
 
-    private static let lock = "customer index"
+    static let lock = "customer index"
     private static let rebuildCheckInterval = Duration.seconds(2)
     private static let catchUpLimit = Duration.seconds(2)
 
@@ -22,6 +22,7 @@ struct CustomerIndex: FeedConsumer {
     let services: Services
 
     private var cluster: TandemClient { services.cluster.client(forChannel: "customer-search") }
+    private var erasedCustomers: ErasedCustomers { ErasedCustomers(services: services) }
 
     private static func isBuilt(in database: Database) async throws -> Bool {
         try await !database.query("SELECT FROM customer_index_scan WHERE position IS NULL").isEmpty
@@ -57,9 +58,11 @@ struct CustomerIndex: FeedConsumer {
         try await transaction.lock(Self.lock)
         try await add(contacts, in: transaction)
         guard !changed.isEmpty else { return }
+        let time = services.now
         let records = try await cluster.customerRecords(changed)
         try await erase(customers: Array(Set(changed).subtracting(records.map(\.id))), in: transaction)
-        try await store(records, in: transaction)
+        try await store(records, readAt: time, in: transaction)
+        if records.count < changed.count { try await erasedCustomers.noteChanges(in: events, in: transaction) }
     }
 
     /// Only starts the rebuild, which then runs beside the feed and survives a restart.
@@ -67,6 +70,7 @@ struct CustomerIndex: FeedConsumer {
         try await database.transaction { transaction in
             try await transaction.lock(Self.lock)
             try await transaction.query("DELETE FROM customer_index_scan")
+            try await erasedCustomers.noteGap(in: transaction)
         }
     }
 
@@ -89,13 +93,14 @@ struct CustomerIndex: FeedConsumer {
         let scan = try await transaction.query("SELECT position FROM customer_index_scan").first
         let position = try scan?.optional("position", as: String.self)
         if scan != nil, position == nil { return }
+        let time = services.now
         let page = try await cluster.customerRecords(after: position)
         let covered = try await transaction.query(
             "SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")")
         try await remove(
             Array(Set(covered.map { try $0.get("id") }).subtracting(page.items.map(\.id))), in: transaction)
         do {
-            try await transaction.savepoint { try await store(page.items, in: $0) }
+            try await transaction.savepoint { try await store(page.items, readAt: time, in: $0) }
         } catch  where !FeedRetryPolicy.isOutage(error) {
             let events = try page.items.map {
                 try TandemEvent(missed: "customer.updated", subject: "customer/\($0.id)", at: services.now)
@@ -106,22 +111,24 @@ struct CustomerIndex: FeedConsumer {
         try await transaction.query("INSERT INTO customer_index_scan VALUES (\(page.nextCursor))")
     }
 
-    private func store(_ records: [CustomerRecord], in transaction: Transaction) async throws {
+    private func store(_ records: [CustomerRecord], readAt time: Date, in transaction: Transaction) async throws {
         let ids = records.map(\.id)
         let primaries = records.map { $0.mergedInto ?? $0.id }
         let texts = records.map { SearchText.document([$0.name ?? ""] + $0.identifiers) }
 
         try await transaction.query(
             """
-            INSERT INTO customer_index SELECT id, primary_id, text, divisions::text[], identifiers::text[]
+            INSERT INTO customer_index
+            SELECT id, primary_id, text, divisions::text[], identifiers::text[], \(time)::timestamptz
             FROM unnest(\(ids)::text[], \(primaries)::text[], \(texts)::text[],
                 \(records.map(\.divisions.sqlText))::text[],
                 \(records.map(\.identifiers.sqlText))::text[])
                 AS record (id, primary_id, text, divisions, identifiers)
             ON CONFLICT (id) DO UPDATE
             SET primary_id = excluded.primary_id, text = excluded.text, divisions = excluded.divisions,
-                identifiers = excluded.identifiers
+                identifiers = excluded.identifiers, read_at = excluded.read_at
             """)
+        try await erasedCustomers.remove(ids, in: transaction)
         try await add(records.flatMap { record in record.contactDivisions.map { (record.id, $0) } }, in: transaction)
     }
 
@@ -147,7 +154,31 @@ extension CustomerIndex: PersonalData {
             "SELECT unnest(identifiers) FROM customer_index WHERE id = ANY(\(customers)) AND id <> ALL(\(retained))"
         ).map { try $0.get("unnest") }
         try await erased.erase(identifiers, in: transaction)
+        try await erasedCustomers.add(customers, retained: retained, in: transaction)
         try await remove(customers, in: transaction)
+    }
+
+    /// Reads the customer and the changes to any merged record. If that fails, ``hasFinished(_:)`` notices what is
+    /// missed.
+    func willErase(customer: String) async {
+        guard (try? await ErasedIdentifiers(services).areRetained) == false else { return }
+        _ = try? await withTimeLimit(Self.catchUpLimit) {
+            try await services.database.transaction { transaction in
+                try await transaction.query("SET LOCAL lock_timeout = '1s'")
+                try await transaction.lock(Self.lock)
+                let time = services.now
+                try await store(cluster.customerRecords([customer]), readAt: time, in: transaction)
+            }
+        }
+        _ = try? await catchUp()
+    }
+
+    /// Applies the customers' last events, which show whether the index's copy was current.
+    func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool {
+        let records = try await erasedCustomers.erasedByCopy(among: erasure.customers).map { "customer/\($0)" }
+        let events = records.isEmpty ? [] : try await unappliedEvents(of: records, services)
+        if let events, !events.isEmpty { try await services.database.transaction { try await apply(events, in: $0) } }
+        return try await !erasedCustomers.reportMissed(in: erasure) && events != nil
     }
 
     private func remove(_ customers: [String], in transaction: Transaction) async throws {

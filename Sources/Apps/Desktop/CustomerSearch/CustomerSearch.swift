@@ -5,7 +5,9 @@ package enum CustomerSearch: Feature {
     package static let name = "customerSearch"
     package static let permissions: [Permission] = [.searchCustomers]
     /// Rebuilding after a restore keeps names out of the backups, where no erasure reaches them.
-    package static let transientTables = ["customer_index", "customer_index_divisions", "customer_index_scan"]
+    package static let transientTables = [
+        "customer_index", "customer_index_divisions", "customer_index_scan", "customer_index_erased",
+    ]
     package static let migrations = [
         """
         CREATE EXTENSION IF NOT EXISTS pg_trgm;
@@ -22,8 +24,9 @@ package enum CustomerSearch: Feature {
         CREATE TABLE customer_index_scan (position text);
         """,
         """
-        ALTER TABLE customer_index ADD COLUMN identifiers text[] NOT NULL DEFAULT '{}';
+        ALTER TABLE customer_index ADD COLUMN identifiers text[] NOT NULL DEFAULT '{}', ADD COLUMN read_at timestamptz;
         DELETE FROM customer_index_scan;
+        \(ErasedCustomers.schema);
         """,
     ]
 
@@ -31,7 +34,7 @@ package enum CustomerSearch: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let index = CustomerIndex(services: services)
-        registry.routes += SearchRoutes.routes
+        registry.routes += SearchRoutes.routes + ErasedCustomerRoutes.routes
         registry.feedConsumers.append(index)
         registry.backgroundTasks.append { await index.rebuildWhenNeeded() }
     }

@@ -22,7 +22,10 @@ struct ApplicationRestore {
 
     /// Checks that the server accepts the backup. Returns whether an earlier run has already restored the database.
     func begin(replacing: Bool) async throws -> Bool {
-        let input = JSONValue.object(["versions": manifest["versions"] ?? .null, "replace": .bool(replacing)])
+        let input = JSONValue.object([
+            "versions": manifest["versions"] ?? .null, "replace": .bool(replacing),
+            "keyFingerprint": manifest["keyFingerprint"] ?? .null,
+        ])
         let response = try await backup.send("PUT", route, json: input, allowing: [404, 409])
         guard response.status != 404 else {
             throw CommandFailure(
@@ -46,13 +49,15 @@ struct ApplicationRestore {
         return status["state"]?.text == "done"
     }
 
-    func restoreDatabase() async throws {
+    func restoreDatabase(erasing digests: ErasureDigests) async throws {
         var batches = 0
-        try await each("rows") { record in
-            let query = "table=\(ApplyRun.escaped(record["table"]?.text ?? ""))&batch=\(batches)"
-            try await backup.send("POST", "\(route)/rows?\(query)", bytes: Array((record["content"]?.text ?? "").utf8))
+        func upload(_ content: String, to table: String) async throws {
+            let query = "table=\(ApplyRun.escaped(table))&batch=\(batches)"
+            try await backup.send("POST", "\(route)/rows?\(query)", bytes: Array(content.utf8))
             batches += 1
         }
+        try await each("rows") { try await upload($0["content"]?.text ?? "", to: $0["table"]?.text ?? "") }
+        for content in digests.batches { try await upload(content, to: ErasureDigests.table) }
         let deadline = ContinuousClock.now + Self.timeLimit
         while ContinuousClock.now < deadline {
             let input = JSONValue.object(["batches": .number(Double(batches))])

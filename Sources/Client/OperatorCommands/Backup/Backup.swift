@@ -14,9 +14,11 @@ struct Backup: AsyncParsableCommand {
         subcommands: [BackupCreate.self, BackupKeys.self, BackupRestore.self])
 
     /// Writes all pages of a list into a file.
-    /// - Returns: how many records it has, and the first page.
+    /// - Parameter appendix: returns further records, after the last page was read.
+    /// - Returns: how many records the list has, and its first page.
     static func write(
-        _ path: String, _ kind: BackupFile.Kind, of list: String, from client: APIClient
+        _ path: String, _ kind: BackupFile.Kind, of list: String, from client: APIClient,
+        appendix: () async throws -> [JSONValue] = { [] }
     ) async throws -> (count: Int, first: JSONValue) {
         let first = try await page(of: list, after: nil, from: client)
         var page = first
@@ -32,8 +34,10 @@ struct Backup: AsyncParsableCommand {
                     throw CommandFailure(.failed, "The version floor rose during the backup. Run the command again.")
                 }
             }
+            let count = file.count
+            for record in try await appendix() { try file.write(record) }
             try file.finish()
-            return (file.count, first)
+            return (count, first)
         } catch {
             file.discard()
             throw CommandFailure(error, doing: "\(path) was not written")
@@ -69,7 +73,20 @@ struct Backup: AsyncParsableCommand {
         // Of two at once, the older keys could come to stand last.
         let lock = try PrivateFile.lockFolder(of: path)
         defer { try? lock.close() }
-        let (count, first) = try await write(path, .keys, of: "backups/keys", from: try options.client())
+        let client = try options.client()
+        var digests = ErasureDigests()
+        // The applications may have lost their database. A missing or damaged file is replaced all the same.
+        _ = try? await BackupFile.read(path, .keys) { digests.take($0) }
+        var obstacle: String?
+        let (count, first) = try await write(path, .keys, of: "backups/keys", from: client) {
+            obstacle = try await digests.download(from: client)
+            return digests.records
+        }
+        if let obstacle {
+            Console.complain(
+                "Warning: \(path) lacks the newest erased addresses, so erasures still wait for it: \(obstacle)")
+            return count
+        }
         _ = try await ClusterRequest(options: options, failure: "\(path) is written, but erasures still wait for it")
             .send("POST", "/backups/keys/written", .object(["lastErasure": first["lastErasure"] ?? .null]))
         return count

@@ -22,7 +22,11 @@ struct BackupRestore: AsyncParsableCommand {
 
     func run() async throws {
         var known: [String: JSONValue] = [:]
-        let keysHeader = try await BackupFile.read(keys, .keys) { known[RestoreRun.holder(of: $0) ?? ""] = $0["keys"] }
+        var digests = ErasureDigests()
+        let keysHeader = try await BackupFile.read(keys, .keys) { record in
+            if let holder = RestoreRun.holder(of: record) { known[holder] = record["keys"] }
+            digests.take(record)
+        }
         // The whole file is looked at before anything is done.
         var count = 0
         let header = try await BackupFile.read(file, .records) { _ in count += 1 }
@@ -49,7 +53,7 @@ struct BackupRestore: AsyncParsableCommand {
                         + "this again, or add --skip-refused to go on without the notes and files of refused conversations."
                 )
             }
-            try await applications?.restoreDatabase()
+            try await applications?.restoreDatabase(erasing: digests)
         }
         try await applications?.restoreFiles()
         guard refused.isEmpty else {

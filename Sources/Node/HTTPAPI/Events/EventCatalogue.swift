@@ -97,7 +97,7 @@ enum EventCatalogue {
         ("conversation.wrappedUp", "segment code ticket? attempt?", "A segment got its wrap-up code."),
         ("conversation.ended", "endReason", "The conversation ended."),
         ("conversation.reopened", "", "The customer wrote again in the thread."),
-        ("conversation.erased", "", "The conversation's personal data was erased."),
+        ("conversation.erased", "erasedCustomer?", "The conversation's personal data was erased."),
         ("conversation.deleted", "", "Its retention period is over. The event has no division."),
         ("workitem.created", "", "The item was created."),
         ("workitem.changed", "fields attributes", "The named fields and attributes changed."),

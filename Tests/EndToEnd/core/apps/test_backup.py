@@ -39,7 +39,7 @@ MANY_NOTES = """
 
 def contents(stack):
     """Returns the schema and the rows, without the rows that change by themselves or stay out of backups."""
-    changing = "sessions|agent_status_times|jobs|feed_positions|erased_conversations|restores"
+    changing = "sessions|agent_status_times|jobs|feed_positions|erased_conversations|erasure_digests|restores"
     changing += "|report_(statuses|gaps|*_quarters)|customer_index*|flow_run_inputs"
     changing += "|journey_(events|conversations|customers|feed_starts)"
     dump = postgres_client(stack, "pg_dump", f"--exclude-table-data=({changing})")

@@ -133,8 +133,13 @@ def test_an_erasure_that_fails_stays_open_while_another_finishes(stack, centre, 
     assert numbers_on(stack, contacts) == []
 
 
-def test_an_erasure_is_not_confirmed_while_one_of_its_conversations_fails(stack, centre):
+def test_a_conversation_that_fails_holds_back_only_its_own_erasure(stack, centre):
     marker = new_marker()
+    earlier = centre.admin.post(
+        "/conversations", {"mediaType": "chat", "queue": centre.queue(), "customer": {"email": centre.email("ben")}}
+    )
+    until(lambda: centre.admin.request("GET", f"/customers/{earlier['customerId']}/journey").json().get("items"), "Ben")
+    others = [centre.admin.delete(f"/customers/{earlier['customerId']}")]
     contact = {"mediaType": "chat", "queue": centre.queue(), "customer": {"email": centre.email("ann")}}
     chat = centre.admin.post("/conversations", contact)
     path = f"/customers/{chat['customerId']}"
@@ -147,6 +152,10 @@ def test_an_erasure_is_not_confirmed_while_one_of_its_conversations_fails(stack,
         until_equal(lambda: alerts_about(stack, chat["id"]), ["An event cannot be processed: erasure"])
         postponed = f"SELECT id FROM jobs WHERE key = '{erasure['id']}' AND run_at > now()"
         until(lambda: sql(stack, postponed), "the confirmation to be postponed")
+        centre.admin.post(f"/conversations/{earlier['id']}/abandon")
+        others.append(centre.admin.delete(f"/customers/{centre.customer('Cleo')}"))
+        for other in others:
+            wait_for(centre.admin, other)
         assert operation(centre.admin, erasure)["awaiting"] == ["tandem-apps"]
     retry_now(stack)
 
@@ -208,24 +217,32 @@ def test_export_and_erasure_use_the_current_addresses_while_the_index_lags(stack
 
 
 def test_a_restore_does_not_bring_back_the_contacts_of_erased_customers(site, tmp_path):
-    before, after, kept, unlisted = numbers = [new_number() for _ in range(4)]
+    before, after, added, returned, kept, unlisted = numbers = [new_number() for _ in range(6)]
     with Stack() as old, Centre(old, site.origin) as centre:
-        contacts = Outbound(centre).contact_list([before, after, kept])
-        paths = {number: f"/customers/{centre.customer('Ann', phones=[number])}" for number in numbers}
+        outbound = Outbound(centre)
+        contacts = outbound.contact_list([before, after, added, kept])
+        paths = {one: f"/customers/{centre.customer('Ann', phones=[one])}" for one in numbers if one != added}
         until(lambda: old.admin.get("/erasure-participants")["items"], "the applications to register")
+        wait_for(old.admin, old.admin.delete(paths[returned]))
+        outbound.add(contacts, [{"phone": returned}])
         with refusing(old, "DELETE ON contacts", "true", "53100"):
             old.admin.delete(paths[before])
             until_equal(lambda: old.admin.request("GET", paths[before]).status_code, 404)
             run_backup(old, tmp_path, "create", "backup", "--keys", "keys")
-        old.admin.delete(paths[after])
-        run_backup(old, tmp_path, "keys", "keys")
+            old.admin.call("PATCH", paths[after], {"phones": [after, added]})
+            old.admin.delete(paths[after])
+            until_equal(lambda: old.admin.request("GET", paths[after]).status_code, 404)
+            run_backup(old, tmp_path, "keys", "keys")
+        # A node cannot list the erased addresses, so the file keeps those that it has.
+        assert "erasures still wait" in run_backup(old, tmp_path, "keys", "keys", server=old.node_urls["n1"])
     assert unlisted not in (tmp_path / "backup.applications").read_text()
+    assert [one for one in numbers if one[1:] in (tmp_path / "keys").read_text()] == []
 
     with Stack() as new:
         restore(new, tmp_path)
 
-        assert numbers_on(new, contacts) == [kept]
-        assert traces(new, before) == traces(new, after) == []
+        assert numbers_on(new, contacts) == [kept, returned]
+        assert traces(new, before) == traces(new, after) == traces(new, added) == []
 
 
 def test_only_a_participants_owner_reads_the_retained_identifiers(stack, centre):

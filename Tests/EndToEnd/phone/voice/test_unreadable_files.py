@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from support.feed import refusing, sql
 from support.fixtures import own_stack
 from support.marker import traces
 from support.payments import ASK_NUMBER, AssistedPayment
@@ -160,9 +161,15 @@ def test_a_kept_file_is_deleted_with_its_customer_or_after_a_week(stack, calls, 
     folder = set_aside(stack, name)[0].parent
     assert sorted(file.suffix for file in folder.iterdir()) == [".json", ".ulaw", ".ulaw"]
 
-    stack.api("compliance").delete(f"/customers/{centre.conversation(conversation)['customerId']}")
+    path = f"/customers/{centre.conversation(conversation)['customerId']}"
+    with refusing(stack, "DELETE ON set_aside_files", "true"):
+        operation = f"/cluster/operations/{stack.api('compliance').delete(path)['id']}"
+        postponed = "SELECT id FROM jobs WHERE kind = 'erasure.confirm' AND run_at > now()"
+        until(lambda: sql(stack, postponed), "the confirmation to wait for the sweep")
+        assert stack.admin.get(operation)["awaiting"] == ["tandem-apps"]
 
-    until(lambda: not folder.exists(), "the erasure of the file and its audio")
+    until_equal(lambda: stack.admin.get(operation)["state"], "done")
+    assert not folder.exists()
     assert "set_aside_files" not in traces(stack, call.caller)
     assert set_aside(stack, "stray.json")
     stack.advance(hours=7 * 24 + 1)

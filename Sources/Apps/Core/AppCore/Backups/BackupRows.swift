@@ -7,6 +7,8 @@ struct BackupRows: APIModel {
     ]
     /// The most bytes of `content` that a restore accepts. A page ends after `pageBytes`, before quoting.
     static let contentLimit = 12 << 20
+    /// The cursor of the page after the last table.
+    static let lastCursor = "end"
     private static let pageBytes = 1 << 20
     private static let pageRows = 5_000
     /// Blocks of 8 KiB that one page scans.
@@ -23,7 +25,9 @@ struct BackupRows: APIModel {
         guard numbers.count == 3, numbers[0] < tables.count, numbers[2] <= UInt16.max else {
             throw Problem.malformed("The cursor is not one that this list returned.")
         }
-        let (index, table, end) = (numbers[0], tables[numbers[0]], numbers[1] + pageBlocks)
+        let index = numbers[0]
+        let table = tables[index]
+        let end = numbers[1] + pageBlocks
         let page = try await transaction.query(
             """
             SELECT array_agg(line ORDER BY place) AS content, translate(max(place)::text, ',()', '-') AS last,
@@ -43,7 +47,7 @@ struct BackupRows: APIModel {
             } else if try page.get("blocks", as: Int.self) > end {
                 "\(index)-\(end)-0"
             } else {
-                index + 1 < tables.count ? "\(index + 1)-0-0" : BackupIdentifiers.firstCursor
+                index + 1 < tables.count ? "\(index + 1)-0-0" : lastCursor
             }
         return BackupRows(table: table, content: try page.optional("content"), nextCursor: next)
     }

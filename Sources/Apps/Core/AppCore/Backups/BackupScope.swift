@@ -2,7 +2,8 @@ import Database
 
 /// The tables and files that a backup of the applications covers.
 struct BackupScope: Sendable {
-    /// The state of backups and restores in progress. These tables are never backed up or replaced.
+    /// The state of backups and restores in progress, and ``ErasureDigests``. These tables are never backed up or
+    /// replaced.
     static let ownMigrations = Migrations(
         feature: "backups",
         [
@@ -21,9 +22,10 @@ struct BackupScope: Sendable {
                 content text NOT NULL,
                 PRIMARY KEY (restore, number)
             );
-            """
+            """,
+            "ALTER TABLE restores ADD COLUMN fingerprint text; " + ErasureDigests.schema,
         ])
-    private static let ownTables = ["migrations", "backups", "restores", "restore_batches"]
+    private static let ownTables = ["migrations", "backups", "restores", "restore_batches", "erasure_digests"]
     /// Tables that have rows even in an installation that was never used.
     private static let housekeepingTables = ["feed_positions", "feed_deferred", "jobs"]
 

@@ -1,12 +1,11 @@
 import Database
 import Foundation
-import Hummingbird
 import Logging
 import Synchronization
 
 /// Serves the database as of one moment, and its files, page by page. Any instance can serve any page.
 final class Backups: Sendable {
-    private struct ApplicationBackup: APIModel {
+    struct ApplicationBackup: APIModel {
         let id: String
         let time: Date
         /// The number of migrations of each feature.
@@ -14,15 +13,9 @@ final class Backups: Sendable {
         let keyFingerprint: String
     }
 
-    private struct BackupFileKey: APIModel {
-        let id: String
-    }
-
     /// A backup from which nothing is read for this many seconds is abandoned.
     private static let idleLimit: TimeInterval = 120
     private static let openLimit = 4
-    /// A client that is reading rows requests the next page within this many seconds.
-    private static let pageInterval: TimeInterval = 15
 
     private let scope: BackupScope
     private let services: Services
@@ -36,37 +29,6 @@ final class Backups: Sendable {
         self.logger = logger
     }
 
-    var routes: [Route] {
-        let (path, access) = ("/application-backups", Access.permission(.manageBackups))
-        return [
-            Route(.post, path, "Begin a backup of the database and files", access: access, statuses: [201]) { _, user in
-                try await self.begin(by: user)
-            },
-            Route(
-                .get, "\(path)/{id}/rows", "Read a backup's next rows", access: access,
-                query: Route.paging.filter { $0.name == "cursor" }
-            ) { call, _ in
-                try await self.read(call["id"]) { try await self.rows(after: call.query["cursor"], in: $0) }
-            },
-            Route(.get, "\(path)/{id}/files", "List a backup's files", access: access, query: Route.paging) { call, _ in
-                let keys = try await self.read(call["id"]) {
-                    try await self.scope.fileKeys(after: call.query["cursor"] ?? "", limit: call.limit + 1, in: $0)
-                }
-                return ItemList(keys.map { BackupFileKey(id: $0) }, limit: call.limit, cursor: \.id)
-            },
-            Route(
-                .get, "\(path)/{id}/files/{fileId}", "Read a file; 204 if it has been deleted since the backup began",
-                access: access, output: .bytes, statuses: [200, 204]
-            ) { call, _ in try await self.file(call["fileId"], of: call["id"]) },
-            Route(.delete, "\(path)/{id}", "End a backup and release its snapshot", access: access) { call, _ in
-                let id = call["id"]
-                try await call.services.database.query("DELETE FROM backups WHERE id = \(id)")
-                self.snapshots.withLock { $0[id] = nil }
-                return NoContent()
-            },
-        ]
-    }
-
     /// Releases the snapshots of backups that were abandoned, or ended on another instance.
     @Sendable func releaseSnapshots() async {
         while (try? await Task.sleep(for: .seconds(2))) != nil {
@@ -76,15 +38,30 @@ final class Backups: Sendable {
         }
     }
 
-    static func isAnyBeingRead(_ services: Services) async throws -> Bool {
-        try await !services.database.query("SELECT FROM backups WHERE used_at > \(services.now - pageInterval)").isEmpty
+    func rows(of id: String, after cursor: String?) async throws -> BackupRows {
+        try await read(id) { snapshot in
+            guard cursor == BackupRows.lastCursor else {
+                return try await BackupRows.page(after: cursor, of: scope.tables(in: snapshot), in: snapshot)
+            }
+            let number = try await ErasureDigests(services: services).lastNumber(in: snapshot)
+            return BackupRows(table: ErasureDigests.lastNumberTable, content: number, nextCursor: nil)
+        }
     }
 
-    private func rows(after cursor: String?, in snapshot: Transaction) async throws -> BackupRows {
-        if let cursor, let page = try await BackupIdentifiers(services: services).page(after: cursor, in: snapshot) {
-            return page
-        }
-        return try await BackupRows.page(after: cursor, of: scope.tables(in: snapshot), in: snapshot)
+    func fileKeys(of id: String, after cursor: String, limit: Int) async throws -> [String] {
+        try await read(id) { try await scope.fileKeys(after: cursor, limit: limit, in: $0) }
+    }
+
+    /// Returns nil if the file has been deleted since the backup began.
+    func file(_ key: String, of id: String) async throws -> [UInt8]? {
+        try await renew(id)
+        guard try await scope.hasFile(key, in: services.database) else { return nil }
+        return try await services.files.get(key)
+    }
+
+    func end(_ id: String) async throws {
+        try await services.database.query("DELETE FROM backups WHERE id = \(id)")
+        snapshots.withLock { $0[id] = nil }
     }
 
     private func openBackups() async throws -> [String] {
@@ -92,11 +69,12 @@ final class Backups: Sendable {
         return try await services.database.query("SELECT id FROM backups").map { try $0.get("id") }
     }
 
-    private func begin(by user: Principal) async throws -> ApplicationBackup {
+    func begin(by user: Principal) async throws -> ApplicationBackup {
         guard try await openBackups().count < Self.openLimit else {
             throw Problem.conflict("\(Self.openLimit) backups are in progress. Try again when one has ended.")
         }
-        let (id, snapshot) = (Signer.randomID(), try await DatabaseSnapshot(of: services.database))
+        let id = Signer.randomID()
+        let snapshot = try await DatabaseSnapshot(of: services.database)
         try await services.database.query("INSERT INTO backups VALUES (\(id), \(snapshot.name), \(services.now))")
         snapshots.withLock { $0[id] = snapshot }
         logger.notice("a backup begins", metadata: ["backup": "\(id)", "by": "\(user.id)"])
@@ -121,14 +99,5 @@ final class Backups: Sendable {
             // Either code means an unknown snapshot, depending on the version of PostgreSQL.
             throw Problem.conflict("The instance or database that began this backup has restarted. Begin a new backup.")
         }
-    }
-
-    private func file(_ key: String, of id: String) async throws -> Response {
-        try await renew(id)
-        guard try await scope.hasFile(key, in: services.database), let content = try await services.files.get(key)
-        else {
-            return Response(status: .noContent)
-        }
-        return Response(200, content, type: "application/octet-stream")
     }
 }

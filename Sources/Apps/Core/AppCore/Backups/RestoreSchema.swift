@@ -47,7 +47,8 @@ struct RestoreSchema {
             FOR item IN SELECT conrelid::regclass AS name, conname, pg_get_constraintdef(oid) AS definition
                 FROM pg_constraint WHERE connamespace = space AND contype = 'f'
             LOOP
-                add_keys := add_keys || format('ALTER TABLE %s ADD CONSTRAINT %I %s;', item.name, item.conname, item.definition);
+                add_keys := add_keys
+                    || format('ALTER TABLE %s ADD CONSTRAINT %I %s;', item.name, item.conname, item.definition);
                 EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', item.name, item.conname);
             END LOOP;
             FOR item IN SELECT relname, string_agg(quote_ident(attname), ',') AS names
@@ -65,7 +66,9 @@ struct RestoreSchema {
             FOR item IN SELECT relname, attname FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid
                 WHERE relnamespace = space AND relkind = 'r' AND attidentity <> '' AND NOT attisdropped
             LOOP
-                EXECUTE format('SELECT setval(pg_get_serial_sequence(%1$L, %2$L), max(%2$I)) FROM %1$I', item.relname, item.attname);
+                EXECUTE format(
+                    'SELECT setval(pg_get_serial_sequence(%1$L, %2$L), max(%2$I)) FROM %1$I',
+                    item.relname, item.attname);
             END LOOP;
             EXECUTE add_keys;
         END $$

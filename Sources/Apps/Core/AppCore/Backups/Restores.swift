@@ -6,21 +6,7 @@ import TandemSDK
 ///
 /// The table `restores` has at most one row. Files come last, so that an erased file never reaches the store.
 struct Restores: Sendable {
-    private struct RestoreInput: APIModel {
-        static let rules: [String: FieldRule] = [
-            "versions": FieldRule(.integer(0...100_000), count: 0...200),
-            "replace": FieldRule(note: "Also replace a database that is in use.", standard: .flag(false)),
-        ]
-
-        let versions: [String: Int]
-        let replace: Bool
-    }
-
-    private struct RestoreFinishInput: APIModel {
-        let batches: Int
-    }
-
-    private struct ApplicationRestore: APIModel {
+    struct ApplicationRestore: APIModel {
         enum State: String, Choice {
             case loading, running, done, failed
         }
@@ -30,8 +16,11 @@ struct Restores: Sendable {
         let keyFingerprint: String
     }
 
-    /// Above the largest mail with its added headers.
-    private static let fileLimit = 44 << 20
+    private struct Due: Decodable {
+        let versions: [String: Int]
+        let fingerprint: String?
+    }
+
     private static let tryLock: SQL = "SELECT WHERE pg_try_advisory_xact_lock(hashtextextended('restore', 0))"
     /// The SQLSTATE codes of a deadlock and of a lock timeout.
     private static let lockConflicts = ["40P01", "55P03"]
@@ -50,29 +39,6 @@ struct Restores: Sendable {
         self.logger = logger
     }
 
-    var routes: [Route] {
-        let (path, access) = ("/application-restores/{id}", Access.permission(.manageBackups))
-        return [
-            Route(.put, path, "Begin to restore a backup", access: access) { (call, user, input: RestoreInput) in
-                try await begin(call["id"], input)
-                logger.notice("a restore begins", metadata: ["backup": "\(call["id"])", "by": "\(user.id)"])
-                return try await status(call["id"])
-            },
-            Route(
-                .post, "\(path)/rows", "Upload the content of one page of rows", access: access,
-                query: [.required("table", .identifier), .required("batch", .integer(0...100_000_000))], input: .bytes
-            ) { call, _ in try await storeBatch(call) },
-            Route(
-                .post, "\(path)/finish", "Replace the database; repeat this request while the state is running",
-                access: access
-            ) { (call, _, input: RestoreFinishInput) in try await finish(call["id"], batches: input.batches) },
-            Route(
-                .put, "\(path)/files/{fileId}", "Upload a file, which is stored unless it was erased",
-                access: access, input: .bytes
-            ) { call, _ in try await storeFile(call) },
-        ]
-    }
-
     /// Runs a restore when `finish` asks for it. After a crash, the repeated request starts it again on any instance.
     @Sendable func run() async {
         for await _ in wakeUps.stream {
@@ -84,23 +50,24 @@ struct Restores: Sendable {
                 guard !Task.isCancelled else { return }
                 _ = try? await services.database.query(
                     """
-                    WITH failed AS (UPDATE restores SET state = 'failed', error = \("\(error)") WHERE state = 'running' RETURNING id)
+                    WITH failed AS (
+                        UPDATE restores SET state = 'failed', error = \("\(error)") WHERE state = 'running' RETURNING id)
                     DELETE FROM restore_batches USING failed WHERE restore = id
                     """)
             }
         }
     }
 
-    private func begin(_ id: String, _ input: RestoreInput) async throws {
-        if let reason = Migrations.unknownVersion(among: input.versions, scope.migrations) {
+    func begin(_ id: String, versions: [String: Int], fingerprint: String?, replacing: Bool) async throws {
+        if let reason = Migrations.unknownVersion(among: versions, scope.migrations) {
             throw Problem.conflict("The backup comes from a newer release: \(reason). Restore it with that release.")
         }
-        let versions = String(decoding: try TandemJSON.encode(input.versions), as: UTF8.self)
+        let json = String(decoding: try TandemJSON.encode(versions), as: UTF8.self)
         try await services.database.transaction { transaction in
             guard try await !transaction.query(Self.tryLock).isEmpty else {
                 throw Problem.conflict("A restore is running. Try again when it has ended.")
             }
-            if !input.replace {
+            if !replacing {
                 guard try await transaction.query("SELECT FROM restores WHERE id = \(id) AND state = 'done'").isEmpty
                 else { return }
                 let used = try await scope.tablesInUse(in: transaction).joined(separator: ", ")
@@ -110,40 +77,35 @@ struct Restores: Sendable {
                 }
             }
             try await transaction.query("DELETE FROM restores")
-            try await transaction.query("INSERT INTO restores (id, versions) VALUES (\(id), \(versions))")
+            try await transaction.query(
+                "INSERT INTO restores (id, versions, fingerprint) VALUES (\(id), \(json), \(fingerprint))")
         }
     }
 
-    private func status(_ id: String) async throws -> ApplicationRestore {
-        guard let row = try await services.database.query("SELECT * FROM restores WHERE id = \(id)").first,
-            let state = ApplicationRestore.State(rawValue: try row.get("state"))
-        else { throw Problem.notFound("such restore") }
-        return ApplicationRestore(
-            state: state, error: try row.optional("error"), keyFingerprint: services.signer.fingerprint)
+    func status(_ id: String) async throws -> ApplicationRestore {
+        let rows = try await services.database.query(
+            """
+            SELECT state, error, \(services.signer.fingerprint)::text AS key_fingerprint
+            FROM restores WHERE id = \(id)
+            """
+        )
+        guard let row = rows.first else { throw Problem.notFound("such restore") }
+        return try row.decode()
     }
 
-    private func require(_ state: ApplicationRestore.State, _ id: String) async throws {
+    func require(_ state: ApplicationRestore.State, _ id: String) async throws {
         let actual = try await status(id).state
         guard actual == state else {
             throw Problem.conflict("The restore is \(actual), and must be \(state) for this.")
         }
     }
 
-    private func storeBatch(_ call: Call) async throws -> NoContent {
-        try await require(.loading, call["id"])
-        let bytes = try await call.bytes(limit: BackupRows.contentLimit)
-        guard !bytes.contains(0), let content = String(validating: bytes, as: UTF8.self) else {
-            throw Problem.malformed("The body is not the content of a page of rows.")
-        }
+    func storeBatch(_ number: Int, of id: String, table: String, content: String) async throws {
         try await services.database.query(
-            """
-            INSERT INTO restore_batches VALUES (\(call["id"]), \(call.query["batch"]), \(call.query["table"]), \(content))
-            ON CONFLICT DO NOTHING
-            """)
-        return NoContent()
+            "INSERT INTO restore_batches VALUES (\(id), \(number), \(table), \(content)) ON CONFLICT DO NOTHING")
     }
 
-    private func finish(_ id: String, batches: Int) async throws -> ApplicationRestore {
+    func finish(_ id: String, batches: Int) async throws -> ApplicationRestore {
         try await services.database.query(
             """
             UPDATE restores SET state = 'running'
@@ -158,11 +120,11 @@ struct Restores: Sendable {
     /// Returns false if no restore is due, or another instance runs it.
     private func replaceDatabase(_ transaction: Transaction) async throws -> Bool {
         guard try await !transaction.query(Self.tryLock).isEmpty,
-            let row = try await transaction.query("SELECT versions FROM restores WHERE state = 'running'").first
+            let row = try await transaction.query("SELECT * FROM restores WHERE state = 'running'").first
         else { return false }
-        let versions = try TandemJSON.decode([String: Int].self, from: row.document("versions").encoded)
-        let schema = try await RestoreSchema(loading: versions, scope.migrations, in: transaction)
-        try await erasure.eraseFromRestored(transaction)
+        let due = try row.decode(Due.self)
+        let schema = try await RestoreSchema(loading: due.versions, scope.migrations, in: transaction)
+        try await erasure.eraseFromRestored(fingerprint: due.fingerprint, in: transaction)
         try await transaction.run("DELETE FROM restore_batches")
         for attempt in 1...Self.swapAttempts {
             do {
@@ -178,12 +140,9 @@ struct Restores: Sendable {
         return true
     }
 
-    private func storeFile(_ call: Call) async throws -> NoContent {
-        try await require(.done, call["id"])
-        let (key, content) = (call["fileId"], try await call.bytes(limit: Self.fileLimit))
+    func storeFile(_ content: [UInt8], key: String) async throws {
         try await services.database.transaction { transaction in
             if try await scope.hasFile(key, in: transaction) { try await services.files.put(content, key: key) }
         }
-        return NoContent()
     }
 }

@@ -2,8 +2,10 @@ import Database
 
 /// Personal data that is also stored by phone number, email address or another identifier, without a customer's id.
 package protocol AddressKeyedData: PersonalData {
-    /// Returns those of the identifiers under which anything is stored.
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String]
+    /// Returns a query with the column `identifier`: all under which anything is stored. A restore erases by these.
+    func storedIdentifiers(in transaction: Transaction) async throws -> SQL
+    /// Returns the spelling that ``storedIdentifiers(in:)`` has for one of the cluster's, if it can differ.
+    func storedSpelling(of identifier: String) -> String?
     /// Deletes what is stored under the identifiers of erased customers. It must be safe to repeat.
     func erase(identifiers: [String], in transaction: Transaction) async throws
     /// Returns the lists of a customer's export that depend on the identifiers.
@@ -11,19 +13,10 @@ package protocol AddressKeyedData: PersonalData {
 }
 
 extension AddressKeyedData {
+    package func storedSpelling(of identifier: String) -> String? { nil }
     package func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
 }
 
-extension Transaction {
-    /// Returns the identifiers for which a condition holds. The condition refers to each as `identifier`.
-    package func identifiers(among identifiers: [String], where condition: SQL) async throws -> [String] {
-        try await query("SELECT identifier FROM unnest(\(identifiers)::text[]) AS identifier WHERE \(sql: condition)")
-            .map { try $0.get("identifier") }
-    }
-}
-
 extension Services {
-    var addressKeyedData: [any AddressKeyedData] {
-        personalData.compactMap { $0 as? any AddressKeyedData }
-    }
+    var addressKeyedData: [any AddressKeyedData] { personalData.compactMap { $0 as? any AddressKeyedData } }
 }

@@ -13,6 +13,9 @@ package struct ErasedIdentifiers: Sendable {
         return Set(identifiers + plain).subtracting([""]).sorted()
     }
 
+    /// Whether the cluster retains identifiers for the applications, as it does from version floor 3.
+    package var areRetained: Bool { get async throws { try await page(among: ["none"]) != nil } }
+
     /// Leaves out customers who were erased below version floor 3, or whose erasure is confirmed.
     package func retained(of customers: [String]) async throws -> [ErasedCustomer] {
         var found: [ErasedCustomer] = []
@@ -23,7 +26,7 @@ package struct ErasedIdentifiers: Sendable {
     }
 
     /// Returns nil below version floor 3, and if an operator has unregistered the applications.
-    func page(among ids: [String]? = nil, after cursor: String? = nil) async throws -> Page<ErasedCustomer>? {
+    private func page(among ids: [String]? = nil, after cursor: String? = nil) async throws -> Page<ErasedCustomer>? {
         do {
             return try await services.erasureClient.erasedCustomers(
                 among: ids, after: cursor, as: ErasureConsumer.participant)
@@ -32,11 +35,37 @@ package struct ErasedIdentifiers: Sendable {
         }
     }
 
-    /// Erases what any feature stores under these identifiers.
+    /// Erases what any feature stores under these identifiers, also from the backups that are restored later.
     package func erase(_ identifiers: [String], in transaction: Transaction) async throws {
-        guard !identifiers.isEmpty else { return }
         let spellings = Self.spellings(of: identifiers)
-        for data in services.addressKeyedData { try await data.erase(identifiers: spellings, in: transaction) }
+        try await eraseStored(spellings, in: transaction)
+        try await ErasureDigests(services: services).add(spellings, in: transaction)
+    }
+
+    /// Erases from a restored database by the identifiers that were erased after its backup.
+    func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
+        let erased = try await ErasureDigests(services: services)
+            .erasedSinceBackup(fingerprint: fingerprint, in: transaction)
+        try await eraseStored(erased, in: transaction)
+    }
+
+    /// Returns a page of ``ErasureDigests``. The first page adds the erasures that the consumer may not have reached,
+    /// because the cluster takes the key file as covering them.
+    func digests(after cursor: String?, limit: Int) async throws -> [String] {
+        let digests = ErasureDigests(services: services)
+        var retained = cursor == nil ? try await page() : nil
+        while let customers = retained?.items, !customers.isEmpty {
+            let spellings = Self.spellings(of: customers.flatMap(\.identifiers))
+            try await services.database.transaction { try await digests.add(spellings, in: $0) }
+            guard let next = retained?.nextCursor else { break }
+            retained = try await page(after: next)
+        }
+        return try await digests.entries(after: cursor ?? "", limit: limit)
+    }
+
+    private func eraseStored(_ identifiers: [String], in transaction: Transaction) async throws {
+        guard !identifiers.isEmpty else { return }
+        for data in services.addressKeyedData { try await data.erase(identifiers: identifiers, in: transaction) }
     }
 }
 

@@ -18,8 +18,6 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     static let participant = "tandem-apps"
-    private static let confirmKind = "erasure.confirm"
-    private static let confirmPause: TimeInterval = 3
     /// Conversations that a resynchronization looks up in the cluster at once.
     private static let lookupLimit = 16
     /// A lookup outlasts the failover of a node, because a failure restarts the whole resynchronization.
@@ -33,18 +31,8 @@ struct ErasureConsumer: FeedConsumer {
 
     private var cluster: TandemClient { services.erasureClient }
     private var deferred: DeferredEvents { DeferredEvents(self, services) }
-
-    /// Retried for about six weeks.
-    var confirmJob: JobKind {
-        JobKind(Self.confirmKind, .atLeastOnce(attempts: 1_000)) { job in
-            guard try await mayConfirm() else { return .again(at: services.now + Self.confirmPause) }
-            do {
-                try await cluster.confirmErasure(job.key, as: Self.participant)
-            } catch let error as TandemError where error.status == 404 {
-                // An operator has unregistered the applications, so nothing waits for them.
-            }
-            return .done
-        }
+    var confirmation: ErasureConfirmation {
+        ErasureConfirmation(services: services, features: features, deferred: deferred)
     }
 
     func prepare() async throws { try await cluster.registerErasureParticipant(Self.participant) }
@@ -56,22 +44,22 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        func conversations(_ name: String) -> [String] {
-            events.filter { $0.type == "com.tandem.conversation.\(name).v1" }
+        func conversations(_ type: EventType) -> [String] {
+            events.filter { $0.typeValue == type }
                 .map { String($0.subject.trimmingPrefix("conversation/")) }
         }
-        let reported = try events.filter { $0.type == "com.tandem.erasure.conversationErased.v1" }
+        let reported = try events.filter { $0.typeValue == .erasureConversationErased }
             .map { try $0.data(as: ConversationErased.self).conversation }
-        let erased = conversations("erased")
+        let erased = conversations(.conversationErased)
         try await ErasedConversations.add(erased, in: transaction)
         try await erase(erased + reported, in: transaction)
-        try await expire(conversations("deleted"), in: transaction)
-        let customers = events.filter { $0.type == "com.tandem.customer.erased.v1" }
+        try await expire(conversations(.conversationDeleted), in: transaction)
+        let customers = events.filter { $0.typeValue == .customerErased }
         try await erase(customers: customers.map { String($0.subject.trimmingPrefix("customer/")) }, in: transaction)
-        for event in events where event.type == "com.tandem.erasure.purged.v1" {
+        for event in events where event.typeValue == .erasurePurged {
             let purged = try event.data(as: Purged.self)
             try await erase(customers: purged.customers, in: transaction)
-            try await confirm(purged.erasure, in: transaction)
+            try await confirmation.schedule(purged.erasure, in: transaction)
         }
     }
 
@@ -107,7 +95,7 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     /// Applies the erasures since a backup to its rows. A restored cluster lacks the conversations of erased customers.
-    func eraseFromRestored(_ transaction: Transaction) async throws {
+    func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
         try await lookUpStoredConversations(in: transaction) { erased, unknown in
             try await ErasedConversations.insert(erased, in: transaction)
             try await erase(erased + unknown, in: transaction)
@@ -121,7 +109,7 @@ struct ErasureConsumer: FeedConsumer {
                 try await feature.erase(customers: page.filter { !known.contains($0) }, in: transaction)
             }
         }
-        try await BackupIdentifiers(services: services).eraseUnknownCustomers(in: transaction)
+        try await ErasedIdentifiers(services).eraseFromRestored(fingerprint: fingerprint, in: transaction)
     }
 
     private func erase(customers: [String], in transaction: Transaction) async throws {
@@ -142,19 +130,6 @@ struct ErasureConsumer: FeedConsumer {
         for feature in features { try await feature.expire(conversations, in: transaction) }
         try await services.jobs.delete(ofConversations: conversations, in: transaction)
         try await ErasedConversations.remove(conversations, in: transaction)
-    }
-
-    /// Uses a job, so that the cluster receives the confirmation only after the deletions are committed.
-    private func confirm(_ erasure: String, in transaction: Transaction) async throws {
-        try await services.jobs.schedule(Self.confirmKind, key: erasure, at: services.now, in: transaction)
-    }
-
-    /// The events of a conversation do not name their erasure, so one that fails holds back every confirmation.
-    /// A backup does too: its snapshot can have the erased rows, and then needs the retained identifiers.
-    private func mayConfirm() async throws -> Bool {
-        let failing: Int = try await services.database.query(deferred.count(under: "conversation/"))[0].get("count")
-        guard failing == 0 else { return false }
-        return try await !Backups.isAnyBeingRead(services)
     }
 
     private func lookUpStoredConversations(

@@ -4,10 +4,18 @@ import JSONDocuments
 import Logging
 import TandemSDK
 
-/// Sets aside the events that one consumer fails to apply, with the later events of the same records, and retries them in order.
+/// Sets aside the events that one consumer fails to apply, with the later events of the same records, and retries them
+/// in order.
 package struct DeferredEvents: Sendable {
     private struct LimitReached: Error, CustomStringConvertible {
         var description: String { "\(limit) events are set aside already; the consumer waits until retries succeed" }
+    }
+
+    private struct Entry: Decodable {
+        let id: Int
+        let event: JSONValue
+        let attempts: Int
+        let deferredAt: Date
     }
 
     static let schema = """
@@ -45,9 +53,15 @@ package struct DeferredEvents: Sendable {
         services.providers(of: (any FeedFailureReporter.Type).self)
     }
 
-    /// Returns a query for the number of deferred events whose record has this prefix.
-    func count(under prefix: String = "") -> SQL {
-        "SELECT count(*) FROM feed_deferred WHERE \(sql: isOwn) AND starts_with(record, \(prefix))"
+    /// Returns a query for the number of deferred events, of all records or of these.
+    func count(of records: [String]? = nil) -> SQL {
+        let isWanted: SQL = records.map { "record = ANY(\($0))" } ?? "true"
+        return "SELECT count(*) FROM feed_deferred WHERE \(sql: isOwn) AND \(sql: isWanted)"
+    }
+
+    /// Returns a query with the column `record` and the JSON column `event`.
+    func events(ofTypes types: [String]) -> SQL {
+        "SELECT record, event::json FROM feed_deferred WHERE \(sql: isOwn) AND type = ANY(\(types))"
     }
 
     func defers(_ error: any Error) -> Bool {
@@ -107,22 +121,23 @@ package struct DeferredEvents: Sendable {
         for row in try await transaction.query(
             "SELECT * FROM feed_deferred WHERE \(sql: isOfRecord) ORDER BY id LIMIT \(Self.roundLimit) FOR UPDATE")
         {
-            let id: Int = try row.get("id")
-            let event = try TandemEvent(row.document("event"))
+            let entry = try row.decode(Entry.self)
+            let event = try TandemEvent(entry.event)
             do {
                 try await transaction.savepoint { transaction in
                     try await consumer.apply([event], in: transaction)
                     try await erasure.eraseAgainIfErased(record, in: transaction)
                 }
             } catch  where !Task.isCancelled {
-                let failure = try FeedFailure(row)
-                let attempts = try row.get("attempts", as: Int.self) + 1
-                let age = services.now.timeIntervalSince(try row.get("deferred_at"))
+                let failure = try row.decode(FeedFailure.self)
+                let attempts = entry.attempts + 1
+                let age = services.now.timeIntervalSince(entry.deferredAt)
                 let mayDrop = !consumer.needsEveryEvent && !FeedRetryPolicy.isOutage(error)
                 guard mayDrop, FeedRetryPolicy.isExhausted(attempts: attempts, age: age) else {
                     try await transaction.query(
                         """
-                        UPDATE feed_deferred SET attempts = CASE WHEN id = \(id) THEN \(attempts) ELSE attempts END,
+                        UPDATE feed_deferred
+                        SET attempts = CASE WHEN id = \(entry.id) THEN \(attempts) ELSE attempts END,
                             retry_at = \(services.now + FeedRetryPolicy.pause(afterAttempt: attempts))
                         WHERE \(sql: isOfRecord)
                         """)
@@ -134,7 +149,7 @@ package struct DeferredEvents: Sendable {
                     try await reporter.report(dropped: failure, of: consumer.name, services, in: transaction)
                 }
             }
-            try await transaction.query("DELETE FROM feed_deferred WHERE id = \(id)")
+            try await transaction.query("DELETE FROM feed_deferred WHERE id = \(entry.id)")
         }
     }
 
@@ -143,12 +158,12 @@ package struct DeferredEvents: Sendable {
         let rows = try await transaction.query(
             """
             INSERT INTO feed_deferred (consumer, record, event_id, type, event, attempts, deferred_at, retry_at)
-            SELECT \(consumer.name), \(consumer.record(of: event)), \(event.id), \(event.type), \(event.json), \(attempts),
-                \(services.now), \(services.now)
+            SELECT \(consumer.name), \(consumer.record(of: event)), \(event.id), \(event.type), \(event.json),
+                \(attempts), \(services.now), \(services.now)
             WHERE (\(sql: count())) < \(Self.limit) RETURNING record, event_id, type
             """)
         guard let row = rows.first else { throw LimitReached() }
-        return try FeedFailure(row)
+        return try row.decode()
     }
 
     private func report(in transaction: Transaction) async throws {
@@ -157,7 +172,7 @@ package struct DeferredEvents: Sendable {
             SELECT record, event_id, type FROM feed_deferred
             WHERE \(sql: isOwn) AND attempts >= \(FeedRetryPolicy.alertAttempts) ORDER BY id LIMIT \(Self.reportedLimit)
             """
-        ).map(FeedFailure.init)
+        ).decode(FeedFailure.self)
         for reporter in reporters {
             try await reporter.report(failing: failures, of: consumer.name, services, in: transaction)
         }

@@ -12,8 +12,9 @@ package protocol FeedConsumer: Sendable {
 
     /// Runs when this instance first becomes the consumer.
     func prepare() async throws
-    /// Catches up without the feed: on the first start, and after the stored position has expired. It must be safe to repeat.
-    /// The new position is taken before this call, so later events can describe changes that it has already seen.
+    /// Catches up without the feed: on the first start, and after the stored position has expired. It must be safe to
+    /// repeat. The new position is taken before this call, so later events can describe changes that it has already
+    /// seen.
     /// - Parameter database: the consumer's own connection, which loses the lock if it is idle for ten minutes.
     func resynchronize(in database: Database) async throws
     /// Applies a batch. The transaction also stores the position, so each event takes effect exactly once.

@@ -1,16 +1,15 @@
 import Database
 
 /// An event that a consumer could not apply. It holds only ids, because the error can quote personal data.
-package struct FeedFailure: Sendable {
+package struct FeedFailure: Decodable, Sendable {
+    private enum CodingKeys: String, CodingKey {
+        case record, eventID
+        case eventType = "type"
+    }
+
     package let record: String
     package let eventID: String
     package let eventType: String
-
-    init(_ row: Row) throws {
-        record = try row.get("record")
-        eventID = try row.get("event_id")
-        eventType = try row.get("type")
-    }
 }
 
 /// A feature that informs people of events that keep failing.

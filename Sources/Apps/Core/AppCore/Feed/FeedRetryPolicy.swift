@@ -6,8 +6,8 @@ import TandemSDK
 package enum FeedRetryPolicy {
     /// Failed attempts after which administrators are alerted.
     static let alertAttempts = 3
-    /// An error that looks like an outage, such as a timeout, can be due to one event. That event is deferred once it has
-    /// stalled its consumer for this long, while all shards are readable and the database accepts writes.
+    /// An error that looks like an outage, such as a timeout, can be due to one event. That event is deferred once it
+    /// has stalled its consumer for this long, while all shards are readable and the database accepts writes.
     static let stallLimit: TimeInterval = 60
     private static let longestPause: TimeInterval = 300
     /// An event is dropped only when it has reached both limits, so downtime alone never drops one.

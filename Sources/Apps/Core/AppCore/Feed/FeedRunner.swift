@@ -75,7 +75,10 @@ final class FeedRunner: Sendable {
             if hasDeferred { try await deferred.retry(erasure: erasure, in: database) }
             if page.next != stored { try await commit(page, from: stored) }
             let lag = page.items.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
-            statistics.withLock { ($0.state, $0.lagSeconds) = (.consuming, lag ?? 0) }
+            statistics.withLock {
+                $0.state = .consuming
+                $0.lagSeconds = lag ?? 0
+            }
             try await Task.sleep(for: page.items.count < Self.batchLimit ? consumer.batchInterval : .zero)
         }
     }
@@ -162,7 +165,8 @@ final class FeedRunner: Sendable {
         var lag = MetricFamily("tandem_apps_feed_lag_seconds", "The age of the oldest event in the last batch.")
         var deferred = MetricFamily("tandem_apps_feed_deferred_events", "Events that are set aside for a retry.")
         for runner in runners {
-            let (name, current) = (runner.consumer.name, runner.statistics.withLock { $0 })
+            let name = runner.consumer.name
+            let current = runner.statistics.withLock { $0 }
             for state in State.allCases {
                 states.add(state == current.state ? 1 : 0, ["consumer": name, "state": state.rawValue])
             }

@@ -37,12 +37,22 @@ enum Forwarder {
             return stream(try await client.stream(target, headers: headers), until: request.body, or: watch)
         }
         let body = try await call.bytes(limit: limit)
+        await prepareErasure(call)
         let method = request.method == .head ? .get : request.method
         let response = try await client.send(
             method.rawValue, target, body: body.isEmpty ? nil : body, headers: headers, waitsWhenRateLimited: false)
         return Response(
             status: .init(code: response.status), headers: fields(of: response),
             body: .init(byteBuffer: ByteBuffer(bytes: response.body)))
+    }
+
+    /// Lets the features read a customer one last time, if the request is to erase it.
+    private static func prepareErasure(_ call: Call) async {
+        let prefix = TandemClient.basePath + "/customers/"
+        guard call.request.method == .delete, call.request.uri.path.hasPrefix(prefix) else { return }
+        let customer = String(call.request.uri.path.dropFirst(prefix.count))
+        guard !customer.contains("/"), (try? await call.principal())?.has(.exportCustomers) == true else { return }
+        for data in call.services.personalData { await data.willErase(customer: customer) }
     }
 
     /// Whether the caller relies on a session or an OAuth client's token, which only the applications can check.

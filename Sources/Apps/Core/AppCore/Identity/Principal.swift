@@ -31,7 +31,7 @@ package struct Permission: Sendable {
     package static let useDesktop = Permission("desktop.use", roles: [.agent], isEmbeddable: true)
     package static let readAudit = Permission("audit.read", roles: [.admin])
     package static let readMetrics = Permission("metrics.read", roles: [.admin, .reporting])
-    static let exportCustomers = Permission("customers.export", roles: [.admin, .compliance])
+    package static let exportCustomers = Permission("customers.export", roles: [.admin, .compliance])
     package static let manageBackups = Permission("backups.manage", roles: [.admin])
     static let moveTestClock = Permission("testClock.move", roles: [.admin])
 }

@@ -53,7 +53,7 @@ package struct AppInstance: Service {
             feature: "core",
             [
                 JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedRunner.schema,
-                ErasedConversations.schema, DeferredEvents.schema, BackupIdentifiers.schema,
+                ErasedConversations.schema, DeferredEvents.schema,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
     }
@@ -88,11 +88,13 @@ package struct AppInstance: Service {
         }
         let erasure = ErasureConsumer(services: services, features: services.personalData)
         registry.feedConsumers.append(erasure)
-        registry.jobs.append(erasure.confirmJob)
-        registry.routes.append(CustomerExport.route(erasure.features))
+        registry.jobs.append(erasure.confirmation.job)
+        registry.routes.append(CustomerExport(services: services, features: erasure.features).route)
         let scope = BackupScope(features, migrations)
-        let (backups, restores) = (Backups(scope, services, logger), Restores(scope, erasure, services, logger))
-        registry.routes += backups.routes + restores.routes
+        let backups = Backups(scope, services, logger)
+        let restores = Restores(scope, erasure, services, logger)
+        registry.routes +=
+            BackupRoutes(backups: backups).routes + RestoreRoutes(restores: restores, logger: logger).routes
         registry.backgroundTasks += [backups.releaseSnapshots, restores.run]
         registry.routes += ConfigurationTables.routes(for: registry.configurationKinds)
         services.batchKinds.withLock { [kinds = registry.batchKinds] in $0 = kinds }

@@ -21,17 +21,14 @@ package struct ContactData: AddressKeyedData {
         )
     }
 
-    package func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        let addresses = identifiers.compactMap(Self.address)
-        let found = try await transaction.identifiers(
-            among: addresses,
-            where: """
-                EXISTS (SELECT FROM contacts WHERE addresses && ARRAY[identifier])
-                OR EXISTS (SELECT FROM campaign_attempts WHERE address = identifier)
-                OR identifier IN (SELECT address FROM do_not_contact WHERE id = ANY(\(addresses.map(\.digest))))
-                """)
-        return identifiers.filter { Self.address($0).map { found.contains($0) } ?? false }
+    package func storedIdentifiers(in transaction: Transaction) -> SQL {
+        """
+        SELECT unnest(addresses) AS identifier FROM contacts
+        UNION ALL SELECT address FROM campaign_attempts UNION ALL SELECT address FROM do_not_contact
+        """
     }
+
+    package func storedSpelling(of identifier: String) -> String? { Self.address(identifier) }
 
     package func erase(identifiers: [String], in transaction: Transaction) async throws {
         try await Self.erase(addresses: identifiers.compactMap(Self.address), services, in: transaction)

@@ -90,7 +90,7 @@ struct CallLog: AddressKeyedData {
 
     /// The report on authentication keeps its counts.
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        try await SetAsideFiles.erase(naming: conversations, in: transaction)
+        try await SetAsideFiles.erase(naming: conversations, at: services.now, in: transaction)
         try await CallDetails.anonymize(where: "conversation = ANY(\(conversations))", in: transaction)
         try await transaction.query(
             """
@@ -99,13 +99,16 @@ struct CallLog: AddressKeyedData {
             """)
     }
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        try await transaction.identifiers(
-            among: identifiers, where: "EXISTS (SELECT FROM call_details WHERE numbers && ARRAY[identifier])")
+    func storedIdentifiers(in transaction: Transaction) -> SQL {
+        "SELECT unnest(numbers) AS identifier FROM call_details"
+    }
+
+    func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool {
+        try await !SetAsideFiles.hasErasedFolders(since: erasure.createdAt, in: services.database)
     }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await SetAsideFiles.erase(naming: identifiers, in: transaction)
+        try await SetAsideFiles.erase(naming: identifiers, at: services.now, in: transaction)
         try await CallDetails.anonymize(where: "numbers && \(identifiers)::text[]", in: transaction)
     }
 

@@ -9,7 +9,8 @@ import PhoneSetup
 /// The retention and erasure of the folders under `unreadable`.
 ///
 /// Any instance can run an erasure, but only one has the files. A table therefore lists the conversations and numbers
-/// that each folder names. An erasure clears that list, and the next sweep deletes the folder.
+/// that each folder names. An erasure clears that list and sets the time, and waits for the next sweep to delete the
+/// folder.
 struct SetAsideFiles {
     static let schema =
         "CREATE TABLE set_aside_files (name text PRIMARY KEY, subjects text[], time timestamptz NOT NULL)"
@@ -17,13 +18,23 @@ struct SetAsideFiles {
     /// Enough for the file, recording and detail of every call. Beyond it, the oldest folders are deleted.
     private static let folderLimit = 3 * Exchange.callLimit
     private static let namesInAlert = 10
+    /// Allows for the difference between the clocks of nodes and instances.
+    private static let clockTolerance: TimeInterval = 60
 
     let folder: AsteriskFolder
     let services: Services
 
     /// - Parameter subjects: ids of conversations, or phone numbers.
-    static func erase(naming subjects: [String], in transaction: Transaction) async throws {
-        try await transaction.query("UPDATE set_aside_files SET subjects = NULL WHERE subjects && \(subjects)::text[]")
+    static func erase(naming subjects: [String], at time: Date, in transaction: Transaction) async throws {
+        try await transaction.query(
+            "UPDATE set_aside_files SET subjects = NULL, time = \(time) WHERE subjects && \(subjects)::text[]")
+    }
+
+    /// Whether a folder that was erased since this time is still on disk.
+    static func hasErasedFolders(since time: Date, in database: Database) async throws -> Bool {
+        try await !database.query(
+            "SELECT FROM set_aside_files WHERE subjects IS NULL AND time > \(time - clockTolerance) LIMIT 1"
+        ).isEmpty
     }
 
     /// Registers new folders and deletes those that are due. Returns an alert while any remain.
@@ -45,7 +56,7 @@ struct SetAsideFiles {
             let name: String = try row.get("name")
             let isDue: Bool = try row.get("is_due")
             let isEmpty = folder.names(in: .unreadable, name).isEmpty
-            if isDue || isEmpty || kept.count == Self.folderLimit { delete(name) } else { kept.append(name) }
+            if isDue || isEmpty || kept.count == Self.folderLimit { try await delete(name) } else { kept.append(name) }
         }
         guard let newest = kept.first else { return nil }
         let listed = kept.prefix(Self.namesInAlert).joined(separator: ", ")
@@ -78,11 +89,12 @@ struct SetAsideFiles {
         }
     }
 
-    private func delete(_ name: String) {
+    private func delete(_ name: String) async throws {
         do {
             try FileManager.default.removeItem(atPath: folder.path(.unreadable, name))
         } catch {
-            services.failures.report("a file that was set aside cannot be deleted", error, ["file": "\(name)"])
+            return services.failures.report("a file that was set aside cannot be deleted", error, ["file": "\(name)"])
         }
+        try await services.database.query("DELETE FROM set_aside_files WHERE name = \(name)")
     }
 }

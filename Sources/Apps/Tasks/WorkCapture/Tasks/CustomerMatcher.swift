@@ -13,8 +13,6 @@ struct CustomerMatcher: FeedConsumer {
         let id: String
         let division: String?
         let contact: JSONValue
-        /// Those of the wanted identifiers that it names.
-        let identifiers: [String]
     }
 
     private static let kind = "capture.match"
@@ -69,15 +67,30 @@ struct CustomerMatcher: FeedConsumer {
             WHERE \(sql: Self.unmatched) AND contact->'keys' ?| \(identifiers.map(Self.key))::text[]
             """)
         guard !rows.isEmpty else { return [] }
-        let country = try await services.captureClient(division: nil).json("organization")["country"]?.text
+        let country = try await country()
         return try rows.compactMap { row in
             let contact = try row.document("contact")
-            let named = (contact["identifiers"]?.members ?? []).compactMap { Self.normalized($0, country: country) }
-                .filter { identifiers.contains($0) }
-            guard !named.isEmpty else { return nil }
-            return try UnmatchedTask(
-                id: row.get("id"), division: row.optional("division"), contact: contact, identifiers: named)
+            guard Self.identifiers(in: contact, country: country).contains(where: identifiers.contains) else {
+                return nil
+            }
+            return try UnmatchedTask(id: row.get("id"), division: row.optional("division"), contact: contact)
         }
+    }
+
+    /// Returns the identifiers of all tasks without a customer, as the cluster spells them.
+    func unmatchedIdentifiers(in database: some SQLExecutor) async throws -> [String] {
+        let rows = try await database.query("SELECT contact FROM captured_tasks WHERE \(sql: Self.unmatched)")
+        guard !rows.isEmpty else { return [] }
+        let country = try await country()
+        return try rows.flatMap { Self.identifiers(in: try $0.document("contact"), country: country) }
+    }
+
+    private func country() async throws -> String? {
+        try await services.captureClient(division: nil).organization().country
+    }
+
+    private static func identifiers(in contact: JSONValue, country: String?) -> [String] {
+        (contact["identifiers"]?.members ?? []).compactMap { normalized($0, country: country) }
     }
 
     private static func normalized(_ identifier: JSONValue.Member, country: String?) -> String? {

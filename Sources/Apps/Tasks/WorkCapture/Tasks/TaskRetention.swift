@@ -48,8 +48,8 @@ struct TaskRetention: AddressKeyedData {
         ["capturedTasks": items(where: "conversation = ANY(\(conversations))", limit)]
     }
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        try await matcher.unmatchedTasks(naming: identifiers, in: transaction).flatMap(\.identifiers)
+    func storedIdentifiers(in transaction: Transaction) async throws -> SQL {
+        "SELECT unnest(\(try await matcher.unmatchedIdentifiers(in: transaction))::text[]) AS identifier"
     }
 
     /// Covers the tasks that ``CustomerMatcher`` has not linked yet, except those of a customer who shares the identifier.

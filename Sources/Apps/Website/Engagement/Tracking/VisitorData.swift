@@ -39,9 +39,8 @@ struct VisitorData: AddressKeyedData {
         ]
     }
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        try await transaction.identifiers(
-            among: identifiers, where: "EXISTS (SELECT FROM web_visitors WHERE email = identifier)")
+    func storedIdentifiers(in transaction: Transaction) -> SQL {
+        "SELECT email AS identifier FROM web_visitors"
     }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {

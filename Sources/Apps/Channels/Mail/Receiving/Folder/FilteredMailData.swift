@@ -17,11 +17,11 @@ struct FilteredMailData: AddressKeyedData {
         try await FilteredFolder(services: services).delete(where: condition, in: transaction)
     }
 
-    func stored(among identifiers: [String], in transaction: Transaction) async throws -> [String] {
-        let parties = try await transaction.identifiers(
-            among: identifiers.map(Self.party), where: "EXISTS (SELECT FROM mail_filtered WHERE party = identifier)")
-        return identifiers.filter { parties.contains(Self.party($0)) }
+    func storedIdentifiers(in transaction: Transaction) -> SQL {
+        "SELECT party AS identifier FROM mail_filtered"
     }
+
+    func storedSpelling(of identifier: String) -> String? { Self.party(identifier) }
 
     func erase(identifiers: [String], in transaction: Transaction) async throws {
         try await FilteredFolder(services: services).delete(

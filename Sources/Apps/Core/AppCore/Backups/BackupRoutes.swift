@@ -1,0 +1,56 @@
+import Hummingbird
+
+/// The routes from which `tandemctl backup` reads.
+struct BackupRoutes {
+    private struct BackupFileKey: APIModel {
+        let id: String
+    }
+
+    private struct ErasureDigest: APIModel {
+        let id: String
+    }
+
+    private static let path = "/application-backups"
+
+    let backups: Backups
+
+    var routes: [Route] {
+        let path = Self.path
+        let access = Access.permission(.manageBackups)
+        return [
+            Route(.post, path, "Begin a backup of the database and files", access: access, statuses: [201]) { _, user in
+                try await backups.begin(by: user)
+            },
+            Route(
+                .get, "\(path)/{id}/rows", "Read a backup's next rows", access: access,
+                query: Route.paging.filter { $0.name == "cursor" }
+            ) { call, _ in try await backups.rows(of: call["id"], after: call.query["cursor"]) },
+            Route(.get, "\(path)/{id}/files", "List a backup's files", access: access, query: Route.paging) { call, _ in
+                let keys = try await backups.fileKeys(
+                    of: call["id"], after: call.query["cursor"] ?? "", limit: call.limit + 1)
+                return ItemList(keys.map { BackupFileKey(id: $0) }, limit: call.limit, cursor: \.id)
+            },
+            Route(
+                .get, "\(path)/{id}/files/{fileId}", "Read a file; 204 if it has been deleted since the backup began",
+                access: access, output: .bytes, statuses: [200, 204]
+            ) { call, _ in
+                guard let content = try await backups.file(call["fileId"], of: call["id"]) else {
+                    return Response(status: .noContent)
+                }
+                return Response(200, content, type: "application/octet-stream")
+            },
+            Route(.delete, "\(path)/{id}", "End a backup and release its snapshot", access: access) { call, _ in
+                try await backups.end(call["id"])
+                return NoContent()
+            },
+            Route(
+                .get, "/application-erasures", "List the keyed hashes of erased addresses, for the key file",
+                access: access, query: Route.paging
+            ) { call, _ in
+                let entries = try await ErasedIdentifiers(call.services)
+                    .digests(after: call.query["cursor"], limit: call.limit + 1)
+                return ItemList(entries.map { ErasureDigest(id: $0) }, limit: call.limit, cursor: \.id)
+            },
+        ]
+    }
+}

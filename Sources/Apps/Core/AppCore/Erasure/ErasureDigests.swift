@@ -1,0 +1,83 @@
+import Database
+import Foundation
+
+/// Keyed hashes of the erased identifiers, by which a restore repeats the erasures that followed its backup.
+///
+/// They are in no backup. `tandemctl` stores them in the key file, which it rewrites after each erasure. Their key is
+/// the fingerprint of the instances' secret: every backup has it, also that of an earlier release, and the key file
+/// does not.
+///
+/// Each hash has a number that rises in the order of commits. A backup stores the highest one.
+struct ErasureDigests {
+    static let schema = """
+        CREATE TABLE erasure_digests (digest text PRIMARY KEY, number bigint NOT NULL);
+        CREATE INDEX ON erasure_digests (number);
+        """
+    /// The names under which a restore receives the key file's entries, and the backup's highest number.
+    private static let entriesTable = "erasure_digests"
+    static let lastNumberTable = "last_erasure"
+
+    let services: Services
+
+    /// The numbers follow the clock, so that those of two installations can be compared.
+    func add(_ identifiers: [String], in transaction: Transaction) async throws {
+        guard !identifiers.isEmpty else { return }
+        let stored = services.addressKeyedData.flatMap { identifiers.compactMap($0.storedSpelling) }
+        let milliseconds = Int(services.now.timeIntervalSince1970 * 1_000)
+        try await transaction.lock("erasure digests")
+        try await transaction.query(
+            """
+            INSERT INTO erasure_digests
+            SELECT DISTINCT \(sql: Self.digest(key: "\(services.signer.fingerprint)::text")),
+                greatest(\(milliseconds)::bigint, (SELECT max(number) + 1 FROM erasure_digests))
+            FROM unnest(\(identifiers + stored)::text[]) AS identifier
+            ON CONFLICT (digest) DO UPDATE SET number = excluded.number
+            """)
+    }
+
+    /// Returns entries of the form `digest:number`, in the order of their digests.
+    func entries(after cursor: String, limit: Int) async throws -> [String] {
+        try await services.database.query(
+            """
+            SELECT digest || ':' || number AS entry FROM erasure_digests
+            WHERE digest > split_part(\(cursor), ':', 1) ORDER BY digest LIMIT \(limit)
+            """
+        ).map { try $0.get("entry") }
+    }
+
+    func lastNumber(in snapshot: Transaction) async throws -> String? {
+        try await snapshot.query("SELECT max(number) FROM erasure_digests")[0].optional("max")
+    }
+
+    /// Returns the identifiers in the restored tables that were erased after the backup.
+    /// - Parameter fingerprint: that of the backup, if the client has sent it.
+    func erasedSinceBackup(fingerprint: String?, in transaction: Transaction) async throws -> [String] {
+        let keys = Array(Set([fingerprint, services.signer.fingerprint].compactMap(\.self)))
+        let later: SQL = """
+            SELECT digest FROM (
+                SELECT split_part(entry, ':', 1) AS digest, split_part(entry, ':', 2)::bigint AS number
+                FROM restore_batches, unnest(string_to_array(content, ' ')) AS entry
+                WHERE table_name = \(Self.entriesTable)
+                UNION ALL SELECT digest, number FROM erasure_digests) AS erased
+            WHERE number > (
+                SELECT coalesce(max(content::bigint), 0) FROM restore_batches
+                WHERE table_name = \(Self.lastNumberTable))
+            """
+        var identifiers: Set<String> = []
+        for data in services.addressKeyedData {
+            let rows = try await transaction.query(
+                """
+                SELECT DISTINCT identifier
+                FROM (\(sql: try await data.storedIdentifiers(in: transaction))) AS stored,
+                    unnest(\(keys)::text[]) AS fingerprint
+                WHERE \(sql: Self.digest(key: "fingerprint")) IN (\(sql: later))
+                """)
+            identifiers.formUnion(try rows.map { try $0.get("identifier") })
+        }
+        return identifiers.sorted()
+    }
+
+    private static func digest(key: SQL) -> SQL {
+        "encode(sha256(convert_to(\(sql: key) || identifier, 'UTF8')), 'hex')"
+    }
+}
