@@ -12,7 +12,7 @@ import Testing
         func add() { value.add(1, ordering: .relaxed) }
     }
 
-    @Test func `calls of a task are answered without a hop, and not so many that the loop does nothing else`() throws {
+    @Test func `a call takes at most two jobs, and a busy task yields to the loop`() throws {
         let cluster = TestCluster(nodes: 1)
         let node = cluster.node(NodeID("n1"))
         let id = EntityID(.echo, "echo")
@@ -25,9 +25,9 @@ import Testing
                 answered.add()
             }
         }
-        cluster.world.step()
-        // All of them in the one piece of work that the task's begin was; then the loop has a moment for itself.
-        #expect(answered.now == 256)
+        cluster.world.drain()
+        // The loop yields after 256 jobs, or after 256 calls if the optimizer has removed the hops to the actor.
+        #expect((128...256).contains(answered.now))
         cluster.world.advance(.milliseconds(1))
         #expect(answered.now == 1_000)
         task.cancel()

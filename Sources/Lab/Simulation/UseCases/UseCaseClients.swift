@@ -109,7 +109,7 @@ final class UseCaseClients: @unchecked Sendable {
         let request = SimulatedRequest(on: node, life: machine.life, world: world, nextFault: nextFault)
         defer { request.close() }
         world.after(Self.timeout) { [weak request] in request?.close() }
-        let system = TandemSystem(node: node, port: request)
+        let system = TandemSystem(node: node, port: request, callers: executor)
         let context = UseCaseContext(system: system, follower: follower, configuration: .init(system: system)) {
             self.random.next()
         }

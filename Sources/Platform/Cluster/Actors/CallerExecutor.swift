@@ -1,12 +1,12 @@
 internal import Synchronization
 internal import Primitives
 
-/// Runs tasks on a loop of the node, so that their calls to shards of that loop are taken up at once, and so that tasks of
-/// a connection of that loop stay where its bytes come from.
+/// Runs tasks on one of the node's loops, so that their calls to that loop's shards start at once, and so that a
+/// connection's tasks stay on the thread that reads its socket.
 ///
-/// The entry points of distributed methods are `nonisolated async`, and so is all that stands between them and ``ClusterNode/submit``. A task
-/// that prefers this executor runs such code without a hop; on a shard's own executor each piece of it would be a job of
-/// its own (decision 0003).
+/// The entry points of distributed methods are `nonisolated async`, as is the code that leads to
+/// ``ClusterNode/submit``. A task that prefers this executor runs such code without changing threads. On the shard's
+/// own executor, each piece of it would be a separate job (decision 0003).
 public final class CallerExecutor: TaskExecutor, JobRunning {
     /// Calls that a task may make without a pause before the loop gets to its sockets again.
     private static let callLimit = 256

@@ -16,13 +16,11 @@ public protocol EntityActor: DistributedActor where ActorSystem == TandemSystem,
 }
 
 extension EntityActor {
-    /// Runs the methods on the caller's task executor, which saves four executor jobs for each call.
+    /// Runs the methods on the caller's thread (``InlineExecutor``).
     ///
     /// The shard serializes commands; this executor does not serialize methods. **An entity actor must therefore have
-    /// no mutable property.** The value is the runtime's generic executor, two zero words, which has no public name.
-    public nonisolated var unownedExecutor: UnownedSerialExecutor {
-        unsafeBitCast((0, 0), to: UnownedSerialExecutor.self)
-    }
+    /// no mutable property.**
+    public nonisolated var unownedExecutor: UnownedSerialExecutor { actorSystem.executor.asUnownedSerialExecutor() }
 
     /// Sends a command to the entity and returns the reply once the decision is committed.
     public nonisolated func send(_ command: Command) async throws -> Command.Reply {

@@ -21,11 +21,18 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     @TaskLocal private static var activating: EntityID?
 
     public let node: ClusterNode
+    let executor: InlineExecutor
     private let port: any CallPort
 
-    public convenience init(node: ClusterNode) { self.init(node: node, port: node) }
+    public convenience init(node: ClusterNode) { self.init(node: node, port: node, callers: nil) }
 
-    package init(node: ClusterNode, port: any CallPort) { (self.node, self.port) = (node, port) }
+    /// - Parameter callers: the task executor of all callers, if there is only one and successful calls suspend.
+    ///   The simulator passes its own, so that entering and leaving an actor are not events of the simulated world.
+    package init(node: ClusterNode, port: any CallPort, callers: (any TaskExecutor)?) {
+        self.node = node
+        self.port = port
+        executor = InlineExecutor(callers: callers)
+    }
 
     /// Returns an actor for the entity, without contacting its shard.
     public func activate<Act: EntityActor>(_ id: EntityID, as type: Act.Type = Act.self) -> Act {
