@@ -87,7 +87,10 @@ struct RunEffects {
             // A second record would make the identifier ambiguous for another division's customer.
             let elsewhere = try await cluster.resolveCustomer(document: contact)
             if elsewhere["match"] != "none" {
-                if conversation.customerId == nil, let id = elsewhere["customer"]?["id"]?.text { try await claim(id) }
+                if conversation.customerId == nil, let id = elsewhere["customer"]?["id"]?.text {
+                    // The link lets an erasure reach the conversation.
+                    conversation = try await link(conversation.id, to: id, isUnverified: true)
+                }
                 return FlowResult(value: profile(.null, contact))
             }
             let lists = (contact.members ?? []).map { JSONValue.Member($0.name + "s", [$0.value]) }
@@ -101,10 +104,11 @@ struct RunEffects {
     func callBack(_ request: JSONValue, by client: TandemClient, key: String) async throws {
         var body = request.setting("externalId", to: .text(key))
         body = body.setting("attributes", to: JSONValue(texts: conversation.attributes))
-        if conversation.customerId == nil { body = body.setting("customer", to: .fields(["phone": request["number"]])) }
-        let callback = try await marking(conversation.customerId == nil) { mark in
-            try await client.createCallback(document: body.setting("customerUnverified", to: mark.map(JSONValue.flag)))
+        if conversation.customerId == nil {
+            body = body.setting("customer", to: .fields(["phone": request["number"]]))
+            body = body.setting("customerUnverified", to: .flag(true))
         }
+        let callback = try await client.createCallback(document: body)
         guard let customer = conversation.customerId, callback.customerId == nil else { return }
         _ = try await link(callback.id, to: customer, isUnverified: isUnverified)
     }
@@ -129,27 +133,7 @@ struct RunEffects {
     }
 
     private func link(_ id: String, to customer: String, isUnverified: Bool) async throws -> Conversation {
-        try await marking(isUnverified) { mark in
-            try await cluster.linkCustomer(customer, toConversation: id, unverified: mark)
-        }
-    }
-
-    /// Makes an unverified link to another division's customer, so that an erasure reaches the conversation.
-    private mutating func claim(_ customer: String) async throws {
-        do {
-            conversation = try await cluster.linkCustomer(customer, toConversation: conversation.id, unverified: true)
-        } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
-            // An unmarked link would give this division access, so the conversation stays anonymous.
-        }
-    }
-
-    /// Sends a request with the mark of an unverified link, or without it if the version floor is too low for that.
-    private func marking<Value>(_ isUnverified: Bool, send: (Bool?) async throws -> Value) async throws -> Value {
-        do {
-            return try await send(isUnverified ? true : nil)
-        } catch TandemError.refused(let problem) where isUnverified && problem.isBelowVersionFloor {
-            return try await send(nil)
-        }
+        try await cluster.linkCustomer(customer, toConversation: id, unverified: isUnverified ? true : nil)
     }
 
     /// The identifiers that the customer gave take precedence over those in the record.
