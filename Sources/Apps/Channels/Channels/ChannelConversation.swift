@@ -18,14 +18,17 @@ package struct ChannelConversation: Sendable {
             SELECT link.conversation AS asked, channel_threads.* FROM channel_conversations link
             JOIN channel_threads ON id = thread WHERE link.conversation = ANY(\(ids))
             """
-        ).map { ChannelConversation(id: try $0.get("asked"), thread: try ChannelThread($0)) }
+        ).map { ChannelConversation(id: try $0.get("asked"), thread: try $0.decode()) }
     }
 
     /// Returns the facts of the customer's messages, oldest first.
     package func received(in database: some SQLExecutor) async throws -> [ReceivedMessage] {
         try await database.query(
-            "SELECT * FROM channel_incoming WHERE conversation = \(id) ORDER BY number DESC LIMIT \(Self.messageLimit)"
-        ).reversed().map(ReceivedMessage.init)
+            """
+            SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
+            WHERE conversation = \(id) ORDER BY number DESC LIMIT \(Self.messageLimit)
+            """
+        ).decode(ReceivedMessage.self).reversed()
     }
 
     /// Offers the messages that were ``ChannelFailure/held`` to the adapter again.
@@ -48,9 +51,7 @@ package struct ChannelConversation: Sendable {
 }
 
 extension ReceivedMessage {
-    init(_ row: Row) throws {
-        try self.init(
-            conversation: row.get("conversation"), number: row.get("number"), reference: row.get("reference"),
-            visibility: row.get("is_public") ? .public : .private, details: row.json("details"))
-    }
+    /// Selects the properties from `channel_incoming`.
+    static let columns: SQL =
+        "conversation, number, reference, details, CASE WHEN is_public THEN 'public' ELSE 'private' END AS visibility"
 }

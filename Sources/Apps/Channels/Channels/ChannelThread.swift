@@ -4,7 +4,7 @@ import Foundation
 import TandemSDK
 
 /// The exchange between one account and one customer. It outlives its conversations.
-package struct ChannelThread: Sendable {
+package struct ChannelThread: Decodable, Sendable {
     /// Also the `threadKey` in the cluster.
     let id: String
     /// A ``ChannelContext/key``.
@@ -17,18 +17,8 @@ package struct ChannelThread: Sendable {
     /// The time of the customer's newest private message.
     let receivedAt: Date?
 
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        account = try row.get("account")
-        key = try row.get("key")
-        address = try row.get("address")
-        name = try row.optional("name")
-        conversation = try row.optional("conversation")
-        receivedAt = try row.optional("received_at")
-    }
-
     static func read(_ id: String, in database: some SQLExecutor) async throws -> ChannelThread? {
-        try await database.query("SELECT * FROM channel_threads WHERE id = \(id)").first.map(ChannelThread.init)
+        try await database.query("SELECT * FROM channel_threads WHERE id = \(id)").first?.decode(ChannelThread.self)
     }
 
     /// Creates the thread unless it exists, and locks it until the transaction ends.
@@ -45,7 +35,7 @@ package struct ChannelThread: Sendable {
                 name = coalesce(CASE WHEN old.address = excluded.address THEN excluded.name END, old.name)
             RETURNING *
             """)
-        return try ChannelThread(rows[0])
+        return try rows[0].decode()
     }
 
     /// Deletes a thread that only a repeated message has created, so that an erased address does not return.

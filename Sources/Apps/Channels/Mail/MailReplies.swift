@@ -46,8 +46,7 @@ package enum MailReplies: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { MailReplyData(services: services) }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        try await transaction.query("DELETE FROM mail_drafts WHERE agent = \(id)")
-        try await transaction.query("DELETE FROM mail_signatures WHERE agent = \(id)")
+        try await ComposerStore.deleteAll(of: id, in: transaction)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {

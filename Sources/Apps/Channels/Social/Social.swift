@@ -61,7 +61,7 @@ package enum Social: ChannelFeature {
         registry.add(rules.ingestion)
         registry.add(rules.escalation)
         registry.routes += ListeningRoutes(rules: rules, reports: Reports(services)).routes
-        registry.routes += AuthorRoutes.routes + SocialSubscription.routes
+        registry.routes += AuthorRoutes.routes + SubscriptionRoutes.routes
         registry.jobs.append(PostRetention(topics: rules.topics, services: services).job)
         registry.feedConsumers.append(SocialConsumer(rules.directory, services))
     }

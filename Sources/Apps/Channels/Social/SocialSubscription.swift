@@ -20,16 +20,6 @@ struct SocialSubscription: APIModel {
     let conversation: String
     let expiresAt: Date
 
-    static var routes: [Route] {
-        let access = Access.permission(.useDesktop)
-        return [
-            Route(
-                .get, "/social-subscriptions", "List the social contacts who reach you first", access: access,
-                query: Route.paging, handler: list),
-            Route(.delete, "/social-subscriptions/{id}", "Unsubscribe from a contact", access: access, handler: delete),
-        ]
-    }
-
     static func agent(
         for address: String, _ context: ChannelContext, in transaction: Transaction
     ) async throws -> String? {
@@ -58,21 +48,19 @@ struct SocialSubscription: APIModel {
             """)
     }
 
-    @Sendable private static func list(_ call: Call, _ user: Principal) async throws -> ItemList<SocialSubscription> {
-        let items: [SocialSubscription] = try await call.services.database.query(
+    /// Returns the newest subscriptions first.
+    static func list(
+        of agent: String, before cursor: Int, limit: Int, _ services: Services
+    ) async throws -> [SocialSubscription] {
+        try await services.database.query(
             """
-            SELECT \(sql: item) FROM social_subscriptions
-            WHERE agent = \(user.id) AND expires_at > \(call.services.now) AND id < \(call.descendingCursor())
-            ORDER BY id DESC LIMIT \(call.limit + 1)
+            SELECT * FROM social_subscriptions
+            WHERE agent = \(agent) AND expires_at > \(services.now) AND id < \(cursor) ORDER BY id DESC LIMIT \(limit)
             """
-        ).map { try $0.json("item") }
-        return ItemList(items, limit: call.limit, cursor: \.id)
+        ).decodeReadable(SocialSubscription.self, services)
     }
 
-    /// Also succeeds if the subscription has just expired or passed to another agent.
-    @Sendable private static func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
-        try await call.services.database.query(
-            "DELETE FROM social_subscriptions WHERE agent = \(user.id) AND id::text = \(call["id"])")
-        return NoContent()
+    static func delete(_ id: String, of agent: String, in database: Database) async throws {
+        try await database.query("DELETE FROM social_subscriptions WHERE agent = \(agent) AND id::text = \(id)")
     }
 }

@@ -1,32 +1,7 @@
 import AppCore
-import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
-
-/// An account as agents see it.
-struct ChannelSummary: APIModel {
-    static let rules = ["kind": FieldRule(note: "The path of its configuration, as telegram-bots.")]
-
-    let kind: String
-    let id: String
-    let channel: String
-    let name: String
-    let address: String
-    let mediaType: String
-    let capabilities: ChannelCapabilities
-
-    init(_ context: ChannelContext) {
-        let account = context.account
-        kind = context.kind
-        id = context.id
-        channel = context.channel
-        name = account.name
-        address = account.ownAddress
-        mediaType = account.mediaType
-        capabilities = account.capabilities
-    }
-}
 
 /// The routes that all kinds of account share.
 struct AccountRoutes: Sendable {
@@ -35,12 +10,6 @@ struct AccountRoutes: Sendable {
         let channel: String
         let singular: String
         let description: String
-    }
-
-    private struct ChannelFault: APIModel {
-        let activity: ChannelHealth.Activity
-        let reason: String
-        let since: Date
     }
 
     private struct ChannelStatus: APIModel {
@@ -121,45 +90,24 @@ struct AccountRoutes: Sendable {
     }
 
     @Sendable private func statuses(_ call: Call, _ user: Principal) async throws -> ItemList<ChannelStatus> {
-        let (database, since) = (call.services.database, call.services.now - 86_400)
-        func byAccount(_ sql: SQL) async throws -> [String: [Row]] {
-            try Dictionary(grouping: await database.query(sql)) { try $0.get("account") }
-        }
-        let faults = try await byAccount("SELECT * FROM channel_failures ORDER BY activity")
+        let faults = try await ChannelHealth.faults(call.services)
         let backlogs = try await ChannelBacklog.all(call.services)
-        let incoming = try await byAccount(
-            "SELECT account, count(*) AS received FROM channel_incoming WHERE time > \(since) GROUP BY account")
-        let outgoing = try await byAccount(
-            """
-            SELECT account, count(*) FILTER (WHERE state = 'pending') AS unsent,
-                count(*) FILTER (WHERE state = 'sent') AS sent, count(*) FILTER (WHERE state = 'failed') AS failed
-            FROM channel_outgoing JOIN channel_threads ON thread = channel_threads.id
-            WHERE time > \(since) OR state = 'pending' GROUP BY account
-            """)
+        let traffic = try await ChannelTraffic.all(since: call.services.now - 86_400, in: call.services.database)
         let statuses = try await directory.accounts().filter { $0.isOwned(by: user) }.map { context in
-            func count(_ column: String, in rows: [String: [Row]]) throws -> Int {
-                try rows[context.key]?.first?.get(column) ?? 0
-            }
             let backlog = backlogs[context.key]
-            var own: [ChannelFault] = try (faults[context.key] ?? []).compactMap(Self.fault)
+            let counts = traffic[context.key] ?? ChannelTraffic()
+            var own = faults[context.key] ?? []
             if let backlog, backlog.isOverdue(at: call.services.now), !own.contains(where: { $0.activity == .routing })
             {
                 own.append(
                     ChannelFault(activity: .routing, reason: ChannelBacklog.overdueReason, since: backlog.oldest))
             }
-            return try ChannelStatus(
+            return ChannelStatus(
                 account: ChannelSummary(context), webhookUrl: context.account.hasWebhook ? context.webhookURL : nil,
-                faults: own, unrouted: backlog?.count ?? 0,
-                unsent: count("unsent", in: outgoing), received: count("received", in: incoming),
-                sent: count("sent", in: outgoing), failed: count("failed", in: outgoing))
+                faults: own, unrouted: backlog?.count ?? 0, unsent: counts.unsent, received: counts.received,
+                sent: counts.sent, failed: counts.failed)
         }
         return ItemList(statuses)
-    }
-
-    private static func fault(_ row: Row) throws -> ChannelFault? {
-        try ChannelHealth.Activity(rawValue: row.get("activity")).map {
-            ChannelFault(activity: $0, reason: try row.get("reason"), since: try row.get("since"))
-        }
     }
 }
 

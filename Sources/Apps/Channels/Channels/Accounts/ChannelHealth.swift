@@ -57,6 +57,13 @@ package struct ChannelHealth: Sendable {
         return !rows.isEmpty
     }
 
+    /// Returns the faults of all accounts by ``ChannelContext/key``.
+    static func faults(_ services: Services) async throws -> [String: [ChannelFault]] {
+        let rows = try await services.database.query("SELECT * FROM channel_failures ORDER BY activity")
+        return try Dictionary(grouping: rows) { try $0.get("account", as: String.self) }
+            .mapValues { try $0.decodeReadable(ChannelFault.self, key: "account", services) }
+    }
+
     static func clear(_ account: String, _ services: Services, in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM channel_failures WHERE account = \(account)")
         try await AlertInbox(services).reconcile([], under: "channels/\(account)/", in: transaction)

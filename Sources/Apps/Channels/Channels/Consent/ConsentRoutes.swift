@@ -1,22 +1,7 @@
 import AppCore
-import Database
-import Foundation
 import JSONDocuments
 
 struct ConsentRoutes: Sendable {
-    private struct ChannelConsent: APIModel {
-        static let rules = [
-            "address": FieldRule(note: "Absent after the customer's erasure. An opt-out still applies."),
-            "source": FieldRule(note: "keyword, provider, or user: and the id of the user who recorded it."),
-        ]
-        let id: String
-        let channel: String
-        let address: String?
-        let state: Consents.State
-        let source: String
-        let time: Date
-    }
-
     private struct NewChannelConsent: APIModel {
         static let rules = ["channel": FieldRule(.identifier), "address": FieldRule(.text(1...320))]
         let channel: String
@@ -39,10 +24,7 @@ struct ConsentRoutes: Sendable {
             Route(.delete, "/consents/{id}", "Delete an opt-in or opt-out", access: .permission(.manageConsents)) {
                 call, user in
                 try Self.requireAllDivisions(user)
-                let rows = try await call.services.database.query(
-                    "DELETE FROM consents WHERE id = \(call["id"]) RETURNING channel, address")
-                guard let row = rows.first else { throw Problem.notFound("such entry") }
-                try await Consents(call.services).announceChange(for: row.optional("address"), on: row.get("channel"))
+                guard try await Consents(call.services).delete(call["id"]) else { throw Problem.notFound("such entry") }
                 return NoContent()
             },
         ]
@@ -54,20 +36,11 @@ struct ConsentRoutes: Sendable {
         let exact = normalizers.compactMap { channel, normalized in
             normalized(text).map { Consents.id(of: $0, on: channel) }
         }
-        let rows = try await call.services.database.query(
-            """
-            SELECT * FROM consents
-            WHERE id > \(call.query["cursor"] ?? "") AND channel = coalesce(\(call.query["channel"]), channel)
-              AND state = coalesce(\(call.query["state"]), state)
-              AND (coalesce(address, '') ILIKE \(SQL.containing(text)) OR id = ANY(\(exact)))
-            ORDER BY id LIMIT \(call.limit + 1)
-            """)
-        let items = try rows.map { row in
-            try ChannelConsent(
-                id: row.get("id"), channel: row.get("channel"), address: row.optional("address"),
-                state: Consents.State(rawValue: row.get("state")) ?? .optedOut, source: row.get("source"),
-                time: row.get("time"))
-        }
+        let filter = Consents.Filter(
+            channel: call.query["channel"], state: call.query["state"].flatMap(Consents.State.init), text: text,
+            ids: exact)
+        let items = try await Consents(call.services).list(
+            filter, after: call.query["cursor"] ?? "", limit: call.limit + 1)
         return ItemList(items, limit: call.limit, cursor: \.id)
     }
 

@@ -10,6 +10,15 @@ package struct Consents: Sendable {
         case optedIn, optedOut
     }
 
+    struct Filter {
+        let channel: String?
+        let state: State?
+        /// A part of the address.
+        let text: String
+        /// Entries that match even without the text, such as those whose address was erased.
+        let ids: [String]
+    }
+
     private let services: Services
     private let database: any SQLExecutor
 
@@ -23,7 +32,27 @@ package struct Consents: Sendable {
     /// - Parameter address: normalized by ``ChannelAccount/normalized(_:)``.
     package func state(of address: String, on channel: String) async throws -> State? {
         try await database.query("SELECT state FROM consents WHERE id = \(Self.id(of: address, on: channel))")
-            .first.flatMap { State(rawValue: try $0.get("state")) }
+            .first?.decode("state", as: State.self)
+    }
+
+    func list(_ filter: Filter, after cursor: String, limit: Int) async throws -> [ChannelConsent] {
+        try await database.query(
+            """
+            SELECT * FROM consents
+            WHERE id > \(cursor) AND channel = coalesce(\(filter.channel), channel)
+              AND state = coalesce(\(filter.state?.rawValue), state)
+              AND (coalesce(address, '') ILIKE \(SQL.containing(filter.text)) OR id = ANY(\(filter.ids)))
+            ORDER BY id LIMIT \(limit)
+            """
+        ).decodeReadable(ChannelConsent.self, services)
+    }
+
+    /// Returns whether the entry existed.
+    func delete(_ id: String) async throws -> Bool {
+        let rows = try await database.query("DELETE FROM consents WHERE id = \(id) RETURNING channel, address")
+        guard let row = rows.first else { return false }
+        try await announceChange(for: row.optional("address"), on: row.get("channel"))
+        return true
     }
 
     /// Returns those of the addresses that have opted out.

@@ -16,6 +16,15 @@ struct Inbox {
         var response: String?
     }
 
+    private struct StoredEntry: Decodable {
+        let id: Int
+        let externalId: String
+        let time: Date
+        /// The encrypted message.
+        let content: String
+        let response: String?
+    }
+
     /// Ten messages of the cluster's size.
     private static let textLimit = 327_680
     private static let fileLimit = 100
@@ -73,15 +82,13 @@ struct Inbox {
     func entries(of thread: ChannelThread, limit: Int) async throws -> [Entry] {
         try await services.database.query(
             "SELECT * FROM channel_incoming WHERE thread = \(thread.id) AND content IS NOT NULL ORDER BY id LIMIT \(limit)"
-        ).map { row in
+        ).decode(StoredEntry.self).map { stored in
             let unreadable = IncomingMessage(
-                externalId: try row.get("external_id"), from: thread.address,
+                externalId: stored.externalId, from: thread.address,
                 text: "[This message cannot be decrypted, because keys.secret changed while it waited.]")
-            let message: IncomingMessage? = try services.secrets.open(row.get("content"), for: Self.owner)
+            let message: IncomingMessage? = try services.secrets.open(stored.content, for: Self.owner)
                 .map { try TandemJSON.decode(from: Array($0.utf8)) }
-            return try Entry(
-                id: row.get("id"), time: row.get("time"), message: message ?? unreadable,
-                response: row.optional("response"))
+            return Entry(id: stored.id, time: stored.time, message: message ?? unreadable, response: stored.response)
         }
     }
 

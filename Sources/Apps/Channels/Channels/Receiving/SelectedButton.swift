@@ -1,4 +1,3 @@
-import Database
 import TandemSDK
 
 /// The quick reply or card button behind a token. Providers get tokens, because they allow only short payloads.
@@ -13,10 +12,9 @@ struct SelectedButton {
     /// Returns nil unless the token was sent to this thread.
     init?(_ token: String?, in thread: ChannelThread, _ context: ChannelContext) async throws {
         guard let token, let outgoing = Int(token.prefix { $0 != "-" }) else { return nil }
-        let rows = try await context.services.database.query(
-            "SELECT * FROM channel_outgoing WHERE id = \(outgoing) AND thread = \(thread.id) AND number IS NOT NULL")
-        guard let row = rows.first,
-            let message = try await context.cluster.message(row.get("number"), in: row.get("conversation"))
+        let store = OutgoingStore(database: context.services.database)
+        guard let posted = try await store.posted(outgoing, in: thread.id),
+            let message = try await context.cluster.message(posted.number, in: posted.conversation)
         else { return nil }
         let onCards = (message.cards ?? []).flatMap(\.buttons).compactMap { button in
             button.payload.map { QuickReply(button.label, payload: $0) }
@@ -25,7 +23,7 @@ struct SelectedButton {
         guard let button = buttons.first(where: { Self.token(of: $0.payload, outgoing: outgoing) == token }) else {
             return nil
         }
-        conversation = try row.get("conversation")
+        conversation = posted.conversation
         label = button.label
         choice = MessageChoice(message: message.number, payload: button.payload)
     }

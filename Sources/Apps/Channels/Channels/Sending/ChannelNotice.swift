@@ -21,6 +21,12 @@ package struct NoticeContent: Codable, Sendable {
 ///
 /// It has a conversation of its own, which has ended before the message leaves. A reply reopens that conversation.
 package struct ChannelNotice: Codable, Sendable {
+    private struct ReplyTarget: Decodable {
+        let key: String
+        let queue: String
+        let replyUntil: Date
+    }
+
     /// The conversation would enter its queue after this long, if nothing ended it.
     private static let lease = NewLease(seconds: 86_400)
     private static let concealedText = "[Sensitive message]"
@@ -53,10 +59,10 @@ package struct ChannelNotice: Codable, Sendable {
             WHERE thread = \(thread.id) AND (reply_until > \(services.now) OR conversation = \(previous))
             ORDER BY time DESC LIMIT 1
             """)
-        guard let notice = rows.first else { return }
-        request.threadKey = try notice.get("key")
-        if try notice.get("reply_until") > services.now {
-            request.queue = try notice.get("queue")
+        guard let notice = try rows.first?.decode(ReplyTarget.self) else { return }
+        request.threadKey = notice.key
+        if notice.replyUntil > services.now {
+            request.queue = notice.queue
             request.serviceLine = nil
         }
     }
@@ -79,12 +85,8 @@ package struct ChannelNotice: Codable, Sendable {
             try await ErasedConversations.refuse(conversation.id, in: transaction)
             try await transaction.query(
                 "INSERT INTO channel_conversations VALUES (\(conversation.id), \(thread.id)) ON CONFLICT DO NOTHING")
-            // With this row, the feed does not queue the message as a reply.
-            try await transaction.query(
-                """
-                INSERT INTO channel_outgoing (thread, conversation, number, state, is_notice, is_public, time)
-                VALUES (\(thread.id), \(conversation.id), 1, 'sent', true, false, \(services.now)) ON CONFLICT DO NOTHING
-                """)
+            try await OutgoingStore(database: transaction).addNotice(
+                in: conversation.id, thread: thread.id, at: services.now)
         }
         guard let lease = conversation.lease, lease.state == "active" else { return conversation.id }
         var message = NewMessage(isSensitive ? Self.concealedText : content.text)
@@ -107,12 +109,10 @@ package struct ChannelNotice: Codable, Sendable {
         message.number = 1
         message.notice = content
         let parts = try await context.account.parts(of: message, context)
-        let rows = try await database.query(
-            """
-            UPDATE channel_outgoing SET parts = \(parts.count) WHERE conversation = \(conversation) AND is_notice
-            RETURNING id, (SELECT count(*) FROM channel_parts WHERE outgoing = id) AS done
-            """)
-        guard let row = rows.first else { throw ChannelFailure.rejected("The customer was erased.") }
+        let store = OutgoingStore(database: database)
+        guard let progress = try await store.prepareNotice(in: conversation, parts: parts.count) else {
+            throw ChannelFailure.rejected("The customer was erased.")
+        }
         try await database.query(
             """
             INSERT INTO channel_notices
@@ -120,16 +120,11 @@ package struct ChannelNotice: Codable, Sendable {
                 \(queue ?? context.account.routing.queue), \(now), \(now + replySeconds))
             ON CONFLICT (conversation) DO UPDATE SET time = excluded.time, reply_until = excluded.reply_until
             """)
-        for (index, part) in parts.enumerated().dropFirst(try row.get("done")) {
+        for (index, part) in parts.enumerated().dropFirst(progress.sentParts) {
             let externalId = try await ChannelFailure.$isSentOnce.withValue(true) {
                 try await part.send("\(id)-\(index)")
             }
-            try await database.query(
-                """
-                INSERT INTO channel_parts
-                SELECT id, \(index), \(context.key), \(externalId?.storable(ChannelContext.idLimit)) FROM channel_outgoing
-                WHERE id = \(row.get("id", as: Int.self)) ON CONFLICT DO NOTHING
-                """)
+            try await store.addPart(index, of: progress.id, account: context.key, externalId: externalId)
         }
         return parts.count
     }

@@ -5,6 +5,19 @@ import TandemSDK
 
 /// Applies a provider's receipt. A message is delivered when all its parts are, and fails when one does.
 struct ReceiptJob: Sendable {
+    private enum State: String, Decodable, SQLParameter {
+        case delivered, read, failed
+    }
+
+    private struct Receipt: Decodable {
+        let state: State
+        let reason: String?
+        let time: Date
+        /// Nil, like `part`, while no part has the receipt's id.
+        let outgoing: Int?
+        let part: Int?
+    }
+
     private static let name = "channels.receipt"
     /// A receipt can overtake the response that names its part. It is dropped if no part has its id after this long.
     private static let matchingPeriod: TimeInterval = 120
@@ -15,17 +28,17 @@ struct ReceiptJob: Sendable {
 
     static func add(_ state: ReceiptState, of externalId: String, _ context: ChannelContext) async throws {
         let services = context.services
-        let (stateName, reason): (String, String?) =
+        let (storedState, reason): (State, String?) =
             switch state {
-            case .delivered: ("delivered", nil)
-            case .read: ("read", nil)
-            case .failed(let reason): ("failed", reason.storable(200))
+            case .delivered: (.delivered, nil)
+            case .read: (.read, nil)
+            case .failed(let reason): (.failed, reason.storable(200))
             }
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """
                 INSERT INTO channel_receipts (account, external_id, state, reason, time)
-                VALUES (\(context.key), \(externalId), \(stateName), \(reason), \(services.now)) RETURNING id
+                VALUES (\(context.key), \(externalId), \(storedState), \(reason), \(services.now)) RETURNING id
                 """)
             try await services.jobs.schedule(name, key: rows[0].get("id"), at: services.now, in: transaction)
         }
@@ -38,42 +51,36 @@ struct ReceiptJob: Sendable {
             SELECT receipt.*, outgoing, part FROM channel_receipts receipt
             LEFT JOIN channel_parts USING (account, external_id) WHERE id = \(job.key) ORDER BY outgoing DESC LIMIT 1
             """)
-        guard let receipt = rows.first else { return .done }
-        if let outgoing: Int = try receipt.optional("outgoing") {
-            try await apply(receipt, to: outgoing)
+        guard let receipt = try rows.first?.decode(Receipt.self) else { return .done }
+        if let outgoing = receipt.outgoing, let part = receipt.part {
+            try await apply(receipt, toPart: part, of: outgoing)
         } else {
-            let age = services.now.timeIntervalSince(try receipt.get("time"))
+            let age = services.now.timeIntervalSince(receipt.time)
             if age < Self.matchingPeriod { return .again(at: services.now + max(1, age)) }
         }
         try await services.database.query("DELETE FROM channel_receipts WHERE id = \(job.key)")
         return .done
     }
 
-    private func apply(_ receipt: Row, to outgoing: Int) async throws {
-        let (reason, part): (String?, Int) = (try receipt.optional("reason"), try receipt.get("part"))
-        try await services.database.query(
-            reason == nil
-                ? "UPDATE channel_parts SET is_delivered = true WHERE outgoing = \(outgoing) AND part = \(part)"
-                : "UPDATE channel_outgoing SET state = 'failed' WHERE id = \(outgoing)")
-        let rows = try await services.database.query(
-            """
-            SELECT *, parts = (SELECT count(*) FROM channel_parts WHERE outgoing = id AND is_delivered) AS is_complete
-            FROM channel_outgoing WHERE id = \(outgoing) AND number IS NOT NULL
-            """)
-        guard let message = rows.first else { return }
+    private func apply(_ receipt: Receipt, toPart part: Int, of outgoing: Int) async throws {
+        let store = OutgoingStore(database: services.database)
+        if receipt.reason == nil {
+            try await store.markDelivered(part: part, of: outgoing)
+        } else {
+            try await store.markFailed(outgoing)
+        }
+        guard let message = try await store.delivery(of: outgoing) else { return }
         let report: DeliveryReport
-        if let reason {
+        if let reason = receipt.reason {
             report = .failed(reason)
-        } else if try receipt.get("state") == "read", try message.get("state") != "failed",
-            try message.get("parts") == part + 1
-        {
+        } else if receipt.state == .read, message.state != .failed, message.parts == part + 1 {
             report = DeliveryReport(.read, includeEarlier: true)
-        } else if try message.get("is_complete") {
+        } else if message.isComplete {
             report = DeliveryReport(.delivered)
         } else {
             return
         }
-        try await services.report(report, of: message.get("number"), in: message.get("conversation"))
+        try await services.report(report, of: message.number, in: message.conversation)
     }
 }
 

@@ -63,6 +63,19 @@ struct ReplyLog {
         ).first?.json("options") ?? ReplyOptions()
     }
 
+    /// Returns the newest replies, oldest first.
+    func sent() async throws -> [SentReply] {
+        let rows = try await services.database.query(
+            """
+            SELECT number, coalesce(options, jsonb_build_object(
+                'visibility', CASE WHEN is_public THEN 'public' WHEN NOT is_public THEN 'private' END)) AS options
+            FROM (SELECT * FROM channel_replies WHERE conversation = \(conversation) AND number IS NOT NULL) replies
+            FULL JOIN (SELECT * FROM channel_outgoing WHERE conversation = \(conversation)) outgoing USING (number)
+            ORDER BY number DESC LIMIT \(ChannelConversation.messageLimit)
+            """)
+        return try rows.decodeReadable(SentReply.self, key: "number", services).reversed()
+    }
+
     private func isReply(_ clientId: String, _ agent: String) -> SQL {
         "conversation = \(conversation) AND agent = \(agent) AND client_id = \(clientId)"
     }

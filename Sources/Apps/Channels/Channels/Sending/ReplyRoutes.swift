@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Desktop
 import Foundation
 import JSONDocuments
@@ -8,11 +7,6 @@ import TandemSDK
 
 /// The desktop's routes for a conversation on a channel account.
 struct ReplyRoutes: Sendable {
-    private struct SentReply: APIModel {
-        let number: Int
-        let options: ReplyOptions
-    }
-
     private struct ConversationChannel: APIModel {
         static let rules = [
             "address": FieldRule(note: "The customer's."),
@@ -68,20 +62,13 @@ struct ReplyRoutes: Sendable {
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> ConversationChannel {
         let (gate, database) = (try await gate(of: reader.conversation), call.services.database)
-        let rows = try await database.query(
-            """
-            SELECT number, coalesce(options, jsonb_build_object(
-                'visibility', CASE WHEN is_public THEN 'public' WHEN NOT is_public THEN 'private' END)) AS options
-            FROM (SELECT * FROM channel_replies WHERE conversation = \(reader.conversation) AND number IS NOT NULL) replies
-            FULL JOIN (SELECT * FROM channel_outgoing WHERE conversation = \(reader.conversation)) outgoing USING (number)
-            ORDER BY number DESC LIMIT \(ChannelConversation.messageLimit)
-            """)
+        let sent = try await ReplyLog(conversation: reader.conversation, services: call.services).sent()
         let thread = gate.conversation.thread
         return try await ConversationChannel(
             account: ChannelSummary(gate.context), address: thread.address, optedOut: gate.isOptedOut,
             windowEndsAt: gate.context.account.capabilities.windowEnd(after: thread.receivedAt),
             visibility: gate.usualVisibility(), received: gate.conversation.received(in: database),
-            sent: rows.reversed().map { try SentReply(number: $0.get("number"), options: $0.json("options")) })
+            sent: sent)
     }
 
     @Sendable private func reply(

@@ -83,7 +83,7 @@ struct SendGate {
             : "conversation = \(conversation.id) AND number = \(chosen)"
         let row = try await database.query(
             """
-            SELECT * FROM channel_incoming
+            SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
             WHERE thread = \(conversation.thread.id) AND \(sql: condition) AND (is_public OR NOT \(isPublic))
             ORDER BY conversation = \(conversation.id) DESC, id DESC LIMIT 1
             """
@@ -91,6 +91,6 @@ struct SendGate {
         guard row != nil || (chosen == nil && !isPublic) else {
             throw ChannelFailure.rejected("There is no such \(isPublic ? "public post" : "message") to reply to.")
         }
-        return try row.map(ReceivedMessage.init)
+        return try row?.decode(ReceivedMessage.self)
     }
 }

@@ -1,9 +1,8 @@
 import AppCore
-import Database
 import Desktop
 import Hummingbird
-import MessageStore
 import MailFormat
+import MessageStore
 
 /// Serves what a screen needs to show a conversation's messages as mail.
 enum ReadingRoutes {
@@ -41,11 +40,9 @@ enum ReadingRoutes {
     ]
 
     @Sendable private static func list(_ call: Call, _ reader: ConversationReader) async throws -> ConversationMail {
-        let (id, database) = (reader.conversation, call.services.database)
-        return try await ConversationMail(
-            sent: OutgoingMail.list(in: id, limit: sentLimit, database),
-            reviews: MailReview.all(
-                where: "\(sql: MailReview.concerns(id)) ORDER BY position DESC LIMIT \(reviewLimit)", in: database))
+        try await ConversationMail(
+            sent: OutgoingMail.list(in: reader.conversation, limit: sentLimit, call.services.database),
+            reviews: ReviewStore(call.services).list(concerning: reader.conversation, limit: reviewLimit))
     }
 
     @Sendable private static func body(_ call: Call, _ reader: ConversationReader) async throws -> MailBody {

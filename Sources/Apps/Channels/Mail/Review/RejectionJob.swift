@@ -15,8 +15,7 @@ struct RejectionJob: Sendable {
 
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {
         let database = services.database
-        guard
-            let review = try await MailReview.all(where: "id = \(job.key) AND returned_to IS NULL", in: database).first,
+        guard let review = try await ReviewStore(services).unreturned(job.key),
             let conversation = try await ChannelConversation.among([review.conversation], in: database).first,
             let context = try await directory.account(conversation.thread.account)
         else { return .done }
@@ -28,7 +27,7 @@ struct RejectionJob: Sendable {
             detail: "It was not sent. The conversation shows the comment.", link: "/desktop/\(open)",
             audience: .user(review.agent))
         try await database.transaction { transaction in
-            try await transaction.query("UPDATE mail_reviews SET returned_to = \(open) WHERE id = \(review.id)")
+            try await ReviewStore(services, in: transaction).markReturned(review.id, to: open)
             try await AlertInbox(services).raise(alert, in: transaction)
         }
         services.hub.publish(ConversationSignal.channel.on(open))

@@ -3,7 +3,7 @@ import AppCore
 import Channels
 import Database
 import Foundation
-import JSONDocuments
+import MessageStore
 import TandemSDK
 
 /// Holds the mails that a review rule selects.
@@ -27,27 +27,44 @@ struct ReviewQueue: Sendable {
             $0.agent == message.agent && $0.connectedAt ?? .distantFuture <= message.time
         }
         let queue = segment?.queue ?? conversation.queue
-        let rejections = try await MailReview.all(
-            where: "\(sql: MailReview.concerns(id)) AND state = 'rejected' LIMIT 1", in: services.database)
-        guard rules.select(message.id, in: queue, followsRejection: !rejections.isEmpty) else { return nil }
+        let followsRejection = try await ReviewStore(services).hasRejection(concerning: id)
+        guard rules.select(message.id, in: queue, followsRejection: followsRejection) else { return nil }
         return Request(message: message, agentName: name, division: conversation.division, queue: queue)
     }
 
     func add(_ request: Request, in transaction: Transaction) async throws {
-        let message = request.message
-        let files = JSONValue.list(try message.files.map { try $0.json() })
-        try await transaction.query(
-            """
-            INSERT INTO mail_reviews (id, division, queue, agent, agent_name, text, files, time)
-            VALUES (\(message.id), \(request.division), \(request.queue), \(message.agent), \(request.agentName),
-                \(message.text.storable(.max)), \(files.encodedText), \(message.time))
-            """)
+        try await ReviewStore(services, in: transaction).add(request)
         try await updateAlert(of: request.division, in: transaction)
+    }
+
+    /// Approves or rejects a held mail. A repeated decision has no further effect.
+    func decide(_ id: String, isApproved: Bool, comment: String?, by user: Principal) async throws -> MailReview {
+        let state: MailReview.State = isApproved ? .approved : .rejected
+        return try await services.database.transaction { transaction in
+            let store = ReviewStore(services, in: transaction)
+            let held = try await store.review(id, for: user)
+            guard held.agent != user.id || !isApproved else {
+                throw Problem.forbidden("You cannot approve your own mail. Another supervisor must.")
+            }
+            if held.state == state { return held }
+            guard held.state == .pending else {
+                throw Problem.conflict("\(held.reviewerName ?? "A supervisor") has already \(held.state) this mail.")
+            }
+            try await store.decide(id, as: state, comment: comment, by: user)
+            try await ChannelConversation.among([held.conversation], in: transaction).first?
+                .resumeSending(services, in: transaction)
+            if state == .rejected {
+                try await services.jobs.schedule(RejectionJob.name, key: id, at: services.now, in: transaction)
+            }
+            try await updateAlert(of: held.division, in: transaction)
+            try await services.hub.publish(ConversationSignal.channel.on(held.conversation), onCommitOf: transaction)
+            return try await store.review(id, for: user)
+        }
     }
 
     /// Throws unless the mail is approved or needs no review.
     func requireRelease(of id: String) async throws {
-        switch try await MailReview.all(where: "id = \(id)", in: services.database).first?.state {
+        switch try await ReviewStore(services).review(id)?.state {
         case .pending: throw ChannelFailure.held
         case .rejected: throw ChannelFailure.rejected("A supervisor rejected the mail.")
         case .approved, nil: return
@@ -59,9 +76,9 @@ struct ReviewQueue: Sendable {
         let key = "\(MailReplies.name)/waiting/\(division)"
         // Two concurrent changes would otherwise not see each other.
         try await transaction.lock(key)
-        let waiting = try await transaction.query(
-            "SELECT FROM mail_reviews WHERE state = 'pending' AND division = \(division) LIMIT 1")
-        guard !waiting.isEmpty else { return try await AlertInbox(services).resolve(key, in: transaction) }
+        guard try await ReviewStore(services, in: transaction).hasPending(in: division) else {
+            return try await AlertInbox(services).resolve(key, in: transaction)
+        }
         let alert = Alert(
             key: key, severity: .info, title: "Mail is waiting for review",
             detail: "It is not sent until a supervisor approves it.", link: "/mail-review",

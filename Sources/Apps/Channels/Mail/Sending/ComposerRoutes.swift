@@ -1,22 +1,11 @@
 import AppCore
 import Channels
-import Database
 import Desktop
 import JSONDocuments
 import MessageStore
 
 /// The defaults of the mail composer, and each agent's draft in a conversation.
 struct ComposerRoutes: Sendable {
-    private struct NewMailDraft: APIModel {
-        static let rules = [
-            "text": FieldRule(.text(0...100_000), standard: ""), "options": FieldRule(standard: [:]),
-            "files": FieldRule(.identifier, note: "Ids of the conversation's files.", standard: [], count: 0...10),
-        ]
-        let text: String
-        let options: ReplyOptions
-        let files: [String]
-    }
-
     private struct MailDraft: APIModel {
         let text: String
         let options: ReplyOptions
@@ -68,9 +57,8 @@ struct ComposerRoutes: Sendable {
     }
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> MailDraft {
-        let rows = try await call.services.database.query(
-            "SELECT draft FROM mail_drafts WHERE conversation = \(reader.conversation) AND agent = \(reader.user.id)")
-        let draft: NewMailDraft = try rows.first?.json("draft") ?? NewMailDraft(json: [:])
+        let draft = try await ComposerStore(database: call.services.database).draft(
+            of: reader.user.id, in: reader.conversation)
         let files = try await Attachments(call.services).files(draft.files, in: reader.conversation)
         return MailDraft(text: draft.text, options: draft.options, files: files)
     }
@@ -78,15 +66,8 @@ struct ComposerRoutes: Sendable {
     @Sendable private func save(
         _ call: Call, _ reader: ConversationReader, _ draft: NewMailDraft
     ) async throws -> NoContent {
-        let (conversation, agent) = (reader.conversation, reader.user.id)
-        try await call.services.database.transaction { transaction in
-            try await ErasedConversations.refuse(conversation, in: transaction)
-            try await transaction.query(
-                """
-                INSERT INTO mail_drafts VALUES (\(conversation), \(agent), \(draft.json().encodedText))
-                ON CONFLICT (conversation, agent) DO UPDATE SET draft = excluded.draft
-                """)
-        }
+        try await ComposerStore(database: call.services.database).save(
+            draft, of: reader.user.id, in: reader.conversation)
         return NoContent()
     }
 }

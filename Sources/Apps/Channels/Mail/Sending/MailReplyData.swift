@@ -15,13 +15,11 @@ struct MailReplyData: PersonalData {
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         let isTheirs: SQL = "conversation = ANY(\(conversations))"
-        let waiting = try await transaction.query(
-            "SELECT DISTINCT division FROM \(sql: MailReview.table) WHERE \(sql: isTheirs) AND state = 'pending' ORDER BY 1"
-        )
+        let divisions = try await ReviewStore(services, in: transaction).pendingDivisions(of: conversations)
         try await transaction.query("DELETE FROM mail_outgoing WHERE \(sql: isTheirs)")
         try await transaction.query("DELETE FROM mail_drafts WHERE \(sql: isTheirs)")
-        for row in waiting {
-            try await ReviewQueue(services: services).updateAlert(of: row.get("division"), in: transaction)
+        for division in divisions {
+            try await ReviewQueue(services: services).updateAlert(of: division, in: transaction)
         }
     }
 

@@ -1,6 +1,5 @@
 import AppCore
 import Channels
-import Database
 import JSONDocuments
 
 /// An agent's own signature, which replaces that of the mailbox.
@@ -14,15 +13,11 @@ struct MailSignature: APIModel {
 
     static let routes = [
         Route(.get, "/mail-signature", "Read your email signature", access: .permission(.useDesktop)) { call, user in
-            MailSignature(text: try await own(of: user.id, call.services) ?? "")
+            MailSignature(text: try await ComposerStore(database: call.services.database).signature(of: user.id) ?? "")
         },
         Route(.put, "/mail-signature", "Set your email signature", access: .permission(.useDesktop)) {
             (call: Call, user: Principal, signature: MailSignature) in
-            try await call.services.database.query(
-                """
-                INSERT INTO mail_signatures VALUES (\(user.id), \(signature.text))
-                ON CONFLICT (agent) DO UPDATE SET text = excluded.text
-                """)
+            try await ComposerStore(database: call.services.database).setSignature(signature.text, of: user.id)
             return signature
         },
     ]
@@ -42,13 +37,8 @@ struct MailSignature: APIModel {
     static func filled(
         for agent: String, named name: String, _ mailbox: Mailbox, _ services: Services
     ) async throws -> String? {
-        let template = try await own(of: agent, services) ?? mailbox.sending.signature
-        return template?.filling(values(agent: name, mailbox: mailbox)).nonBlank
-    }
-
-    private static func own(of agent: String, _ services: Services) async throws -> String? {
-        try await services.database.query("SELECT text FROM mail_signatures WHERE agent = \(agent)")
-            .first?.get("text", as: String.self).nonBlank
+        let own = try await ComposerStore(database: services.database).signature(of: agent)
+        return (own ?? mailbox.sending.signature)?.filling(values(agent: name, mailbox: mailbox)).nonBlank
     }
 
     private static func values(agent: String, mailbox: Mailbox?) -> [String: String] {

@@ -31,9 +31,10 @@ package struct SendingDomain: ConfigurationKind {
             access: .permission(.manageChannels)
         ) { call, user in
             let domain = try await ConfigurationStore<Self>(call.services).document(call["id"], for: user)
-            let rows = try await call.services.database.query("SELECT record FROM mail_keys WHERE id = \(call["id"])")
-            guard let row = rows.first else { throw Problem.notFound("key of this domain") }
-            return DKIMRecord(name: "\(domain.selector)._domainkey.\(domain.name)", value: try row.get("record"))
+            guard let record = try await SigningKeyStore(database: call.services.database).record(of: call["id"]) else {
+                throw Problem.notFound("key of this domain")
+            }
+            return DKIMRecord(name: "\(domain.selector)._domainkey.\(domain.name)", value: record)
         }
     }
 
@@ -53,16 +54,14 @@ package struct SendingDomain: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard old?.name != new?.name || old?.selector != new?.selector else { return }
-        try await transaction.query("DELETE FROM mail_keys WHERE id = \(id)")
+        let store = SigningKeyStore(database: transaction)
+        try await store.delete(id)
         guard let new else { return }
         let (key, record) = try DKIMKey.generate()
-        let added = try await transaction.query(
-            """
-            INSERT INTO mail_keys
-            VALUES (\(id), \(new.name), \(new.selector), \(services.secrets.seal(key.privateKey, for: info.path)), \(record))
-            ON CONFLICT DO NOTHING RETURNING 1
-            """)
-        guard !added.isEmpty else { throw Problem.invalid("/name", "is already a sending domain") }
+        let stored = SigningKeyStore.Key(
+            domain: new.name, selector: new.selector, key: services.secrets.seal(key.privateKey, for: info.path),
+            record: record)
+        guard try await store.add(stored, id: id) else { throw Problem.invalid("/name", "is already a sending domain") }
     }
 
     /// Returns why an account cannot send notifications, if it is a mailbox.
@@ -80,17 +79,14 @@ package struct SendingDomain: ConfigurationKind {
     static func signing(for sender: String, _ services: Services) async throws -> @Sendable ([UInt8]) throws -> [UInt8]
     {
         let host = String(sender.drop { $0 != "@" }.dropFirst())
-        let rows = try await services.database.query(
-            "SELECT * FROM mail_keys WHERE \("." + host) LIKE '%.' || domain ORDER BY length(domain) DESC LIMIT 1")
-        guard let row = rows.first else {
+        guard let stored = try await SigningKeyStore(database: services.database).key(covering: host) else {
             throw ChannelFailure.rejected(
                 "There is no sending domain for \(host). Add one, and publish its DKIM record.")
         }
-        guard let key = services.secrets.open(try row.get("key"), for: info.path) else {
+        guard let key = services.secrets.open(stored.key, for: info.path) else {
             throw ChannelFailure.rejected(
                 "The key of \(host) cannot be decrypted. Give its sending domain a new selector.")
         }
-        let (domain, selector): (String, String) = try (row.get("domain"), row.get("selector"))
-        return { try DKIMKey(privateKey: key).sign($0, domain: domain, selector: selector) }
+        return { try DKIMKey(privateKey: key).sign($0, domain: stored.domain, selector: stored.selector) }
     }
 }

@@ -11,8 +11,14 @@ struct RequestRelay: Sendable {
         let message: [UInt8]?
     }
 
-    private enum Outcome: String {
+    private enum Outcome: String, Decodable {
         case accepted, rejected, unavailable, uncertain
+    }
+
+    /// Both are nil while the request waits.
+    private struct StoredResult: Decodable {
+        let outcome: Outcome?
+        let detail: String?
     }
 
     private static let timeLimit = Duration.seconds(45)
@@ -41,17 +47,16 @@ struct RequestRelay: Sendable {
         let sealed = message.map { services.secrets.seal(Data($0.encoded).base64EncodedString(), for: Self.topic(key)) }
         let (outcomes, deadline) = (wakeUps(for: key), ContinuousClock.now + Self.timeLimit)
         while await outcomes.next(), .now < deadline {
-            let row = try await services.database.query(
+            let result = try await services.database.query(
                 """
                 INSERT INTO smpp_requests (key, bind, message, time, is_once)
                 VALUES (\(key), \(bind), \(sealed), \(services.now), \(ChannelFailure.isSentOnce))
                 ON CONFLICT (key) DO UPDATE SET bind = excluded.bind, time = excluded.time RETURNING outcome, detail
-                """)[0]
-            guard let outcome = Outcome(rawValue: try row.optional("outcome") ?? "") else {
+                """)[0].decode(StoredResult.self)
+            guard let outcome = result.outcome, let detail = result.detail else {
                 signal(bind)
                 continue
             }
-            let detail: String = try row.get("detail")
             if outcome == .accepted { return detail }
             try await services.database.query("DELETE FROM smpp_requests WHERE key = \(key)")
             if outcome == .uncertain { throw ChannelFailure.uncertain(detail) }

@@ -36,8 +36,10 @@ struct ListenedPost: APIModel {
     let conversation: String?
 
     /// Returns a page of the posts that meet the condition, newest first.
+    /// - Parameter decode: reads the column `item`, or returns nil to leave the post out.
     static func page(
-        where condition: SQL, cursor: String?, limit: Int, in database: some SQLExecutor
+        where condition: SQL, cursor: String?, limit: Int, in database: some SQLExecutor,
+        decode: (Row) throws -> ListenedPost?
     ) async throws -> ItemList<ListenedPost> {
         var isAfter: SQL = "true"
         if let cursor {
@@ -49,10 +51,10 @@ struct ListenedPost: APIModel {
         }
         let posts: [ListenedPost] = try await database.query(
             """
-            SELECT \(sql: item) FROM social_posts WHERE \(sql: condition) AND \(sql: isAfter)
+            SELECT id, \(sql: item) FROM social_posts WHERE \(sql: condition) AND \(sql: isAfter)
             ORDER BY time DESC, id DESC LIMIT \(limit + 1)
             """
-        ).map { try $0.json("item") }
+        ).compactMap(decode)
         return ItemList(posts, limit: limit) { "\(Int($0.time.timeIntervalSince1970)).\($0.id)" }
     }
 }

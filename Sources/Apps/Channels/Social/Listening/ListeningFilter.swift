@@ -26,8 +26,35 @@ struct ListeningFilter: APIModel {
     let contentTypes: [SocialPost.ContentType]
     let text: String?
 
+    /// Counts the posts in each interval.
+    /// - Parameter visibleTopics: all topics that the user may see.
+    func summary(
+        by interval: ListeningSummary.Interval, visibleTopics: [ListeningOption], from reports: Reports,
+        as user: Principal
+    ) async throws -> ListeningSummary {
+        let selected = visibleTopics.map(\.id).filter { topics.isEmpty || topics.contains($0) }
+        return try await read(from: reports, as: user) { range, condition, transaction in
+            let starts = try await ListeningSummary.starts(of: interval, within: range, in: transaction)
+            let groups = try await ListeningSummary.groups(
+                where: condition, starts: starts, topics: selected, in: transaction)
+            return ListeningSummary(intervals: starts, to: range.upperBound, topics: visibleTopics, groups: groups)
+        }
+    }
+
+    /// Returns a page of the posts, newest first, without those that cannot be read.
+    func posts(
+        cursor: String?, limit: Int, from reports: Reports, as user: Principal, _ services: Services
+    ) async throws -> ItemList<ListenedPost> {
+        try await read(from: reports, as: user) { _, condition, transaction in
+            try await ListenedPost.page(where: condition, cursor: cursor, limit: limit, in: transaction) { row in
+                let id: String = try row.get("id")
+                return services.decodeOrReport("ListenedPost \(id)") { try row.decode("item", as: ListenedPost.self) }
+            }
+        }
+    }
+
     /// Runs `body` on one snapshot, with the period and the condition on `social_posts` for this user.
-    func read<Result>(
+    private func read<Result>(
         from reports: Reports, as user: Principal, _ body: (Range<Date>, SQL, Transaction) async throws -> Result
     ) async throws -> Result {
         var query = ReportQuery(view: Social.name)

@@ -42,21 +42,13 @@ struct ListeningRoutes: Sendable {
         let topics = visible.map { ListeningOption(id: $0, name: $1.name) }.sorted {
             ($0.name, $0.id) < ($1.name, $1.id)
         }
-        let selected = topics.map(\.id).filter { query.filter.topics.isEmpty || query.filter.topics.contains($0) }
-        return try await query.filter.read(from: reports, as: user) { range, condition, transaction in
-            let starts = try await ListeningSummary.starts(of: query.interval, within: range, in: transaction)
-            let groups = try await ListeningSummary.groups(
-                where: condition, starts: starts, topics: selected, in: transaction)
-            return ListeningSummary(intervals: starts, to: range.upperBound, topics: topics, groups: groups)
-        }
+        return try await query.filter.summary(by: query.interval, visibleTopics: topics, from: reports, as: user)
     }
 
     @Sendable private func posts(
         _ call: Call, _ user: Principal, _ query: ListenedPostQuery
     ) async throws -> ItemList<ListenedPost> {
-        try await query.filter.read(from: reports, as: user) { _, condition, transaction in
-            try await ListenedPost.page(where: condition, cursor: query.cursor, limit: query.limit, in: transaction)
-        }
+        try await query.filter.posts(cursor: query.cursor, limit: query.limit, from: reports, as: user, call.services)
     }
 
     @Sendable private func accounts(_ call: Call, _ user: Principal) async throws -> ItemList<ListeningOption> {

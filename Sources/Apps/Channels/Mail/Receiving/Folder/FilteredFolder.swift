@@ -9,6 +9,23 @@ import TandemSDK
 
 /// Stores the mail that no agent gets, until a supervisor releases it or it expires.
 struct FilteredFolder: Sendable {
+    struct Entry: Decodable {
+        let id: String
+        let mailbox: String
+        let reason: FilterReason
+        let sender: String?
+        let senderName: String?
+        let subject: String
+        /// The id of the original.
+        let file: String
+        let time: Date
+    }
+
+    private struct Upkeep: Decodable {
+        let party: String?
+        let time: Date
+    }
+
     static let fileOwner = "mail:filtered"
     static let retention: TimeInterval = 30 * 86_400
     private static let lookupInterval: TimeInterval = 86_400
@@ -39,6 +56,35 @@ struct FilteredFolder: Sendable {
         }
     }
 
+    /// Returns the newest entries first.
+    /// - Parameter text: a part of an address, of the sender's name or of the subject.
+    func entries(
+        for user: Principal, reason: FilterReason?, containing text: String, before cursor: Int, limit: Int
+    ) async throws -> [Entry] {
+        try await services.database.query(
+            """
+            SELECT * FROM mail_filtered
+            WHERE id < \(cursor) AND \(sql: Self.isVisible(to: user)) AND reason = coalesce(\(reason?.rawValue), reason)
+              AND concat_ws(' ', sender, sender_name, party, subject) ILIKE \(SQL.containing(text))
+            ORDER BY id DESC LIMIT \(limit)
+            """
+        ).decodeReadable(Entry.self, services)
+    }
+
+    func entry(_ id: String, for user: Principal) async throws -> Entry {
+        let rows = try await services.database.query(
+            "SELECT * FROM mail_filtered WHERE id = \(Int(id)) AND \(sql: Self.isVisible(to: user))")
+        guard let row = rows.first else { throw Problem.notFound("such filtered mail") }
+        return try row.decode()
+    }
+
+    /// Returns nil for a mail that was filtered as unreadable.
+    func mail(of entry: Entry) async throws -> ArrivedMail? {
+        guard entry.reason != .unreadable else { return nil }
+        guard let bytes = try await services.files.get(entry.file) else { throw Problem.notFound("such filtered mail") }
+        return try await ArrivedMail(bytes, now: entry.time)
+    }
+
     func delete(where condition: SQL, in transaction: Transaction) async throws {
         let rows = try await transaction.query("DELETE FROM mail_filtered WHERE \(sql: condition) RETURNING file")
         guard !rows.isEmpty else { return }
@@ -53,13 +99,13 @@ struct FilteredFolder: Sendable {
     var upkeep: JobKind {
         JobKind(Self.jobName, .atLeastOnce(attempts: 1_000)) { job in
             let rows = try await services.database.query("SELECT * FROM mail_filtered WHERE id = \(job.key)")
-            guard let row = rows.first else { return .done }
-            let expiry = try row.get("time", as: Date.self) + Self.retention
+            guard let mail = try rows.first?.decode(Upkeep.self) else { return .done }
+            let expiry = mail.time + Self.retention
             guard services.now < expiry else {
                 try await delete(job.key)
                 return .done
             }
-            guard let party: String = try row.optional("party") else { return .again(at: expiry) }
+            guard let party = mail.party else { return .again(at: expiry) }
             guard let customer = try await customer(with: party) else {
                 return .again(at: min(expiry, services.now + Self.lookupInterval))
             }
@@ -76,5 +122,9 @@ struct FilteredFolder: Sendable {
         } catch let error as TandemError where error.status == 400 || error.status == 422 {
             return nil
         }
+    }
+
+    private static func isVisible(to user: Principal) -> SQL {
+        user.seesAllDivisions ? "true" : "division = ANY(\(user.divisions))"
     }
 }

@@ -1,8 +1,9 @@
+import AppCore
 import Database
 import Foundation
 
 /// How far a mailbox's folder has been read. Its times are compared with the server's, so the test clock does not apply.
-struct IMAPCursor {
+struct IMAPCursor: Decodable {
     /// The server's clock may be this far behind.
     private static let clockTolerance: TimeInterval = 300
 
@@ -34,11 +35,7 @@ struct IMAPCursor {
     /// Returns nil if the mailbox has changed meanwhile.
     static func read(for mailbox: Mailbox, id: String, in database: Database) async throws -> IMAPCursor? {
         try await database.query("SELECT * FROM mail_cursors WHERE mailbox = \(id) AND source = \(source(of: mailbox))")
-            .first.map { row in
-                try IMAPCursor(
-                    mailbox: id, source: row.get("source"), since: row.get("since"), validity: row.get("validity"),
-                    firstNew: row.get("first_new"), last: row.get("last"), failures: row.get("failures"))
-            }
+            .first?.decode(IMAPCursor.self)
     }
 
     func save(in database: Database) async throws {

@@ -7,6 +7,15 @@ import MailFormat
 
 /// Reads the mails of one lane of the spool, in order. A mail that cannot be stored delays only the replies to it.
 struct SpoolJob: Sendable {
+    private struct Spooled: Decodable {
+        let id: Int
+        let mailbox: String
+        /// In Base64.
+        let content: String
+        let crashes: Int
+        let acceptedAt: Date
+    }
+
     private static let name = "mail.spool"
     private static let lanes = 4
     private static let batchSize = 20
@@ -52,36 +61,39 @@ struct SpoolJob: Sendable {
     /// ``MailSpool`` schedules the lane again while it has postponed mail.
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {
         let deadline = ContinuousClock.now + Self.runTime
-        var rows = try await services.database.query(
+        var batch = try await services.database.query(
             """
             SELECT * FROM mail_spool WHERE lane = \(job.key) AND (retry_at IS NULL OR retry_at <= \(services.now))
             ORDER BY retry_at NULLS FIRST, id LIMIT \(Self.batchSize)
-            """)[...]
-        let isFull = rows.count == Self.batchSize
-        while let row = rows.popFirst() {
-            try await take(row, afterCrash: job.attempt > 1)
+            """
+        ).decode(Spooled.self)[...]
+        let isFull = batch.count == Self.batchSize
+        while let spooled = batch.popFirst() {
+            try await take(spooled, afterCrash: job.attempt > 1)
             guard ContinuousClock.now < deadline else { break }
         }
         try await reconcileAlert(lane: job.key)
-        return isFull || !rows.isEmpty ? .again(at: services.now) : .done
+        return isFull || !batch.isEmpty ? .again(at: services.now) : .done
     }
 
     /// Stores a mail and deletes its row, or postpones it. Throws if the database allows neither.
-    private func take(_ row: Row, afterCrash: Bool) async throws {
-        let id: Int = try row.get("id")
-        let owner: String = try row.get("mailbox")
-        let mail = try await parse(row, afterCrash: afterCrash)
+    private func take(_ spooled: Spooled, afterCrash: Bool) async throws {
+        let id = spooled.id
+        let owner = spooled.mailbox
+        let mail = try await parse(spooled, afterCrash: afterCrash)
         do {
             let mailbox = try await directory.mailbox(owner)
             if let mail {
-                if try await repliesToPostponed(mail, id: id, mailbox: owner) { return try await postpone(row, mail) }
+                if try await repliesToPostponed(mail, id: id, mailbox: owner) {
+                    return try await postpone(spooled, mail)
+                }
                 try await intake.take(mail, for: mailbox, id: owner)
             } else {
-                try await setAside(row.get("content"), mailbox: owner, division: mailbox?.division)
+                try await setAside(spooled.content, mailbox: owner, division: mailbox?.division)
             }
         } catch  where !Task.isCancelled {
             services.failures.report("an accepted mail cannot be stored", error, ["row": "\(id)"])
-            return try await postpone(row, mail)
+            return try await postpone(spooled, mail)
         }
         try await services.database.query("DELETE FROM mail_spool WHERE id = \(id)")
     }
@@ -89,15 +101,14 @@ struct SpoolJob: Sendable {
     /// Returns nil for an unreadable mail.
     ///
     /// The parsers are C libraries. Without the count, a mail that crashes one would do so after every restart.
-    private func parse(_ row: Row, afterCrash: Bool) async throws -> ArrivedMail? {
-        let id: Int = try row.get("id")
-        let content: String = try row.get("content")
-        guard let bytes = Data(base64Encoded: content), try row.get("crashes") < Self.crashLimit else { return nil }
+    private func parse(_ spooled: Spooled, afterCrash: Bool) async throws -> ArrivedMail? {
+        let id = spooled.id
+        guard let bytes = Data(base64Encoded: spooled.content), spooled.crashes < Self.crashLimit else { return nil }
         if afterCrash {
             try await services.database.query("UPDATE mail_spool SET crashes = crashes + 1 WHERE id = \(id)")
         }
         // The time can be part of the mail's key, which must be the same in every attempt.
-        let mail = try await ArrivedMail(Array(bytes), now: row.get("accepted_at"))
+        let mail = try await ArrivedMail(Array(bytes), now: spooled.acceptedAt)
         if afterCrash { try await services.database.query("UPDATE mail_spool SET crashes = 0 WHERE id = \(id)") }
         return mail
     }
@@ -129,9 +140,9 @@ struct SpoolJob: Sendable {
         return !earlier.isEmpty
     }
 
-    private func postpone(_ row: Row, _ mail: ArrivedMail?) async throws {
-        let id: Int = try row.get("id")
-        let age = services.now.timeIntervalSince(try row.get("accepted_at"))
+    private func postpone(_ spooled: Spooled, _ mail: ArrivedMail?) async throws {
+        let id = spooled.id
+        let age = services.now.timeIntervalSince(spooled.acceptedAt)
         let time: Date = services.now + min(max(age / 10, Self.retryPauses.lowerBound), Self.retryPauses.upperBound)
         try await services.database.query(
             "UPDATE mail_spool SET retry_at = \(time), reference = \(mail?.parsed.messageId?.digest) WHERE id = \(id)")

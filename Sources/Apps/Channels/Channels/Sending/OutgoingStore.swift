@@ -1,0 +1,143 @@
+import AppCore
+import Database
+import Foundation
+
+/// The messages to send, in `channel_outgoing`, and the parts of them that have left, in `channel_parts`.
+struct OutgoingStore {
+    enum State: String, Decodable, SQLParameter {
+        case pending, sent, failed
+    }
+
+    struct Pending: Decodable {
+        let id: Int
+        let token: String
+        let conversation: String?
+        let number: Int?
+        /// Nil if the text is in the conversation.
+        let text: String?
+        let time: Date
+        let attempts: Int
+        let retryAt: Date?
+        let failingSince: Date?
+    }
+
+    /// A message that is in a conversation.
+    struct Posted: Decodable {
+        let conversation: String
+        let number: Int
+    }
+
+    struct Delivery: Decodable {
+        let conversation: String
+        let number: Int
+        let state: State
+        let parts: Int
+        /// Whether all parts are delivered.
+        let isComplete: Bool
+    }
+
+    struct Progress: Decodable {
+        let id: Int
+        let sentParts: Int
+    }
+
+    private static let progress: SQL = "id, (SELECT count(*) FROM channel_parts WHERE outgoing = id) AS sent_parts"
+
+    let database: any SQLExecutor
+
+    func nextPending(in thread: String, after cursor: Int) async throws -> Pending? {
+        try await database.query(
+            """
+            SELECT * FROM channel_outgoing WHERE thread = \(thread) AND state = 'pending' AND id > \(cursor)
+            ORDER BY id LIMIT 1
+            """
+        ).first?.decode(Pending.self)
+    }
+
+    func posted(_ id: Int, in thread: String) async throws -> Posted? {
+        try await database.query(
+            "SELECT * FROM channel_outgoing WHERE id = \(id) AND thread = \(thread) AND number IS NOT NULL"
+        ).first?.decode(Posted.self)
+    }
+
+    /// Returns nil for a message that is not in a conversation.
+    func delivery(of id: Int) async throws -> Delivery? {
+        try await database.query(
+            """
+            SELECT *, parts = (SELECT count(*) FROM channel_parts WHERE outgoing = id AND is_delivered) AS is_complete
+            FROM channel_outgoing WHERE id = \(id) AND number IS NOT NULL
+            """
+        ).first?.decode(Delivery.self)
+    }
+
+    /// Records the number of parts. Returns nil if the message is no longer pending.
+    func prepare(_ id: Int, parts: Int, isPublic: Bool) async throws -> Progress? {
+        try await database.query(
+            """
+            UPDATE channel_outgoing SET parts = \(parts), is_public = \(isPublic)
+            WHERE id = \(id) AND state = 'pending' RETURNING \(sql: Self.progress)
+            """
+        ).first?.decode(Progress.self)
+    }
+
+    /// Adds the first message of a conversation as sent, so that the feed does not queue it as a reply.
+    func addNotice(in conversation: String, thread: String, at time: Date) async throws {
+        try await database.query(
+            """
+            INSERT INTO channel_outgoing (thread, conversation, number, state, is_notice, is_public, time)
+            VALUES (\(thread), \(conversation), 1, 'sent', true, false, \(time)) ON CONFLICT DO NOTHING
+            """)
+    }
+
+    /// Records the number of parts. Returns nil if the notice was erased.
+    func prepareNotice(in conversation: String, parts: Int) async throws -> Progress? {
+        try await database.query(
+            """
+            UPDATE channel_outgoing SET parts = \(parts) WHERE conversation = \(conversation) AND is_notice
+            RETURNING \(sql: Self.progress)
+            """
+        ).first?.decode(Progress.self)
+    }
+
+    func addPart(_ index: Int, of id: Int, account: String, externalId: String?) async throws {
+        try await database.query(
+            """
+            INSERT INTO channel_parts
+            SELECT id, \(index), \(account), \(externalId?.storable(ChannelContext.idLimit)) FROM channel_outgoing
+            WHERE id = \(id) ON CONFLICT DO NOTHING
+            """)
+    }
+
+    func postpone(_ id: Int, until time: Date, failingSince since: Date) async throws {
+        try await database.query(
+            """
+            UPDATE channel_outgoing SET attempts = attempts + 1, retry_at = \(time), failing_since = \(since)
+            WHERE id = \(id)
+            """)
+    }
+
+    /// Makes an account's pending messages due, and returns their threads.
+    func makeDue(account: String) async throws -> Set<String> {
+        let rows = try await database.query(
+            """
+            UPDATE channel_outgoing SET retry_at = NULL FROM channel_threads
+            WHERE state = 'pending' AND thread = channel_threads.id AND account = \(account) RETURNING thread
+            """)
+        return Set(try rows.map { try $0.get("thread") })
+    }
+
+    /// Ends a pending message, and drops its text.
+    func finish(_ id: Int, as state: State) async throws {
+        try await database.query(
+            "UPDATE channel_outgoing SET state = \(state), text = NULL WHERE id = \(id) AND state = 'pending'")
+    }
+
+    func markDelivered(part: Int, of id: Int) async throws {
+        try await database.query(
+            "UPDATE channel_parts SET is_delivered = true WHERE outgoing = \(id) AND part = \(part)")
+    }
+
+    func markFailed(_ id: Int) async throws {
+        try await database.query("UPDATE channel_outgoing SET state = 'failed' WHERE id = \(id)")
+    }
+}

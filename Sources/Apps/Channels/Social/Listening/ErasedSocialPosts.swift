@@ -1,0 +1,6 @@
+import AppCore
+
+/// The result of erasing an author's posts.
+struct ErasedSocialPosts: APIModel {
+    let posts: Int
+}
