@@ -48,7 +48,7 @@ final class CampaignCalls: CallSource {
     }
 
     func refusal(of call: CampaignCall) async throws -> String? {
-        guard let attempt = try await Attempt.read(call.attempt, in: services.database), attempt.endedAt == nil else {
+        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil else {
             return "The attempt has ended."
         }
         var plan = try await plan(attempt.campaign)
@@ -59,7 +59,7 @@ final class CampaignCalls: CallSource {
     }
 
     func preview(_ id: String, in conversation: String, by agent: String) async throws -> CampaignCall? {
-        let attempt = try await Attempt.read(id, in: services.database)
+        let attempt = try await AttemptStore(services.database).attempt(id)
         if attempt?.isPreview == false { return nil }
         guard let attempt, attempt.endedAt == nil, !attempt.placed, attempt.agent == agent,
             attempt.conversation ?? conversation == conversation,
@@ -81,7 +81,7 @@ final class CampaignCalls: CallSource {
 
     func finish(_ call: CampaignCall) async throws {
         let progress = call.progress
-        guard let attempt = try await Attempt.read(call.attempt, in: services.database), attempt.endedAt == nil else {
+        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil else {
             return
         }
         if progress.hasOptedOut { try await optOut(call.number, of: call.campaign) }

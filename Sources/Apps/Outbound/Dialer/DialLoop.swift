@@ -72,7 +72,7 @@ actor DialLoop {
             if let id = progress.conversation { connections[id] = progress.connectedAt }
         }
 
-        let open = try await Attempt.all(where: "channel = 'voice' AND ended_at IS NULL", in: calls.services.database)
+        let open = try await AttemptStore(calls.services.database).openCalls(calls.services)
         for attempt in open where noted[attempt.id] == nil && !calls.line.hasCall(for: attempt.id) {
             await reporting { try await follow(attempt) }
         }
@@ -147,7 +147,13 @@ actor DialLoop {
     private func decide(
         _ plan: CampaignPlan, _ dialing: DialingSettings, _ roster: Roster, waiting: [CampaignCall], free: Int
     ) async throws -> Pacer.Decision {
-        let (mode, now) = (Pacer.Mode(rawValue: dialing.mode.rawValue) ?? .progressive, now)
+        let mode: Pacer.Mode =
+switch dialing.mode {
+case .power: .power
+case .predictive: .predictive
+case .progressive, .preview, .agentless: .progressive
+}
+let now = now
         let staff = roster.staff.filter { !taken.contains($0.id) }
         var situation = Pacer.Situation()
         situation.freeAgents = max(0, free)

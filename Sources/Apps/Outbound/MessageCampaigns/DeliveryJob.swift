@@ -36,7 +36,7 @@ struct DeliveryJob: Sendable {
 
     /// Returns the time of the next try, or nil once the attempt has ended.
     private func advance(_ id: String, isFirstRun: Bool) async throws -> Date? {
-        guard let attempt = try await Attempt.read(id, in: services.database), attempt.endedAt == nil else {
+        guard let attempt = try await AttemptStore(services.database).attempt(id), attempt.endedAt == nil else {
             return nil
         }
         let row = try await services.database.query("SELECT * FROM notification_outbox WHERE attempt = \(id)").first
@@ -159,7 +159,7 @@ struct DeliveryJob: Sendable {
 
     /// Shows the result in the conversation, and deletes the message.
     private func conclude(_ id: String) async throws {
-        if let attempt = try await Attempt.read(id, in: services.database), let conversation = attempt.conversation {
+        if let attempt = try await AttemptStore(services.database).attempt(id), let conversation = attempt.conversation {
             let isSent = [.sent, .delivered, .undelivered].contains(attempt.result)
             try await ChannelNotice.report(
                 failure: isSent ? nil : attempt.detail ?? "It was not sent.",

@@ -108,7 +108,7 @@ struct NotificationRoutes: Sendable {
                 access: .permission(.sendNotifications), statuses: [202], handler: send),
             Route(.get, "/notifications/{id}", "Read the result of a message", access: .permission(.sendNotifications))
             { call, user in
-                guard let attempt = try await Attempt.read(call["id"], in: services.database),
+                guard let attempt = try await AttemptStore(services.database).attempt(call["id"]),
                     attempt.mode == Self.mode, user.sees(attempt.division)
                 else {
                     throw Problem.notFound("such notification")
@@ -159,7 +159,7 @@ struct NotificationRoutes: Sendable {
             if try await NewAttempt.insert([attempt], now: services.now, in: transaction) > 0 {
                 try await outbox.add(parcel, campaign: nil, in: transaction)
             }
-            return try await Attempt.read(attempt.id, in: transaction)
+            return try await AttemptStore(transaction).attempt(attempt.id)
         }
         outbox.announce()
         guard let stored, stored.address ?? address == address else {

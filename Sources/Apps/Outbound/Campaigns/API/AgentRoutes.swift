@@ -52,10 +52,7 @@ struct AgentRoutes: Sendable {
     }
 
     private func load(_ conversation: String) async throws -> (Attempt, CampaignPlan?, Candidate?) {
-        guard
-            let attempt = try await Attempt.all(where: "conversation = \(conversation)", in: stores.services.database)
-                .first
-        else {
+guard let attempt = try await AttemptStore(stores.services.database).attempt(ofConversation: conversation) else {
             throw Problem.notFound("campaign for this conversation")
         }
         guard let plan = try await stores.plan(attempt.campaign ?? "") else { return (attempt, nil, nil) }

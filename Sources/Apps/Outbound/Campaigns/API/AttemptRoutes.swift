@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Hummingbird
 import JSONDocuments
 
@@ -26,32 +25,31 @@ struct AttemptRoutes: Sendable {
                 .get, "/campaign-attempts", "List attempts and skipped contacts, newest first", access: access,
                 query: query + Route.paging
             ) { call, user in
-                let condition: SQL = try
-                    "\(sql: Self.condition(call, user)) AND position < \(call.descendingCursor()) ORDER BY position DESC LIMIT \(call.limit + 1)"
-                return ItemList(try await Attempt.all(where: condition, in: call.services.database), limit: call.limit)
-                { "\($0.position)" }
+let attempts = try await AttemptStore(call.services.database).page(
+Self.filter(call, user), before: call.descendingCursor(), limit: call.limit + 1, call.services)
+return ItemList(attempts, limit: call.limit) { "\($0.position)" }
             },
             Route(
                 .get, "/campaign-attempts/export", "Download attempts as CSV", access: access, query: query,
                 output: .bytes
             ) { call, user in
-                let condition = try Self.condition(call, user)
-                return Response(csv: "attempts", header: Self.columns, from: call.services.database) {
-                    "SELECT * FROM campaign_attempts WHERE \(sql: condition) AND position > \($0) ORDER BY position LIMIT \($1)"
-                } cells: { row in
-                    let attempt = try Attempt(row).json()
+let filter = try Self.filter(call, user)
+let store = AttemptStore(call.services.database)
+return Response(csv: "attempts", header: Self.columns, position: \Attempt.position) {
+try await store.exportPage(filter, after: $0, limit: $1)
+} cells: {
+let attempt = try $0.json()
                     return Self.columns.map { attempt[$0].map { $0.text ?? $0.encodedText } }
                 }
             },
         ]
     }
 
-    private static func condition(_ call: Call, _ user: Principal) throws -> SQL {
-        var conditions: [SQL] = filters.compactMap { field in
-            call.query[field.name].map { "\(identifier: field.name) = \($0)" }
-        }
-        if !user.seesAllDivisions { conditions.append("division = ANY(\(user.divisions + [""]))") }
-        let period = try QueryPeriod(call, defaultDays: 3_650)
-        return (conditions + [period.condition(on: "began")]).joined(" AND ")
-    }
+private static func filter(_ call: Call, _ user: Principal) throws -> AttemptStore.Filter {
+let query = call.query
+return AttemptStore.Filter(
+campaign: query["campaign"], list: query["list"], agent: query["agent"], contact: query["contact"].flatMap { Int($0) },
+channel: query["channel"].flatMap(OutboundChannel.init), mode: query["mode"], result: query["result"].flatMap(AttemptResult.init),
+divisions: user.seesAllDivisions ? nil : user.divisions, period: try QueryPeriod(call, defaultDays: 3_650))
+}
 }

@@ -6,41 +6,14 @@ import JSONDocuments
 
 /// Starts and stops campaigns, and shows their progress.
 struct CampaignRoutes: Sendable {
-    private struct CampaignContact: APIModel {
-        static let rules = [
-            "attempts": FieldRule(note: "By this campaign."),
-            "dueAt": FieldRule(note: "When a waiting contact is looked at again."),
-        ]
-
-        let contact: ListContact
-        let state: ContactQueue.State
-        let reason: AttemptResult?
-        let detail: String?
-        let dueAt: Date?
-        let attempts: Int
-
-        init(_ row: Row) throws {
-            (contact, attempts) = try (ListContact(row), row.optional("tried") ?? 0)
-            state = try row.optional("state").flatMap(ContactQueue.State.init(rawValue:)) ?? .ready
-            reason = try row.optional("reason").flatMap(AttemptResult.init(rawValue:))
-            (detail, dueAt) = try (
-                reason == nil ? nil : row.optional("detail"), state == .waiting ? row.optional("due_at") : nil
-            )
-        }
-    }
-
     private struct CampaignRecycling: APIModel {
-        enum Scope: String, Choice {
-            case skipped, unreached, all
-        }
-
         static let rules = [
             "contacts": FieldRule(
                 note:
                     "Unreached are those whose attempts are used up, or whose message was rejected. With unreached and all, the contacts get all their attempts again."
             )
         ]
-        let contacts: Scope
+        let contacts: ContactQueue.Scope
     }
 
     private static let runningLimit = 100
@@ -121,13 +94,7 @@ struct CampaignRoutes: Sendable {
         if let problem = problems.first { throw Problem.conflict("The campaign cannot start. \(problem)") }
         return try await change(plan, "start", by: user) { transaction in
             try await CampaignRuns(services).start(plan.id, in: transaction)
-            // The callable times, the routes and the list's time zone may have changed.
-            try await transaction.query(
-                """
-                UPDATE campaign_contacts SET state = 'ready', reason = NULL
-                WHERE campaign = \(plan.id) AND state IN ('waiting', 'skipped') AND reason IN ('outsideHours', 'noRoute', 'unknownTimeZone')
-                """,
-                timeout: ContactStore.bulkTime)
+try await ContactQueue(campaign: plan.id).releaseUnreachable(in: transaction)
         }
     }
 
@@ -135,22 +102,12 @@ struct CampaignRoutes: Sendable {
         _ call: Call, _ user: Principal, _ input: CampaignRecycling
     ) async throws -> CampaignStatus {
         let plan = try await plan(call, user)
-        let condition: SQL =
-            switch input.contacts {
-            case .skipped: "state = 'skipped'"
-            case .unreached: "reason IN ('attemptLimit', 'rejected')"
-            case .all: "state <> 'inProgress'"
-            }
         return try await change(plan, "recycle \(input.contacts)", by: user) { transaction in
             guard try await !CampaignRuns(services).isRunning(plan.id, in: transaction) else {
                 throw Problem.conflict("Stop the campaign first.")
             }
             try await CampaignRuns(services).stop(plan.id, in: transaction)
-            try await transaction.query(
-                """
-                UPDATE campaign_contacts SET state = 'ready', reason = NULL, history = CASE WHEN \(input.contacts == .skipped) THEN history ELSE '[]' END
-                WHERE campaign = \(plan.id) AND \(sql: condition)
-                """, timeout: ContactStore.bulkTime)
+try await ContactQueue(campaign: plan.id).recycle(input.contacts, in: transaction)
         }
     }
 
@@ -170,14 +127,10 @@ struct CampaignRoutes: Sendable {
     @Sendable private func contacts(_ call: Call, _ user: Principal) async throws -> ItemList<CampaignContact> {
         let plan = try await plan(call, user)
         _ = try await stores.lists.document(plan.campaign.list, for: user)
-        var conditions = [try await ContactRoutes(stores: stores).matching(call.query["q"], in: plan.list)]
-        if let state = call.query["state"] {
-            conditions.append(state == "ready" ? "coalesce(state, 'ready') = 'ready'" : "state = \(state)")
-        }
-        if let reason = call.query["reason"] { conditions.append("reason = \(reason)") }
-        let rows = try await services.database.query(
-            Self.page(of: plan, where: conditions.joined(" AND "), after: call.ascendingCursor(), call.limit + 1))
-        return ItemList(try rows.map(CampaignContact.init), limit: call.limit) { "\($0.contact.id)" }
+let filter = CampaignContact.Filter(
+search: try await stores.search(for: call.query["q"], in: plan.list), state: call.query["state"].flatMap(ContactQueue.State.init), reason: call.query["reason"].flatMap(AttemptResult.init))
+let contacts = try await CampaignContact.page(of: plan, filter, after: call.ascendingCursor(), limit: call.limit + 1, services)
+return ItemList(contacts, limit: call.limit) { "\($0.contact.id)" }
     }
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
@@ -187,21 +140,10 @@ struct CampaignRoutes: Sendable {
             ListContact.header(plan.list) + [
                 "campaign.state", "campaign.reason", "campaign.detail", "campaign.attempts",
             ]
-        return Response(csv: plan.id, header: header, from: services.database) {
-            Self.page(of: plan, where: "true", after: $0, $1)
-        } cells: {
-            let row = try CampaignContact($0)
-            return row.contact.cells(plan.list) + [
-                row.state.rawValue, row.reason?.rawValue, row.detail, "\(row.attempts)",
-            ]
-        }
-    }
-
-    private static func page(of plan: CampaignPlan, where condition: SQL, after cursor: Int, _ limit: Int) -> SQL {
-        """
-        SELECT contact_rows.*, id AS position, state, reason, detail, due_at, jsonb_array_length(history) AS tried
-        FROM contact_rows LEFT JOIN campaign_contacts ON contact = id AND campaign = \(plan.id)
-        WHERE list = \(plan.campaign.list) AND id > \(cursor) AND \(sql: condition) ORDER BY id LIMIT \(limit)
-        """
-    }
+return Response(csv: plan.id, header: header, position: \CampaignContact.contact.id) {
+try await CampaignContact.exportPage(of: plan, after: $0, limit: $1, in: services.database)
+} cells: {
+$0.contact.cells(plan.list) + [$0.state.rawValue, $0.reason?.rawValue, $0.detail, "\($0.attempts)"]
+}
+}
 }

@@ -1,44 +1,8 @@
 import AppCore
-import Channels
 import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
-
-struct ListContact: APIModel {
-    static let rules = ["attempts": FieldRule(note: "By all campaigns.")]
-
-    let id: Int
-    let values: [String: String]
-    let callable: Bool
-    let attempts: Int
-    let lastResult: AttemptResult?
-    let lastWrapUpCode: String?
-    let lastAttemptAt: Date?
-
-    init(_ row: Row) throws {
-        (id, values, callable, attempts) = try (
-            row.get("id"), row.json("cells"), row.get("is_callable"), row.get("attempts")
-        )
-        lastResult = try row.optional("last_result").flatMap(AttemptResult.init(rawValue:))
-        (lastWrapUpCode, lastAttemptAt) = try (row.optional("last_code"), row.optional("last_attempt_at"))
-    }
-
-    static func header(_ list: ContactList) -> [String] {
-        list.columns.map { $0.heading ?? $0.name } + [
-            "contact.id", "contact.callable", "contact.attempts", "contact.lastResult", "contact.lastWrapUpCode",
-            "contact.lastAttemptAt",
-        ]
-    }
-
-    func cells(_ list: ContactList) -> [String?] {
-        let own: [String?] = [
-            "\(id)", callable ? "yes" : "no", "\(attempts)", lastResult?.rawValue, lastWrapUpCode,
-            lastAttemptAt?.ISO8601Format(),
-        ]
-        return list.columns.map { values[$0.name] } + own
-    }
-}
 
 /// The contacts of a list.
 struct ContactRoutes: Sendable {
@@ -72,9 +36,9 @@ struct ContactRoutes: Sendable {
     let stores: CampaignStores
 
     var routes: [Route] {
-        let (path, read, change) = (
-            "/contact-lists/{id}", Access.permission(.readContacts), Access.permission(.changeContacts)
-        )
+let path = "/contact-lists/{id}"
+let read = Access.permission(.readContacts)
+let change = Access.permission(.changeContacts)
         return [
             Route(
                 .get, "\(path)/contacts", "List the contacts of a list", access: read,
@@ -84,21 +48,20 @@ struct ContactRoutes: Sendable {
                 try await user.requireOwn(stores.lists.document(call["id"], for: user))
                 return ContactCount(
                     contacts: try await call.services.database.transaction {
-                        try await ContactStore.delete(where: "list = \(call["id"])", in: $0)
+                        try await ContactStore.delete(.list(call["id"]), in: $0)
                     })
             },
             Route(.patch, "\(path)/contacts/{contact}", "Make a contact callable or uncallable", access: change) {
                 (call, user, input: ContactChange) in
-                let condition = try await isContact(call, user)
-                try await ContactStore.setCallable(input.callable, where: condition, in: call.services.database)
-                let rows = try await call.services.database.query("SELECT * FROM contact_rows WHERE \(sql: condition)")
-                guard let row = rows.first else { throw Problem.notFound("such contact") }
-                return try ListContact(row)
+let selection = try await contact(call, user)
+try await ContactStore.setCallable(input.callable, for: selection, in: call.services.database)
+guard let changed = try await ContactStore.first(selection, in: call.services.database) else { throw Problem.notFound("such contact") }
+return changed
             },
             Route(.delete, "\(path)/contacts/{contact}", "Delete a contact", access: change) { call, user in
-                let condition = try await isContact(call, user)
+                let selection = try await contact(call, user)
                 let count = try await call.services.database.transaction {
-                    try await ContactStore.delete(where: condition, in: $0)
+                    try await ContactStore.delete(selection, in: $0)
                 }
                 guard count > 0 else { throw Problem.notFound("such contact") }
                 return NoContent()
@@ -106,9 +69,7 @@ struct ContactRoutes: Sendable {
             Route(.get, "\(path)/size", "Count the contacts of a list", access: .permission(.readCampaigns)) {
                 call, user in
                 _ = try await stores.lists.document(call["id"], for: user)
-                return ContactCount(
-                    contacts: try await call.services.database.query(
-                        "SELECT count(*) FROM contacts WHERE list = \(call["id"])")[0].get("count"))
+                return ContactCount(contacts: try await ContactStore.count(of: call["id"], in: call.services.database))
             },
             Route(
                 .get, "\(path)/export", "Download a list with its results as CSV", access: read, output: .bytes,
@@ -120,24 +81,11 @@ struct ContactRoutes: Sendable {
         ]
     }
 
-    /// Finds a whole address in any spelling, or else text in the contact's values.
-    func matching(_ search: String?, in list: ContactList) async throws -> SQL {
-        guard let text = search?.nonBlank else { return "true" }
-        let country = try await stores.country(or: list.country)
-        if let address = try? ContactReader.address(text, country: country) {
-            return "addresses && \([address])::text[]"
-        }
-        return "EXISTS (SELECT FROM jsonb_each_text(cells) WHERE value ILIKE \(SQL.containing(text)))"
-    }
-
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<ListContact> {
         let list = try await stores.lists.document(call["id"], for: user)
-        let rows = try await call.services.database.query(
-            """
-            SELECT * FROM contact_rows WHERE list = \(call["id"]) AND id > \(call.ascendingCursor()) AND \(sql: matching(call.query["q"], in: list))
-            ORDER BY id LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map(ListContact.init), limit: call.limit) { "\($0.id)" }
+let contacts = try await ContactStore.page(
+of: call["id"], after: call.ascendingCursor(), matching: stores.search(for: call.query["q"], in: list), limit: call.limit + 1, call.services)
+return ItemList(contacts, limit: call.limit) { "\($0.id)" }
     }
 
     @Sendable private func add(_ call: Call, _ user: Principal, _ input: NewContacts) async throws -> SavedContacts {
@@ -168,11 +116,12 @@ struct ContactRoutes: Sendable {
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
         let (id, list) = (call["id"], try await stores.lists.document(call["id"], for: user))
-        return Response(csv: id, header: ListContact.header(list), from: call.services.database) {
-            "SELECT *, id AS position FROM contact_rows WHERE list = \(id) AND id > \($0) ORDER BY id LIMIT \($1)"
-        } cells: {
-            try ListContact($0).cells(list)
-        }
+let database = call.services.database
+return Response(csv: id, header: ListContact.header(list), position: \ListContact.id) {
+try await ContactStore.exportPage(of: id, after: $0, limit: $1, in: database)
+} cells: {
+$0.cells(list)
+}
     }
 
     @Sendable private func erase(_ call: Call, _ user: Principal, _ input: ContactErasure) async throws -> ContactCount
@@ -187,9 +136,9 @@ struct ContactRoutes: Sendable {
             })
     }
 
-    private func isContact(_ call: Call, _ user: Principal) async throws -> SQL {
+    private func contact(_ call: Call, _ user: Principal) async throws -> ContactStore.Selection {
         try await user.requireOwn(stores.lists.document(call["id"], for: user))
-        return "list = \(call["id"]) AND id = \(Int(call["contact"]) ?? 0)"
+        return .member(Int(call["contact"]) ?? 0, of: call["id"])
     }
 }
 

@@ -1,5 +1,4 @@
 import AppCore
-import Channels
 import Database
 import Foundation
 import JSONDocuments
@@ -8,18 +7,6 @@ import TextFiles
 
 /// The entries of a do-not-contact list.
 struct DoNotContactRoutes: Sendable {
-    private struct DoNotContactEntry: APIModel {
-        static let rules = [
-            "address": FieldRule(note: "Absent after an erasure. The entry still applies."),
-            "source": FieldRule(note: "user:ID, import:ID or campaign:ID."),
-        ]
-        let id: String
-        let address: String?
-        let expiresAt: Date?
-        let source: String
-        let time: Date
-    }
-
     private struct NewDoNotContactEntries: APIModel {
         static let rules = [
             "addresses": FieldRule(.text(3...320), note: "Phone numbers and email addresses.", count: 1...1_000),
@@ -51,21 +38,13 @@ struct DoNotContactRoutes: Sendable {
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<DoNotContactEntry> {
         let list = try await stores.doNotContact.document(call["id"], for: user)
-        var matches: SQL = "true"
-        if let text = call.query["q"]?.nonBlank {
-            let address = try? await stores.address(text, country: list.country, at: "")
-            matches = address.map { "id = \($0.digest)" } ?? "address ILIKE \(SQL.containing(text))"
-        }
-        let rows = try await call.services.database.query(
-            """
-            SELECT * FROM do_not_contact WHERE list = \(call["id"]) AND id > \(call.query["cursor"] ?? "") AND \(sql: matches)
-            ORDER BY id LIMIT \(call.limit + 1)
-            """)
-        let items = try rows.map {
-            try DoNotContactEntry(
-                id: $0.get("id"), address: $0.optional("address"), expiresAt: $0.optional("expires_at"),
-                source: $0.get("source"), time: $0.get("time"))
-        }
+var search: ContactSearch?
+if let text = call.query["q"]?.nonBlank {
+let address = try? await stores.address(text, country: list.country, at: "")
+search = address.map(ContactSearch.address) ?? .text(text)
+}
+let store = DoNotContactStore(list: call["id"], database: call.services.database)
+let items = try await store.entries(matching: search, after: call.query["cursor"] ?? "", limit: call.limit + 1, call.services)
         return ItemList(items, limit: call.limit, cursor: \.id)
     }
 
@@ -79,8 +58,7 @@ struct DoNotContactRoutes: Sendable {
             entries.append(
                 (try await stores.address(text, country: country, at: "/addresses/\(index)"), input.expiresAt))
         }
-        try await DoNotContactList.add(
-            entries, to: call["id"], source: "user:\(user.id)", now: call.services.now, in: call.services.database)
+        try await DoNotContactStore(list: call["id"], database: call.services.database).add(entries, source: "user:\(user.id)", now: call.services.now)
         return NoContent()
     }
 
@@ -95,8 +73,7 @@ struct DoNotContactRoutes: Sendable {
             }
             try await CSVUpload.read(call, with: stream) { records, stream in
                 let entries = file.read(records, of: stream)
-                try await DoNotContactList.add(
-                    entries, to: call["id"], source: "import:\(user.id)", now: call.services.now, in: transaction)
+                try await DoNotContactStore(list: call["id"], database: transaction).add(entries, source: "import:\(user.id)", now: call.services.now)
             }
             let result = file.result
             guard result.added + result.refused > 0 else {
@@ -109,13 +86,10 @@ struct DoNotContactRoutes: Sendable {
     @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
         try await user.requireOwn(stores.doNotContact.document(call["id"], for: user))
         try await call.services.database.transaction { transaction in
-            let rows = try await transaction.query(
-                "DELETE FROM do_not_contact WHERE list = \(call["id"]) AND id = \(call["entry"]) RETURNING 1")
-            guard !rows.isEmpty else { throw Problem.notFound("such entry") }
+guard try await DoNotContactStore(list: call["id"], database: transaction).delete(call["entry"]) else { throw Problem.notFound("such entry") }
             try await AuditLog.record(
                 kind: "do-not-contact-entries", id: call["id"], before: ["entry": .text(call["entry"])], after: nil,
-                by: user,
-                at: call.services.now, in: transaction)
+                by: user, at: call.services.now, in: transaction)
         }
         return NoContent()
     }

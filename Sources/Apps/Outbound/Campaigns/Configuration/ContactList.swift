@@ -88,7 +88,7 @@ package struct ContactList: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else {
-            try await ContactStore.delete(where: "list = \(id)", in: transaction)
+            try await ContactStore.delete(.list(id), in: transaction)
             try await transaction.query("DELETE FROM contact_batches WHERE list = \(id)")
             return
         }

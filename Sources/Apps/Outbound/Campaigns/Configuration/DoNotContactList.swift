@@ -1,5 +1,4 @@
 import AppCore
-import Channels
 import Database
 import Foundation
 import JSONDocuments
@@ -44,23 +43,6 @@ package struct DoNotContactList: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard new == nil else { return }
-        try await transaction.query("DELETE FROM do_not_contact WHERE list = \(id)", timeout: ContactStore.bulkTime)
-    }
-
-    /// Adds addresses. An entry that exists keeps the later of the two expiries.
-    static func add(
-        _ entries: [(address: String, expiry: Date?)], to list: String, source: String, now: Date,
-        in database: some SQLExecutor
-    ) async throws {
-        try await database.query(
-            """
-            INSERT INTO do_not_contact AS old
-            SELECT id, \(list), address, nullif(max(expiry::timestamptz), 'infinity'), \(source), \(now)
-            FROM unnest(\(entries.map(\.address.digest))::text[], \(entries.map(\.address))::text[],
-                \(entries.map { $0.expiry?.sqlText ?? "infinity" })::text[]) AS entry (id, address, expiry)
-            GROUP BY id, address
-            ON CONFLICT (id, list) DO UPDATE SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
-            WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity')
-            """)
+        try await DoNotContactStore.deleteAll(of: id, in: transaction)
     }
 }

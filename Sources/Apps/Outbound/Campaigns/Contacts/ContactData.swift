@@ -63,7 +63,7 @@ package struct ContactData: AddressKeyedData {
             "UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE address = ANY(\(addresses))")
         try await transaction.query(
             "UPDATE do_not_contact SET address = NULL WHERE id = ANY(\(addresses.map(\.digest)))")
-        return try await ContactStore.delete(where: "addresses && \(addresses)::text[]", in: transaction)
+        return try await ContactStore.delete(.addresses(addresses), in: transaction)
     }
 
     private static func address(_ identifier: String) -> String? {

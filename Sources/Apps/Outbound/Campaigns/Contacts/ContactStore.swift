@@ -2,8 +2,27 @@ import AppCore
 import Database
 import JSONDocuments
 
-/// Writes one batch of contacts. Campaigns read a list by its batches, which are numbered in the order of their commits.
+/// The contacts of the lists. An instance writes one batch.
+///
+/// Campaigns read a list by its batches, which are numbered in the order of their commits.
 struct ContactStore {
+enum Selection {
+case list(String)
+case member(Int, of: String)
+case contact(Int)
+/// The contacts of all lists that have one of these addresses.
+case addresses([String])
+
+fileprivate var condition: SQL {
+switch self {
+case .list(let list): "list = \(list)"
+case .member(let id, let list): "list = \(list) AND id = \(id)"
+case .contact(let id): "id = \(id)"
+case .addresses(let addresses): "addresses && \(addresses)::text[]"
+}
+}
+}
+
     /// The limit for a statement over a whole list.
     static let bulkTime = Duration.seconds(600)
 
@@ -47,20 +66,45 @@ struct ContactStore {
             """)
     }
 
-    static func setCallable(_ isCallable: Bool, where condition: SQL, in database: some SQLExecutor) async throws {
+static func count(of list: String, in database: Database) async throws -> Int {
+try await database.query("SELECT count(*) FROM contacts WHERE list = \(list)")[0].get("count")
+}
+
+static func first(_ selection: Selection, in database: Database) async throws -> ListContact? {
+try await database.query("SELECT \(sql: ListContact.columns) FROM contact_rows WHERE \(sql: selection.condition)").first?.decode(ListContact.self)
+}
+
+/// Leaves out the contacts that cannot be read.
+static func page(of list: String, after cursor: Int, matching search: ContactSearch?, limit: Int, _ services: Services) async throws -> [ListContact] {
+try await services.database.query(pageQuery(list, cursor, search, limit)).decodeReadable(ListContact.self, services)
+}
+
+/// Throws at a contact that cannot be read.
+static func exportPage(of list: String, after cursor: Int, limit: Int, in database: Database) async throws -> [ListContact] {
+try await database.query(pageQuery(list, cursor, nil, limit)).decode(ListContact.self)
+}
+
+    private static func pageQuery(_ list: String, _ cursor: Int, _ search: ContactSearch?, _ limit: Int) -> SQL {
+        """
+        SELECT \(sql: ListContact.columns) FROM contact_rows
+        WHERE list = \(list) AND id > \(cursor) AND \(sql: ContactSearch.condition(search)) ORDER BY id LIMIT \(limit)
+        """
+    }
+
+    static func setCallable(_ isCallable: Bool, for selection: Selection, in database: some SQLExecutor) async throws {
         try await database.query(
             """
-            INSERT INTO contact_results (contact, is_callable) SELECT id, \(isCallable) FROM contacts WHERE \(sql: condition)
+            INSERT INTO contact_results (contact, is_callable) SELECT id, \(isCallable) FROM contacts WHERE \(sql: selection.condition)
             ON CONFLICT (contact) DO UPDATE SET is_callable = excluded.is_callable
             """)
     }
 
     /// Deletes contacts with their progress. Their attempts stay, for reports, daily limits and late opt-outs.
     @discardableResult
-    static func delete(where condition: SQL, in transaction: Transaction) async throws -> Int {
+    static func delete(_ selection: Selection, in transaction: Transaction) async throws -> Int {
         try await transaction.query(
             """
-            WITH gone AS (DELETE FROM contacts WHERE \(sql: condition) RETURNING id) SELECT count(*) FROM gone
+            WITH gone AS (DELETE FROM contacts WHERE \(sql: selection.condition) RETURNING id) SELECT count(*) FROM gone
             """, timeout: bulkTime)[0].get("count")
     }
 }

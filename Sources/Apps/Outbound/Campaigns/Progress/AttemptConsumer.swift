@@ -20,8 +20,7 @@ struct AttemptConsumer: FeedConsumer {
             )
         }
         guard !relevant.isEmpty else { return }
-        let attempts = try await Attempt.all(
-            where: "conversation = ANY(\(relevant.map(\.conversation)))", in: transaction)
+        let attempts = try await AttemptStore(transaction).attempts(ofConversations: relevant.map(\.conversation), ledger.services)
         for (name, conversation, event) in relevant {
             guard let attempt = attempts.first(where: { $0.conversation == conversation }),
                 let data = event.document["data"]
@@ -45,9 +44,7 @@ struct AttemptConsumer: FeedConsumer {
     /// Catches up on the codes of the last day, whose rules can be opt-outs.
     func resynchronize(in database: Database) async throws {
         let cluster = ledger.services.cluster.client(forChannel: name)
-        let missing = try await Attempt.all(
-            where: "began > \(ledger.services.now - 86_400) AND agent <> '' AND code = '' AND conversation IS NOT NULL",
-            in: database)
+        let missing = try await AttemptStore(database).awaitingWrapUp(since: ledger.services.now - 86_400, ledger.services)
         for attempt in missing {
             let conversation = try await cluster.conversationIfPresent(attempt.conversation ?? "")
             let code = conversation?.segments.compactMap(\.wrapUpCode).last

@@ -203,17 +203,15 @@ package struct AttemptLedger: Sendable {
             return try await Consents(services, in: transaction).set(
                 .optedOut, for: address, on: channel.rawValue, source: source)
         }
-        try await DoNotContactList.add([(address, nil)], to: list, source: source, now: services.now, in: transaction)
+        try await DoNotContactStore(list: list, database: transaction).add([(address, nil)], source: source, now: services.now)
     }
 
     private func end(_ id: String, _ body: (Attempt, CampaignPlan?, Transaction) async throws -> Void) async throws {
-        guard let known = try await Attempt.read(id, in: services.database), known.endedAt == nil else { return }
+        guard let known = try await AttemptStore(services.database).attempt(id), known.endedAt == nil else { return }
         let plan = known.campaign == nil ? nil : try await stores.plan(known.campaign ?? "")
         try await services.database.transaction { transaction in
             guard
-                let attempt = try await Attempt.all(
-                    where: "id = \(id) AND ended_at IS NULL FOR UPDATE", in: transaction
-                ).first
+                let attempt = try await AttemptStore(transaction).lockOpen(id)
             else { return }
             try await body(attempt, plan, transaction)
         }

@@ -9,6 +9,11 @@ struct ContactQueue {
         case ready, waiting, inProgress, done, skipped
     }
 
+    /// The contacts that a recycling makes ready again.
+enum Scope: String, Choice {
+case skipped, unreached, all
+}
+
     /// The lane of the contacts that any agent may preview. Other lanes are an owner's id, or empty.
     static let previewLane = "*"
     /// Ranks are a batch's position times this, plus or minus the position within the batch.
@@ -105,6 +110,31 @@ struct ContactQueue {
             """)
     }
 
+    /// Makes the contacts ready that callable times, routes or the list's time zone held back, as those may have changed.
+    func releaseUnreachable(in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            UPDATE campaign_contacts SET state = 'ready', reason = NULL
+            WHERE campaign = \(campaign) AND state IN ('waiting', 'skipped')
+                AND reason IN ('outsideHours', 'noRoute', 'unknownTimeZone')
+            """, timeout: ContactStore.bulkTime)
+    }
+
+    func recycle(_ scope: Scope, in transaction: Transaction) async throws {
+        let condition: SQL =
+            switch scope {
+            case .skipped: "state = 'skipped'"
+            case .unreached: "reason IN ('attemptLimit', 'rejected')"
+            case .all: "state <> 'inProgress'"
+            }
+        try await transaction.query(
+            """
+            UPDATE campaign_contacts
+            SET state = 'ready', reason = NULL, history = CASE WHEN \(scope == .skipped) THEN history ELSE '[]' END
+            WHERE campaign = \(campaign) AND \(sql: condition)
+            """, timeout: ContactStore.bulkTime)
+    }
+
     /// Returns the first ready contacts.
     /// - Parameter lanes: nil for all.
     func first(
@@ -183,18 +213,32 @@ struct ContactQueue {
 }
 
 extension Candidate {
-    fileprivate init(_ row: Row, _ plan: CampaignPlan) throws {
-        let (cells, known): ([String: String], [String]) = try (row.json("cells"), row.json("known"))
+private struct Stored: Decodable {
+let id: Int
+let cells: [String: String]
+/// The addresses that were checked when the contact was saved.
+let known: [String]
+let isCallable: Bool
+let lastResult: String?
+let lastCode: String?
+}
+
+fileprivate init(_ row: Row, _ plan: CampaignPlan) throws {
+let stored = try row.decode(Stored.self)
+let cells = stored.cells
         var seen: Set<String> = []
         // A column that has become a phone column later holds unchecked text.
         self.init(
             addresses: plan.campaign.addressColumns(of: plan.list).compactMap { cells[$0] }.filter {
-                known.contains($0) && seen.insert($0).inserted
+                stored.known.contains($0) && seen.insert($0).inserted
             })
-        (contact, values, list, isCallable) = try (row.get("id"), cells, plan.list, row.get("is_callable"))
-        (history, lastResult, lastCode) = try (
-            row.json("history"), row.optional("last_result"), row.optional("last_code")
-        )
+contact = stored.id
+values = cells
+list = plan.list
+isCallable = stored.isCallable
+history = try row.decode("history")
+lastResult = stored.lastResult
+lastCode = stored.lastCode
         timeZone = plan.list.names(of: .timeZone).first.flatMap { cells[$0] }.flatMap {
             TimeZone.isName($0) ? $0 : nil
         }

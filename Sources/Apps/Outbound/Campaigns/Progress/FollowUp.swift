@@ -42,7 +42,7 @@ struct FollowUp {
                     in: transaction)
             }
         case .uncallable:
-            try await ContactStore.setCallable(false, where: "id = \(candidate.contact)", in: transaction)
+            try await ContactStore.setCallable(false, for: .contact(candidate.contact), in: transaction)
         case .addToList:
             guard let target, let list = try await stores.lists.document(target, in: transaction) else { return }
             var reader = ContactReader(list, country: nil)
@@ -76,10 +76,7 @@ extension AttemptLedger {
     package func wrapUp(
         _ conversation: String, code: String, plan: CampaignPlan?, in transaction: Transaction
     ) async throws {
-        let rows = try await transaction.query(
-            "UPDATE campaign_attempts SET code = \(code) WHERE conversation = \(conversation) AND code <> \(code) RETURNING *"
-        )
-        guard let attempt = try rows.first.map(Attempt.init), attempt.endedAt != nil, let result = attempt.result,
+guard let attempt = try await AttemptStore(transaction).setWrapUpCode(code, of: conversation), attempt.endedAt != nil, let result = attempt.result,
             let plan
         else { return }
         try await transaction.query("UPDATE contact_results SET last_code = \(code) WHERE contact = \(attempt.contact)")

@@ -31,6 +31,7 @@ package struct RecentCalls: Sendable {
             SELECT count(*) AS live, count(*) FILTER (WHERE result = 'abandoned') AS abandoned
             \(sql: calls) \(plan.startOfDay(now)) AND \(raw: AttemptResult.sql(AttemptResult.liveAnswers))
             """)[0]
-        (liveAnswers, abandoned) = try (day.get("live"), day.get("abandoned"))
+        liveAnswers = try day.get("live")
+abandoned = try day.get("abandoned")
     }
 }

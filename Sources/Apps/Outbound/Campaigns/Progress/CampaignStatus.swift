@@ -8,6 +8,31 @@ struct CampaignStatus: APIModel {
         case off, running, paused, complete
     }
 
+private struct Run: Decodable {
+/// Nil unless the campaign is switched on.
+let isComplete: Bool?
+let hasStarted: Bool
+let problem: String?
+let pacing: String?
+let agents: Int?
+let idleAgents: Int?
+}
+
+private struct ContactGroup: Decodable {
+let state: ContactQueue.State
+let reason: AttemptResult?
+let count: Int
+}
+
+private struct AttemptGroup: Decodable {
+let result: AttemptResult?
+let code: String
+let count: Int
+let previews: Int
+let placed: Int
+let open: Int
+}
+
     struct ContactCounts: APIModel {
         static let schemaName = "CampaignContactCounts"
         static let rules = [
@@ -30,21 +55,16 @@ struct CampaignStatus: APIModel {
                 self = known
                 return
             }
-            total = try await services.database.query(
-                "SELECT count(*) FROM contacts WHERE list = \(plan.campaign.list)")[0].get("count")
-            for row in try await services.database.query(
-                "SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(plan.id) GROUP BY 1, 2")
-            {
-                let (state, reason, count): (String, String?, Int) = try (
-                    row.get("state"), row.optional("reason"), row.get("count")
-                )
-                states[state, default: 0] += count
-                if let reason { reasons[reason, default: 0] += count }
-                if state == "done" || state == "skipped" { processed += count }
-                if reason == AttemptResult.doNotContact.rawValue || reason == AttemptResult.optedOut.rawValue {
-                    blocked += count
-                }
-            }
+total = try await ContactStore.count(of: plan.campaign.list, in: services.database)
+let groups = try await services.database.query(
+"SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(plan.id) GROUP BY 1, 2"
+).decodeReadable(ContactGroup.self, key: "state", services)
+for group in groups {
+states[group.state.rawValue, default: 0] += group.count
+if let reason = group.reason { reasons[reason.rawValue, default: 0] += group.count }
+if group.state == .done || group.state == .skipped { processed += group.count }
+if group.reason == .doNotContact || group.reason == .optedOut { blocked += group.count }
+}
             if total >= Self.largeList { Self.recent.set(self, for: plan.id, now: services.now) }
         }
     }
@@ -109,33 +129,32 @@ struct CampaignStatus: APIModel {
             SELECT is_complete, CASE WHEN hold_until > \(now - Self.grace) THEN problem END AS problem, pacing, agents, idle_agents,
                 EXISTS (SELECT FROM campaign_cursors WHERE campaign = \(plan.id)) AS has_started
             FROM (SELECT) AS one LEFT JOIN campaign_runs ON campaign = \(plan.id)
-            """)[0]
-        let isComplete: Bool? = try run.optional("is_complete")
-        state = try isComplete.map { $0 ? .complete : .running } ?? (run.get("has_started") ? .paused : .off)
-        let live = state == .running ? run : nil
-        (problem, pacing, agents, idleAgents) = try (
-            live?.optional("problem"), live?.optional("pacing"), live?.optional("agents"), live?.optional("idle_agents")
-        )
+            """
+)[0].decode(Run.self)
+state = run.isComplete.map { $0 ? .complete : .running } ?? (run.hasStarted ? .paused : .off)
+let live = state == .running ? run : nil
+problem = live?.problem
+pacing = live?.pacing
+agents = live?.agents
+idleAgents = live?.idleAgents
         contacts = try await ContactCounts(plan, services)
         let attempts = try await database.query(
             """
-            SELECT result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews, count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
+            SELECT nullif(result, '') AS result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews, count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
             FROM campaign_attempts WHERE campaign = \(id) AND began >= \(plan.startOfDay(now)) GROUP BY 1, 2
-            """)
-        for row in attempts {
-            let (result, code, count): (AttemptResult?, String, Int) = try (
-                AttemptResult(rawValue: row.get("result")), row.get("code"), row.get("count")
-            )
-            today.attempts += try row.get("placed")
-            today.inProgress += try row.get("open")
-            if !code.isEmpty { today.wrapUpCodes[code, default: 0] += count }
-            guard let result else { continue }
-            today.results[result.rawValue, default: 0] += count
-            if AttemptResult.liveAnswers.contains(result) {
-                today.liveAnswers += count
-                today.previewAnswers += try row.get("previews")
-            }
-            if result == .abandoned { today.abandoned += count }
-        }
-    }
+            """
+).decodeReadable(AttemptGroup.self, key: "code", services)
+for group in attempts {
+today.attempts += group.placed
+today.inProgress += group.open
+if !group.code.isEmpty { today.wrapUpCodes[group.code, default: 0] += group.count }
+guard let result = group.result else { continue }
+today.results[result.rawValue, default: 0] += group.count
+if AttemptResult.liveAnswers.contains(result) {
+today.liveAnswers += group.count
+today.previewAnswers += group.previews
+}
+if result == .abandoned { today.abandoned += group.count }
+}
+}
 }
