@@ -29,7 +29,9 @@ struct ComposedMailTests {
                     .joined()
             }
             var mail = mail(from: noise())
-            (mail.subject, mail.text, mail.inReplyTo) = (noise(), noise(), noise())
+            mail.subject = noise()
+            mail.text = noise()
+            mail.inReplyTo = noise()
             mail.references = [noise(), noise()]
             mail.files = [.init(name: noise(), contentType: "text/\(noise())", content: [0, 10, 255])]
 
@@ -52,9 +54,11 @@ struct ComposedMailTests {
 
     @Test func `text that would fit Latin-1 is still UTF-8`() {
         var mail = mail(from: "Müller")
-        (mail.subject, mail.text) = ("Größe", "Grüße")
+        mail.subject = "Größe"
+        mail.text = "Grüße"
         mail.files = [.init(name: "Maße.pdf", contentType: "application/pdf", content: [1])]
-        let (written, parsed) = (String(decoding: mail.encoded(), as: UTF8.self), ParsedMail(mail.encoded()))
+        let written = String(decoding: mail.encoded(), as: UTF8.self)
+        let parsed = ParsedMail(mail.encoded())
         #expect(!written.lowercased().contains("iso-8859"))
         let texts: [String?] = [parsed.from?.name, parsed.subject, parsed.text, parsed.attachments.first?.name]
         #expect(texts == ["Müller", "Größe", "Grüße", "Maße.pdf"])

@@ -11,7 +11,8 @@ struct MailProtocolTests {
 
         init(_ input: String, isLMTP: Bool = false, chunk: () -> Int = { .max }) {
             let options = SMTPSession.Options(hostname: "x", sizeLimit: 200, isLMTP: isLMTP, offersTLS: true)
-            var (session, rest) = (SMTPSession(options, client: "192.0.2.1"), ArraySlice(input.utf8))
+            var session = SMTPSession(options, client: "192.0.2.1")
+            var rest = ArraySlice(input.utf8)
             while !rest.isEmpty {
                 let bytes = Array(rest.prefix(chunk()))
                 rest.removeFirst(bytes.count)

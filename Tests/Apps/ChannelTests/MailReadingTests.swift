@@ -135,9 +135,11 @@ struct MailReadingTests {
     }
 
     @Test func `damage after the first field never loses the sender`() {
-        let (whole, alphabet) = (Array(Self.mixed.utf8), Array("\0\r\n -:;=?<>\"\\é".utf8))
+        let whole = Array(Self.mixed.utf8)
+        let alphabet = Array("\0\r\n -:;=?<>\"\\é".utf8)
         for seed in UInt64(1)...300 {
-            var (random, bytes) = (SeededRandom(seed: seed), whole)
+            var random = SeededRandom(seed: seed)
+            var bytes = whole
             for _ in 0..<8 {
                 let start = 40 + Int(random.next() % UInt64(bytes.count - 40))
                 let range = bytes[start...].prefix(Int(random.next() % 20)).indices

@@ -20,7 +20,8 @@ struct SMSTests {
         let symbols = ["a", "@", "é", "{", "\n", "€", "Ω", "û", "😀"]
         for seed in UInt64(1)...60 {
             var random = SeededRandom(seed: seed)
-            let (variety, length) = (random.pick(3...8), random.pick(0...400))
+            let variety = random.pick(3...8)
+            let length = random.pick(0...400)
             let text = (0..<length).map { _ in symbols[Int(random.pick(0...variety))] }.joined()
             let sent = method.messages(text, in: envelope, standard: standard, reference: UInt16(seed * 999))
             var stream = sent.flatMap { PDU(.deliver, sequence: 1, body: $0.encoded).encoded }[...]
@@ -76,7 +77,8 @@ struct SMSTests {
         let headers: [[UInt8]] = [[5, 0, 3, 1, 0, 0], [5, 0, 3, 1, 2, 3], [2, 0, 9], [0], []]
         for header in headers {
             var message = envelope
-            (message.esmClass, message.content) = (0x40, header + Array("Hi".utf8))
+            message.esmClass = 0x40
+            message.content = header + Array("Hi".utf8)
             #expect(read([message]) == "Hi")
         }
     }
@@ -86,7 +88,8 @@ struct SMSTests {
             _ text: String, _ notation: ReceiptNotation = .unchanged, _ options: [ShortMessage.Tag: [UInt8]] = [:]
         ) -> String? {
             var message = envelope
-            (message.content, message.options) = (Array(text.utf8), options)
+            message.content = Array(text.utf8)
+            message.options = options
             return DeliveryReceipt(message, notation: notation).map { "\($0.id) \($0.failure ?? "delivered")" }
         }
         #expect(receipt("id:00FF stat:DELIVRD err:000 Text:a id:1 stat:UNDELIV") == "ff delivered")
@@ -115,9 +118,8 @@ struct SMSTests {
     /// The signatures are from `RequestValidator` of Twilio's Python library, without and with the port.
     @Test(arguments: ["PAbIU1U2HdJlkXFayHjbfVoAfdk=", "hRurmMqJxF57cOKQ/hzumVyZ1s4="])
     func `a webhook signature agrees with Twilio's library`(signature: String) throws {
-        let (body, url) = (
-            "To=%2B12025550123&ToCity=&Body=Gr%C3%BC%C3%9Fe+1%2B1%3D2&a=1", "https://centre.example/hook?x=1"
-        )
+        let body = "To=%2B12025550123&ToCity=&Body=Gr%C3%BC%C3%9Fe+1%2B1%3D2&a=1"
+        let url = "https://centre.example/hook?x=1"
         #expect(try TwilioForm(Array(body.utf8)).hasSignature(signature, url: url, token: "12345"))
         #expect(try !TwilioForm(Array("\(body)0".utf8)).hasSignature(signature, url: url, token: "12345"))
     }

@@ -61,7 +61,8 @@ import Testing
             try Data(contentsOf: URL(filePath: "\(Self.labelledSet ?? "")/test_\(name).txt")).split(separator: 10)
                 .map { String(decoding: $0, as: UTF8.self) }
         }
-        let (texts, labels) = (try lines("text"), try lines("labels"))
+        let texts = try lines("text")
+        let labels = try lines("labels")
         try #require(texts.count == labels.count)
         var recall = 0.0
         for (label, expected) in [Sentiment.negative, .neutral, .positive].enumerated() {

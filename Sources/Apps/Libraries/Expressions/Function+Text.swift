@@ -35,7 +35,8 @@ extension Function {
             try budget.spend(found.count)
             return try Self.joined(text.pieces(around: found), separator: arguments.text(2))
         case .split:
-            let (separator, limit) = try (arguments.text(1), arguments.integer(2, default: -1))
+            let separator = try arguments.text(1)
+            let limit = try arguments.integer(2, default: -1)
             if limit == 0 || (text.isEmpty && separator.isEmpty) { return .list(Value.Items([])) }
             var found = text.occurrences(of: separator, limit: -1)[...]
             try budget.spend(found.count)

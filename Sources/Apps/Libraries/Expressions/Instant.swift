@@ -61,7 +61,8 @@ struct Instant {
     }
 
     func calendarTime(offset: Int) -> tm {
-        var (local, time) = (seconds + offset, tm())
+        var local = seconds + offset
+        var time = tm()
         gmtime_r(&local, &time)
         return time
     }

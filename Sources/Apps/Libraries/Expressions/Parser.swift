@@ -73,7 +73,10 @@ struct Parser {
         while try take(isMinus ? "-" : "!") { count += 1 }
         // The last sign belongs to an int literal, because the magnitude of the smallest int is out of range.
         var sign: Int128 = 1
-        if isMinus, case .int = token { (sign, count) = (-1, count - 1) }
+        if isMinus, case .int = token {
+            sign = -1
+            count -= 1
+        }
         var node = try members(of: primary(sign: sign))
         for _ in 0..<count { node = try SyntaxNode(isMinus ? .negate : .not, [node], at: position) }
         return node

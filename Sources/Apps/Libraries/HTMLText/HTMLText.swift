@@ -7,7 +7,8 @@ package struct HTMLText {
 
     private static let memoryLimit = 40 << 20
     private static let secondsLimit = 0.5
-    private static let (quoteDepthLimit, linkLimit) = (5, 300)
+    private static let quoteDepthLimit = 5
+    private static let linkLimit = 300
     /// Gumbo fails assertions when these are misnested, which would end the process. They become unknown elements.
     private static let unsafeTags = ["svg", "math", "template", "select", "isindex", "frameset"]
     private static let hidden: Set = ["head", "script", "style", "title"]
@@ -19,15 +20,19 @@ package struct HTMLText {
 
     private let isMarkdown: Bool
     private var output: [UInt8] = []
-    private var (pendingBreaks, hasPendingSpace) = (0, false)
-    private var (quoteDepth, preformattedDepth, linkStart) = (0, 0, 0)
+    private var pendingBreaks = 0
+    private var hasPendingSpace = false
+    private var quoteDepth = 0
+    private var preformattedDepth = 0
+    private var linkStart = 0
 
     private init(isMarkdown: Bool) { self.isMarkdown = isMarkdown }
 
     /// Returns nil if even the text without its markup is over Gumbo's budget.
     /// - Parameter isMarkdown: marks headings, and leaves out a web page's navigation and footer.
     package static func text(of html: String, isMarkdown: Bool = false) -> String? {
-        var (bytes, start) = (Array(html.utf8), 0)
+        var bytes = Array(html.utf8)
+        var start = 0
         while let open = bytes.offset(of: "<", from: start) {
             start = bytes.has("/", at: open + 1) ? open + 2 : open + 1
             if unsafeTags.contains(where: { bytes.has($0, at: start) }) { bytes[start] = UInt8(ascii: "x") }
@@ -46,7 +51,8 @@ package struct HTMLText {
 
     /// Keeps only the tags that hide their content, which cannot nest.
     private static func withoutTags(_ html: [UInt8]) -> [UInt8] {
-        var (text, start): ([UInt8], Int) = ([], 0)
+        var text: [UInt8] = []
+        var start: Int = 0
         while let open = html.offset(of: "<", from: start) {
             text += html[start..<open]
             let kept = ["<style", "</style", "<script", "</script"].first { html.has($0, at: open) }
@@ -103,10 +109,9 @@ package struct HTMLText {
         guard (1...Self.linkLimit).contains(output.count - linkStart),
             let value = gumbo_get_attribute(&attributes, "href")?.pointee.value, strlen(value) <= Self.linkLimit
         else { return }
-        let (target, label) = (
-            String(cString: value),
-            String(decoding: output[linkStart...], as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
-        )
+        let target = String(cString: value)
+        let label = String(decoding: output[linkStart...], as: UTF8.self).trimmingCharacters(
+            in: .whitespacesAndNewlines)
         let isShown = label.contains(".") && (target.hasSuffix(label) || target.hasSuffix(label + "/"))
         if target.hasPrefix("http"), !isShown { write(" (\(target))") }
     }

@@ -35,7 +35,8 @@ package struct UtteranceDetector: Sendable {
 
     /// Returns the utterances of a whole track, each with the position of its first sample.
     package static func utterances(in track: [Int16]) -> [(offset: Int, samples: [Int16])] {
-        var (detector, found): (Self, [(Int, [Int16])]) = (Self(), [])
+        var detector: Self = Self()
+        var found: [(Int, [Int16])] = []
         let length = track.count / frame * frame
         for end in stride(from: frame, through: length, by: frame) {
             if case .ended(let samples) = detector.take(frame: track[end - frame..<end]) {
@@ -63,7 +64,11 @@ package struct UtteranceDetector: Sendable {
         }
         quietFrames = isLoud ? 0 : quietFrames + 1
         guard quietFrames >= Self.pause || samples.count >= Self.longest * Self.frame else { return nil }
-        defer { (samples, loudness, isSpeaking) = ([], [], false) }
+        defer {
+            samples = []
+            loudness = []
+            isSpeaking = false
+        }
         return .ended(samples)
     }
 }

@@ -32,7 +32,8 @@ package enum Language {
         let words = tokens.compactMap(\.word)
         guard !words.isEmpty else { return tokens.contains { if case .symbol = $0 { true } else { false } } }
         let letters = words.flatMap(\.unicodeScalars)
-        let (own, other) = (words.count(where: english.contains), words.count(where: foreign.contains))
+        let own = words.count(where: english.contains)
+        let other = words.count(where: foreign.contains)
         guard declared ?? "en" == "en", letters.count(where: \.isASCII) * 4 >= letters.count * 3, other <= own else {
             return false
         }

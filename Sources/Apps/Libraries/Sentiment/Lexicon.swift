@@ -127,7 +127,8 @@ enum Lexicon {
     }
 
     private static func shorteningRuns(in word: String, to limit: Int) -> String {
-        var (result, run) = ("", 0)
+        var result = ""
+        var run = 0
         for letter in word {
             run = letter == result.last ? run + 1 : 1
             if run <= limit { result.append(letter) }

@@ -28,7 +28,10 @@ struct SentenceScore {
             switch token {
             case .word(let word): read(word)
             case .symbol(let weight): value += weight
-            case .clauseEnd, .sentenceEnd: (negatedWords, intensity, emphasis) = (0, 1, max(emphasis, 1))
+            case .clauseEnd, .sentenceEnd:
+                negatedWords = 0
+                intensity = 1
+                emphasis = max(emphasis, 1)
             }
             rest.removeFirst()
         }

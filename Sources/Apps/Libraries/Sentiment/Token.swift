@@ -21,7 +21,8 @@ enum Token: Equatable {
     private static func tokens(in chunk: Substring) -> [Token] {
         if let weight = Lexicon.symbols[String(chunk)] { return [.symbol(weight)] }
         if ["@", "http://", "https://", "www."].contains(where: chunk.hasPrefix) { return [] }
-        var (tokens, word): ([Token], _) = ([], "")
+        var tokens: [Token] = []
+        var word = ""
         for scalar in "\(chunk) ".unicodeScalars where scalar != "'" && scalar != "’" {
             if scalar.properties.isAlphabetic {
                 word.unicodeScalars.append(scalar)

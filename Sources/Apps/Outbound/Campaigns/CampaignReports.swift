@@ -9,7 +9,8 @@ enum CampaignReports {
     private static let source = FactSource(
         "campaign_attempts", .moments(interaction: nil),
         columns: ["division", "campaign", "list", "queue", "agent", "channel", "mode", "code", "tag"])
-    private static let (isCall, isMessage) = ("channel = 'voice'", "channel <> 'voice'")
+    private static let isCall = "channel = 'voice'"
+    private static let isMessage = "channel <> 'voice'"
 
     static func register() {
         let mode = ReportDimension("mode", "Dialing mode", choices: DialingSettings.Mode.allCases.map(\.rawValue))
@@ -94,9 +95,8 @@ enum CampaignReports {
     }
 
     private static var messages: [Metric] {
-        let (accepted, rejected): ([AttemptResult], [AttemptResult]) = (
-            [.sent, .delivered, .undelivered], [.rejected, .optedOut]
-        )
+        let accepted: [AttemptResult] = [.sent, .delivered, .undelivered]
+        let rejected: [AttemptResult] = [.rejected, .optedOut]
         let skipped: [AttemptResult] = [
             .doNotContact, .uncallable, .rule, .noAddress, .unknownTimeZone, .missingValue, .tooLong,
         ]

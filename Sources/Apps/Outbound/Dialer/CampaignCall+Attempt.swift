@@ -45,8 +45,11 @@ extension CampaignCall {
 
     var change: AttemptChange {
         var change = AttemptChange(conversation: progress.conversation)
-        (change.agent, change.answeredAt, change.result) = (progress.agent, progress.answeredAt, result)
-        (change.waitingAt, change.flowAt) = (progress.waitingSince, progress.flowAt)
+        change.agent = progress.agent
+        change.answeredAt = progress.answeredAt
+        change.result = result
+        change.waitingAt = progress.waitingSince
+        change.flowAt = progress.flowAt
         return change
     }
 }

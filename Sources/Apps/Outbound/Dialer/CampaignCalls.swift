@@ -18,7 +18,8 @@ final class CampaignCalls: CallSource {
     let cluster: TandemClient
     /// Cleared by each abandoned call.
     let recent = ExpiringCache<String, RecentCalls>(lifetime: 2, capacity: 1_000)
-    private let (failures, abandons) = (Streaks(limit: 5), Streaks(limit: 3))
+    private let failures = Streaks(limit: 5)
+    private let abandons = Streaks(limit: 3)
 
     init(line: OutboundLine, ledger: AttemptLedger) {
         self.line = line
@@ -35,7 +36,8 @@ final class CampaignCalls: CallSource {
         guard let id, var plan = try await ledger.stores.plan(id), let dialing = plan.campaign.dialing else {
             return nil
         }
-        let (routes, divisions) = (try await line.plan(), plan.campaign.division.map { [$0] } ?? [])
+        let routes = try await line.plan()
+        let divisions = plan.campaign.division.map { [$0] } ?? []
         plan.gate.maker = dialing.mode == .agentless ? .agentless : .dialer
         plan.gate.objection = { candidate, number in
             guard case .outside = routes.destination(of: number, from: divisions) else {
@@ -48,7 +50,8 @@ final class CampaignCalls: CallSource {
     }
 
     func refusal(of call: CampaignCall) async throws -> String? {
-        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil else {
+        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil
+        else {
             return "The attempt has ended."
         }
         var plan = try await plan(attempt.campaign)
@@ -81,7 +84,8 @@ final class CampaignCalls: CallSource {
 
     func finish(_ call: CampaignCall) async throws {
         let progress = call.progress
-        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil else {
+        guard let attempt = try await AttemptStore(services.database).attempt(call.attempt), attempt.endedAt == nil
+        else {
             return
         }
         if progress.hasOptedOut { try await optOut(call.number, of: call.campaign) }

@@ -15,7 +15,8 @@ extension DialLoop {
     /// Returns false if the gate has admitted no contact for the agent.
     func startPreview(of campaign: CampaignPlan, for agent: String) async throws -> Bool {
         guard let dialing = campaign.campaign.dialing else { return false }
-        var (plan, model) = (campaign, NewAttempt(dialing, mode: .preview))
+        var plan = campaign
+        var model = NewAttempt(dialing, mode: .preview)
         plan.gate.maker = .preview(by: agent)
         model.agent = agent
         guard let (attempt, candidate) = try await ledger.take(1, of: plan, like: model).first else { return false }

@@ -148,12 +148,12 @@ actor DialLoop {
         _ plan: CampaignPlan, _ dialing: DialingSettings, _ roster: Roster, waiting: [CampaignCall], free: Int
     ) async throws -> Pacer.Decision {
         let mode: Pacer.Mode =
-switch dialing.mode {
-case .power: .power
-case .predictive: .predictive
-case .progressive, .preview, .agentless: .progressive
-}
-let now = now
+            switch dialing.mode {
+            case .power: .power
+            case .predictive: .predictive
+            case .progressive, .preview, .agentless: .progressive
+            }
+        let now = now
         let staff = roster.staff.filter { !taken.contains($0.id) }
         var situation = Pacer.Situation()
         situation.freeAgents = max(0, free)

@@ -29,7 +29,9 @@ struct CampaignSender: CampaignRunner {
 
     func work(on campaign: CampaignPlan) async throws {
         guard let messaging = campaign.campaign.messaging else { return }
-        let (runs, now, pause) = (CampaignRuns(services), services.now, 60 / Double(messaging.perMinute))
+        let runs = CampaignRuns(services)
+        let now = services.now
+        let pause = 60 / Double(messaging.perMinute)
         var next = max(try await runs.nextSend(of: campaign.id) ?? now, now - Self.burst)
         guard next <= now else { return }
         let count = min(
@@ -40,7 +42,8 @@ struct CampaignSender: CampaignRunner {
         do { (context, composer) = try await prepare(campaign, messaging) } catch let failure as ChannelFailure {
             throw Problem.conflict("\(failure)")
         }
-        var (plan, model) = (campaign, NewAttempt(campaign.campaign.channel, mode: "campaign"))
+        var plan = campaign
+        var model = NewAttempt(campaign.campaign.channel, mode: "campaign")
         model.sender = context.account.ownAddress
         let channel = model.channel
         @Sendable func content(for candidate: Candidate, at address: String) throws -> NoticeContent {

@@ -126,7 +126,8 @@ struct DeliveryJob: Sendable {
         _ failure: ChannelFailure, number: Int, _ parcel: Outbox.Parcel, _ attempt: Attempt, _ context: ChannelContext
     ) async throws -> Date? {
         let next = services.now + failure.pause(attempt: number, jitter: .random(in: 0...1))
-        var (result, isDeferred): (AttemptResult?, Bool) = (next < parcel.expiresAt ? nil : .rejected, false)
+        var result: AttemptResult? = next < parcel.expiresAt ? nil : .rejected
+        var isDeferred: Bool = false
         switch failure {
         case .uncertain: result = .unknown
         case .rejected, .held: result = .rejected
@@ -136,7 +137,8 @@ struct DeliveryJob: Sendable {
         case .deferred: isDeferred = attempt.channel == .email
         case .unavailable, .unauthorized: try await context.health.didFail(.sending, failure, hiding: parcel.notice.to)
         }
-        let (runs, reason) = (CampaignRuns(services), "\(failure)".replacing(parcel.notice.to, with: "the recipient"))
+        let runs = CampaignRuns(services)
+        let reason = "\(failure)".replacing(parcel.notice.to, with: "the recipient")
         if let result {
             try await ledger.settle(attempt.id, as: result, detail: "\(failure)")
             if let campaign = attempt.campaign, failures.add(isBad: true, to: campaign) {
@@ -159,7 +161,8 @@ struct DeliveryJob: Sendable {
 
     /// Shows the result in the conversation, and deletes the message.
     private func conclude(_ id: String) async throws {
-        if let attempt = try await AttemptStore(services.database).attempt(id), let conversation = attempt.conversation {
+        if let attempt = try await AttemptStore(services.database).attempt(id), let conversation = attempt.conversation
+        {
             let isSent = [.sent, .delivered, .undelivered].contains(attempt.result)
             try await ChannelNotice.report(
                 failure: isSent ? nil : attempt.detail ?? "It was not sent.",

@@ -39,7 +39,8 @@ struct NotificationTemplate: ConfigurationKind {
 /// Fills a template for one channel.
 struct Composer: Sendable {
     static let unsubscribeName = "unsubscribeUrl"
-    private static let (smsLimit, mailLimit) = (1_600, 32_000)
+    private static let smsLimit = 1_600
+    private static let mailLimit = 32_000
 
     private let text: ContactTemplate
     private var subject: ContactTemplate?
@@ -48,7 +49,8 @@ struct Composer: Sendable {
     init(_ template: NotificationTemplate, for channel: OutboundChannel) throws {
         text = try ContactTemplate(template.text)
         if channel == .email {
-            (subject, html) = try (template.subject.map(ContactTemplate.init), template.html.map(ContactTemplate.init))
+            subject = try template.subject.map(ContactTemplate.init)
+            html = try template.html.map(ContactTemplate.init)
         }
     }
 

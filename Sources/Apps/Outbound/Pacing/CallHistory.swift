@@ -18,7 +18,8 @@ package struct CallHistory: Sendable {
             let recent = attempts.suffix(length)
             return Double(recent.count { $0 != nil } + 1) / Double(recent.count + 1)
         }
-        (count, answerRate) = (attempts.count, max(rate(Self.length), rate(Self.shortLength)))
+        count = attempts.count
+        answerRate = max(rate(Self.length), rate(Self.shortLength))
         delays = attempts.suffix(Self.length).compactMap(\.self).sorted()
         self.handleTimes = handleTimes.suffix(Self.length).sorted()
     }
@@ -37,7 +38,8 @@ package struct CallHistory: Sendable {
     }
 
     private static func count(above value: Double, in sorted: [Double]) -> Int {
-        var (low, high) = (0, sorted.count)
+        var low = 0
+        var high = sorted.count
         while low < high {
             let middle = (low + high) / 2
             if sorted[middle] > value { high = middle } else { low = middle + 1 }

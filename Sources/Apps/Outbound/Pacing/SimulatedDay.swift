@@ -35,9 +35,12 @@ package struct SimulatedDay: Sendable {
     package init() {}
 
     package func run(_ pacer: Pacer, using random: inout some RandomNumberGenerator) -> Result {
-        var (result, ringing, waiting) = (Result(), [Ringing](), [Double]())
+        var result = Result()
+        var ringing = [Ringing]()
+        var waiting = [Double]()
         var busy: [(since: Double, until: Double)] = []
-        var (attempts, handleTimes): ([Double?], [Double]) = ([], [])
+        var attempts: [Double?] = []
+        var handleTimes: [Double] = []
         var history = CallHistory(attempts: [], handleTimes: [])
         for second in 0..<seconds {
             let now = Double(second)

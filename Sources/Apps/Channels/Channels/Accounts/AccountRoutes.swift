@@ -39,7 +39,8 @@ struct AccountRoutes: Sendable {
     let directory: ChannelDirectory
 
     var routes: [Route] {
-        let (manage, use) = (Access<Principal>.permission(.manageChannels), Access<Principal>.permission(.useChannels))
+        let manage = Access<Principal>.permission(.manageChannels)
+        let use = Access<Principal>.permission(.useChannels)
         let one = "/channels/{kind}/{id}"
         return [
             Route(.get, "/channel-kinds", "List the kinds of channel account", access: manage) { _, _ in

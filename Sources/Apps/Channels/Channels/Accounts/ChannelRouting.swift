@@ -76,7 +76,8 @@ package struct ChannelRouting: APIModel {
 
     private func rules(matching message: IncomingMessage) -> [KeywordRule] {
         guard !keywordRules.isEmpty else { return [] }
-        let (subject, body) = (SearchableText(message.subject ?? ""), SearchableText(message.text.storable(32_768)))
+        let subject = SearchableText(message.subject ?? "")
+        let body = SearchableText(message.text.storable(32_768))
         return keywordRules.filter { rule in
             (rule.searchIn != .body && rule.keywords.contains(where: subject.mentions))
                 || (rule.searchIn != .subject && rule.keywords.contains(where: body.mentions))

@@ -84,7 +84,8 @@ extension ChannelContext {
     /// Tokens are stored until they expire, and a rotated refresh token replaces the grant's.
     /// - Parameter renew: ignores the stored access token, which the provider has refused.
     package func accessToken(from url: String, grant: [String: String], renew: Bool = false) async throws -> String {
-        let (fingerprint, now) = (FormEncoding.encode(grant).digest, services.now.timeIntervalSince1970)
+        let fingerprint = FormEncoding.encode(grant).digest
+        let now = services.now.timeIntervalSince1970
         let last = try await state("oauth").map { try JSONParser.parse(Array($0.utf8)) }
         let stored = last?["grant"]?.text == fingerprint ? last : nil
         if !renew, let token = stored?["token"]?.text, now < stored?["until"]?.number ?? 0 { return token }

@@ -28,7 +28,10 @@ extension JSONValue {
     /// Returns a container's items, or its names and values in turn. Returns nil if it has no end.
     private static func parts(of container: ArraySlice<UInt8>) -> [ArraySlice<UInt8>]? {
         var parts: [ArraySlice<UInt8>] = []
-        var (start, level, isInText, isEscaped) = (container.startIndex + 1, 0, false, false)
+        var start = container.startIndex + 1
+        var level = 0
+        var isInText = false
+        var isEscaped = false
         for index in container.indices.dropFirst() {
             let character = Unicode.Scalar(container[index])
             if isInText {

@@ -16,9 +16,11 @@ extension String {
     /// Splits the text into pieces of at most `limit` units, after white space where possible. Joined, they are the text.
     /// - Parameter width: the units of a code point; by default those of UTF-16.
     package func pieces(ofAtMost limit: Int, width: (Unicode.Scalar) -> Int = UTF16.width) -> [String] {
-        var (pieces, rest): ([String], _) = ([], unicodeScalars[...])
+        var pieces: [String] = []
+        var rest = unicodeScalars[...]
         while !rest.isEmpty {
-            var (end, used) = (rest.startIndex, 0)
+            var end = rest.startIndex
+            var used = 0
             var lastBreak: Index?
             while end < rest.endIndex, used == 0 || used + width(rest[end]) <= limit {
                 used += width(rest[end])

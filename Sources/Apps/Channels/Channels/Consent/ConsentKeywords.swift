@@ -68,9 +68,15 @@ struct KeywordResponder {
         let state = try await Consents(context.services, in: transaction).state(of: thread.address, on: context.channel)
         switch keywords.action(of: message.text, isOptedOut: state == .optedOut) {
         case nil: return nil
-        case .optOut: (change, response) = (.optedOut, state == .optedOut ? "" : keywords.optOutResponse)
-        case .optIn: (change, response) = (.optedIn, keywords.optInResponse)
-        case .help: (change, response) = (nil, keywords.helpResponse)
+        case .optOut:
+            change = .optedOut
+            response = state == .optedOut ? "" : keywords.optOutResponse
+        case .optIn:
+            change = .optedIn
+            response = keywords.optInResponse
+        case .help:
+            change = nil
+            response = keywords.helpResponse
         }
         self.context = context
         self.thread = thread

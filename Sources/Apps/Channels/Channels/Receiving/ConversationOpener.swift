@@ -50,7 +50,8 @@ struct ConversationOpener {
         plain.threadKey = request.threadKey
         plain.attributes = request.attributes
         plain.lease = request.lease
-        var (attempt, isPlain) = (request, false)
+        var attempt = request
+        var isPlain = false
         while true {
             do {
                 let conversation = try await cluster.createConversation(attempt)
@@ -112,7 +113,11 @@ struct ConversationOpener {
         guard isFresh, agent.onQueue, agent.routingStatus != "notResponding", agent.queues.contains(before.queue) else {
             return false
         }
-        if required == nil { (request.queue, request.serviceLine, request.skills) = (before.queue, nil, before.skills) }
+        if required == nil {
+            request.queue = before.queue
+            request.serviceLine = nil
+            request.skills = before.skills
+        }
         request.routing?.lastAgent = last
         if queue["routing"]?["stages"]?["lastAgent"] == nil, request.routing?.subscriber == nil {
             request.routing?.direct = last

@@ -13,7 +13,8 @@ struct ReceiveJob: ChannelJob {
     /// A message goes on without a file that cannot be fetched for this long.
     private static let downloadPeriod: TimeInterval = 120
     /// The cluster's limits on one message.
-    private static let (textLimit, attachmentLimit) = (32_768, 10)
+    private static let textLimit = 32_768
+    private static let attachmentLimit = 10
 
     let directory: ChannelDirectory
     let flows: FlowChannel
@@ -46,9 +47,13 @@ struct ReceiveJob: ChannelJob {
             switch file {
             case .stored: continue
             case .url(let url, let named, let typed):
-                (name, type, fetch) = (named, typed, { try await context.download(url) })
+                name = named
+                type = typed
+                fetch = { try await context.download(url) }
             case .remote(let reference, let named, let typed):
-                (name, type, fetch) = (named, typed, { try await context.account.download(reference, context) })
+                name = named
+                type = typed
+                fetch = { try await context.account.download(reference, context) }
             }
             do {
                 let content = try await fetch()
@@ -68,8 +73,10 @@ struct ReceiveJob: ChannelJob {
     private func route(
         _ received: Inbox.Entry, in thread: ChannelThread, after previous: String?, _ context: ChannelContext
     ) async throws -> String? {
-        var (entry, current) = (received, previous)
-        let (inbox, message) = (Inbox(context: context), received.message)
+        var entry = received
+        var current = previous
+        let inbox = Inbox(context: context)
+        let message = received.message
         let button = try await SelectedButton(message.choice, in: thread, context)
         let posts = Self.posts(for: message, text: button?.label ?? message.text)
         let files = message.unlistedFiles + posts.flatMap(\.attachments).compactMap(Attachments.fileID)

@@ -69,7 +69,9 @@ package struct ChannelNotice: Codable, Sendable {
 
     /// Creates the conversation with the message, and returns its id. It sends nothing, and is safe to repeat.
     package func record(on context: ChannelContext) async throws -> String {
-        let (services, cluster, key) = (context.services, context.cluster, "notice-\(id)")
+        let services = context.services
+        let cluster = context.cluster
+        let key = "notice-\(id)"
         let thread = try await ChannelThread.ensure(
             key: threadKey(context), address: to, name: nil, context, in: services.database)
         var request = thread.conversationRequest(context)
@@ -103,7 +105,8 @@ package struct ChannelNotice: Codable, Sendable {
     /// Sends the parts that are still missing, and returns the number of all parts.
     /// - Throws: ``ChannelFailure``. After `uncertain`, it must not be called again.
     package func send(in conversation: String, on context: ChannelContext) async throws -> Int {
-        let (database, now) = (context.services.database, context.services.now)
+        let database = context.services.database
+        let now = context.services.now
         var message = OutgoingMessage(id: id, to: to, threadKey: threadKey(context), text: content.text, time: now)
         message.conversation = conversation
         message.number = 1

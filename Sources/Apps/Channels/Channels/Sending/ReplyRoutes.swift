@@ -61,7 +61,8 @@ struct ReplyRoutes: Sendable {
     }
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> ConversationChannel {
-        let (gate, database) = (try await gate(of: reader.conversation), call.services.database)
+        let gate = try await gate(of: reader.conversation)
+        let database = call.services.database
         let sent = try await ReplyLog(conversation: reader.conversation, services: call.services).sent()
         let thread = gate.conversation.thread
         return try await ConversationChannel(
@@ -79,7 +80,8 @@ struct ReplyRoutes: Sendable {
             return PostedReply(number: number)
         }
         let gate = try await gate(of: reader.conversation)
-        let (thread, context) = (gate.conversation.thread, gate.context)
+        let thread = gate.conversation.thread
+        let context = gate.context
         guard reply.options.mail == nil || context.account.mediaType == "email" else {
             throw Problem.invalid("/options/mail", "is only for email")
         }

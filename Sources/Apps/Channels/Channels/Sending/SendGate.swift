@@ -76,7 +76,8 @@ struct SendGate {
     }
 
     private func target(of message: OutgoingMessage) async throws -> ReceivedMessage? {
-        let (chosen, isPublic) = (message.options.inReplyTo, message.visibility == .public)
+        let chosen = message.options.inReplyTo
+        let isPublic = message.visibility == .public
         let condition: SQL =
             chosen == nil
             ? "(conversation <> \(conversation.id) OR number < \(message.number ?? Int.max))"

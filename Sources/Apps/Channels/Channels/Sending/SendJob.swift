@@ -24,7 +24,8 @@ struct SendJob: ChannelJob {
 
     func run(_ key: String) async throws -> JobKind.Outcome {
         guard let thread = try await ChannelThread.read(key, in: services.database) else { return .done }
-        let (context, deadline) = (try await directory.account(thread.account), ContinuousClock.now + Self.runTime)
+        let context = try await directory.account(thread.account)
+        let deadline = ContinuousClock.now + Self.runTime
         var cursor = 0
         while let pending = try await store.nextPending(in: key, after: cursor) {
             cursor = pending.id

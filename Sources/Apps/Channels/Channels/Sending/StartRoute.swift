@@ -30,7 +30,8 @@ struct StartRoute: Sendable {
     @Sendable private func start(
         _ call: Call, _ agent: Principal, _ input: NewChannelConversation
     ) async throws -> StartedConversation {
-        let (context, services) = (try await directory.account(in: call, for: agent), call.services)
+        let context = try await directory.account(in: call, for: agent)
+        let services = call.services
         guard let address = type(of: context.account).normalized(input.to) else {
             throw Problem.invalid("/to", "is not an address of this channel")
         }
@@ -50,7 +51,8 @@ struct StartRoute: Sendable {
             return StartedConversation(conversation: id)
         }
         var request = thread.conversationRequest(context)
-        (request.direction, request.queue) = ("outbound", input.queue ?? request.queue)
+        request.direction = "outbound"
+        request.queue = input.queue ?? request.queue
         request.externalId = "\(thread.id) \(input.clientId)"
         request.attributes?["startedBy"] = agent.id
         let conversation = try await services.cluster.client(for: agent).createConversation(request)

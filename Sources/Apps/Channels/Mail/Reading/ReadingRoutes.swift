@@ -14,7 +14,8 @@ enum ReadingRoutes {
         let reviews: [MailReview]
     }
 
-    private static let (sentLimit, reviewLimit) = (500, 100)
+    private static let sentLimit = 500
+    private static let reviewLimit = 100
     /// Bounds the originals that are in memory for parsing.
     private static let transfers = TransferBudget(total: 200 << 20, perClient: 110 << 20)
     /// Mail needs inline styles, which the web app's own policy forbids, and which a `srcdoc` frame would inherit.

@@ -6,9 +6,11 @@ import NIOPosix
 
 /// A mail with its original bytes.
 struct ArrivedMail: Sendable {
-    static let (fileName, fileType) = ("original.eml", "message/rfc822")
+    static let fileName = "original.eml"
+    static let fileType = "message/rfc822"
     /// The channel's limits on one message, less room for the note and the original.
-    private static let (textLimit, fileLimit) = (300_000, 99)
+    private static let textLimit = 300_000
+    private static let fileLimit = 99
     /// A smaller inline image is taken for a logo, and is shown only within the HTML.
     private static let logoSize = 20 << 10
 

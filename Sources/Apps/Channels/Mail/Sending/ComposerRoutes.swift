@@ -22,7 +22,8 @@ struct ComposerRoutes: Sendable {
     let directory: ChannelDirectory
 
     var routes: [Route] {
-        let (path, access) = ("/conversations/{id}/mail-draft", Access.conversation(.useDesktop))
+        let path = "/conversations/{id}/mail-draft"
+        let access = Access.conversation(.useDesktop)
         let target = Schema.Field.optional(
             "inReplyTo", .integer(1...1_000_000_000), "By default the customer's newest mail.")
         return [
@@ -35,7 +36,8 @@ struct ComposerRoutes: Sendable {
     }
 
     @Sendable private func defaults(_ call: Call, _ reader: ConversationReader) async throws -> MailDefaults {
-        let (services, user) = (call.services, reader.user)
+        let services = call.services
+        let user = reader.user
         guard
             let conversation = try await ChannelConversation.among([reader.conversation], in: services.database).first,
             let context = try await directory.account(conversation.thread.account),

@@ -48,7 +48,9 @@ struct MailHeading: APIModel {
                 return seen.insert(address).inserted ? address : nil
             }
         }
-        (to, cc, bcc) = try (checked(options?.to ?? to), checked(options?.cc ?? cc), checked(options?.bcc ?? bcc))
+        to = try checked(options?.to ?? to)
+        cc = try checked(options?.cc ?? cc)
+        bcc = try checked(options?.bcc ?? bcc)
         subject = HeaderText.line(options?.subject ?? subject)
         guard !to.isEmpty else {
             throw ChannelFailure.rejected("The mail has no recipient. Enter an address under To.")

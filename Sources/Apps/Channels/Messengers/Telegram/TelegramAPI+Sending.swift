@@ -28,7 +28,8 @@ extension TelegramAPI {
     /// An image is a link preview, so the message arrives even if Telegram cannot fetch it.
     private func text(_ text: String, buttons: [Card.Button], image: String? = nil, to chat: String) -> OutgoingPart {
         let rows = buttons.map { button -> JSONValue in
-            let (payload, url) = (button.payload.map(JSONValue.text), button.url.map(JSONValue.text))
+            let payload = button.payload.map(JSONValue.text)
+            let url = button.url.map(JSONValue.text)
             return [.fields(["text": .text(button.label), "callback_data": payload, "url": url])]
         }
         let keyboard: JSONValue = ["inline_keyboard": .list(rows)]
@@ -41,7 +42,8 @@ extension TelegramAPI {
     }
 
     private func send(_ file: StoredFile, to chat: String) async throws -> String? {
-        let (content, fields) = (try await context.content(of: file), ["chat_id": chat])
+        let content = try await context.content(of: file)
+        let fields = ["chat_id": chat]
         if ["image/jpeg", "image/png"].contains(file.contentType) {
             do {
                 return try await send("sendPhoto", .multipart(fields, file: file, as: "photo", content: content))

@@ -10,7 +10,8 @@ package struct GraphNotification {
     /// Skips what it does not know.
     package init(_ body: JSONValue, now: Date) {
         for entry in body.items("entry") {
-            let (owner, changes) = (entry.string("id") ?? "", entry.items("changes"))
+            let owner = entry.string("id") ?? ""
+            let changes = entry.items("changes")
             let posts = PostEvents(owner: owner, time: entry.time("time") ?? now)
             let messages = entry.items("messaging").flatMap { MessengerEvents.read($0, owner: owner) }
             switch body.string("object") {

@@ -5,7 +5,8 @@ import TandemSDK
 
 /// Builds the `message` objects of the Send API, each of which has either a text or one attachment.
 package enum MessengerContent {
-    static let (replyCount, labelLength) = (13, 20)
+    static let replyCount = 13
+    static let labelLength = 20
     private static let cardTextLength = 80
 
     static func file(at url: String, contentType: String) -> JSONValue {
@@ -19,7 +20,8 @@ package enum MessengerContent {
             let pieces = text.pieces(ofAtMost: dialect.textLength, width: dialect.textWidth)
             return pieces.filter { $0.nonBlank != nil }.map { ["text": .text($0)] }
         }
-        var (shown, elements): ([JSONValue], [JSONValue]) = ([], [])
+        var shown: [JSONValue] = []
+        var elements: [JSONValue] = []
         for card in cards {
             // Meta refuses a card that has only a title. A card that is cut short is also sent as text.
             let isBare = card.text == nil && card.imageUrl == nil && card.buttons.isEmpty

@@ -69,12 +69,21 @@ extension IncomingFile {
     /// A file on Meta's servers. Returns nil for other attachments, such as links.
     init?(type: String?, url: String?) {
         guard let url else { return nil }
-        let (standardName, contentType): (String, String)
+        let standardName: String
+        let contentType: String
         switch type {
-        case "image", "photo", "sticker": (standardName, contentType) = ("image.jpg", "image/jpeg")
-        case "video": (standardName, contentType) = ("video.mp4", "video/mp4")
-        case "audio": (standardName, contentType) = ("audio.m4a", "audio/mp4")
-        case "file": (standardName, contentType) = ("file", "application/octet-stream")
+        case "image", "photo", "sticker":
+            standardName = "image.jpg"
+            contentType = "image/jpeg"
+        case "video":
+            standardName = "video.mp4"
+            contentType = "video/mp4"
+        case "audio":
+            standardName = "audio.m4a"
+            contentType = "audio/mp4"
+        case "file":
+            standardName = "file"
+            contentType = "application/octet-stream"
         default: return nil
         }
         let name = URL(string: url)?.lastPathComponent ?? ""

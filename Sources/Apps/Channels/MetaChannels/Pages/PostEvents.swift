@@ -12,10 +12,13 @@ struct PostEvents {
     let time: Date
 
     func facebook(_ change: JSONValue) -> GraphEvent? {
-        let (value, field) = (change.at("value"), change.string("field"))
-        let (item, verb) = (value.string("item") ?? "", value.string("verb") ?? "")
+        let value = change.at("value")
+        let field = change.string("field")
+        let item = value.string("item") ?? ""
+        let verb = value.string("verb") ?? ""
         let idField = item == "comment" ? "comment_id" : "post_id"
-        let (author, text) = (value.objectID("from.id") ?? value.objectID("sender_id"), value.string("message"))
+        let author = value.objectID("from.id") ?? value.objectID("sender_id")
+        let text = value.string("message")
         let isEdit = verb.hasPrefix("edit") && text != nil
         guard field == "feed" || field == "mention", Self.facebookItems.contains(item), verb == "add" || isEdit,
             author != owner, let id = value.objectID(idField)

@@ -5,8 +5,12 @@ import TandemSDK
 
 /// The content of one message to the Cloud API.
 package struct WhatsAppContent: Sendable {
-    static let (textLength, rowCount, rowLength) = (4_096, 10, 24)
-    private static let (questionLength, buttonCount, buttonLength) = (1_024, 3, 20)
+    static let textLength = 4_096
+    static let rowCount = 10
+    static let rowLength = 24
+    private static let questionLength = 1_024
+    private static let buttonCount = 3
+    private static let buttonLength = 20
 
     package let type: String
     package let value: JSONValue

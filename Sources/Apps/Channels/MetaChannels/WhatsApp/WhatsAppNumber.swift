@@ -27,7 +27,8 @@ struct WhatsAppNumber: GraphAccount {
     ]
     private static let imageBytes = 5 << 20
     /// A business account has up to 6,000 templates.
-    private static let (pageSize, pageLimit) = (200, 60)
+    private static let pageSize = 200
+    private static let pageLimit = 60
 
     let name: String
     let number: String

@@ -14,7 +14,8 @@ package enum WhatsAppTemplate {
         guard item.string("status") == "APPROVED", let name = item.string("name"),
             let language = item.string("language")
         else { return nil }
-        var (lines, parameters): ([String], [String]) = ([], [])
+        var lines: [String] = []
+        var parameters: [String] = []
         func add(_ text: String, naming rename: (String) -> String = { $0 }) {
             var placeholders: [String: String] = [:]
             for match in text.matches(of: /\{\{ *(\w+) *\}\}/) {
@@ -25,7 +26,8 @@ package enum WhatsAppTemplate {
             lines.append(text.filling(placeholders))
         }
         for component in item.items("components") {
-            let (text, format) = (component.string("text") ?? "", component.string("format")?.lowercased() ?? "text")
+            let text = component.string("text") ?? ""
+            let format = component.string("format")?.lowercased() ?? "text"
             switch component.string("type")?.uppercased() {
             case "BODY", "FOOTER": add(text)
             case "HEADER" where format == "text": add(text) { "header.\($0)" }
@@ -43,7 +45,9 @@ package enum WhatsAppTemplate {
     }
 
     package static func content(name: String, language: String, values: [String: String]) throws -> WhatsAppContent {
-        var (header, body, buttons): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
+        var header: [JSONValue] = []
+        var body: [JSONValue] = []
+        var buttons: [JSONValue] = []
         // Shorter names come first, which puts 2 before 10.
         for (key, value) in values.sorted(by: { ($0.key.count, $0.key) < ($1.key.count, $1.key) }) {
             guard !value.contains(where: { $0.isNewline || $0 == "\t" }), !value.contains("     ") else {

@@ -56,7 +56,8 @@ enum Alphabet: String, Codable {
     }
 
     private static func decodeSeptets(_ bytes: [UInt8]) -> String {
-        var (text, isEscaped) = (String.UnicodeScalarView(), false)
+        var text = String.UnicodeScalarView()
+        var isEscaped = false
         for byte in bytes {
             if byte == escape, !isEscaped {
                 isEscaped = true

@@ -32,10 +32,12 @@ package enum Concatenation: String, Choice {
             whole.options[.payload] = symbols.flatMap(\.bytes)
             return [whole]
         }
-        let (pieces, id) = (split(symbols), [UInt8](bigEndian: Int(reference), size: 2))
+        let pieces = split(symbols)
+        let id = [UInt8](bigEndian: Int(reference), size: 2)
         return pieces.enumerated().map { index, piece in
             var part = whole
-            let (total, number) = (UInt8(pieces.count), UInt8(index + 1))
+            let total = UInt8(pieces.count)
+            let number = UInt8(index + 1)
             if self == .sar {
                 part.options = [.sarReference: id, .sarTotal: [total], .sarNumber: [number]]
             } else {

@@ -44,7 +44,8 @@ package struct ShortMessage: Equatable, Sendable {
         }
         // Fewer bytes than a parameter's header are padding.
         while reader.rest.count >= 4 {
-            let (tag, length) = try (Tag(rawValue: reader.integer(2)), reader.integer(2))
+            let tag = try Tag(rawValue: reader.integer(2))
+            let length = try reader.integer(2)
             if let tag { options[tag] = try reader.bytes(length) } else { reader.rest = reader.rest.dropFirst(length) }
         }
     }

@@ -61,7 +61,8 @@ actor Bind {
 
     /// Refuses messages during the pause. A connection test ends it early.
     private func wait(_ pause: Duration, after failure: ChannelFailure) async {
-        let (arrivals, end) = (relay.arrivals(), ContinuousClock.now + pause)
+        let arrivals = relay.arrivals()
+        let end = ContinuousClock.now + pause
         do {
             for context in contexts { try await context.health.didFail(.receiving, failure) }
             try await relay.failWaiting(failure, includingTests: true)

@@ -77,7 +77,8 @@ actor DeliveryHandler {
     private nonisolated func store(
         _ message: ShortMessage, for number: Bind.Number, acknowledged: [String]
     ) async throws -> String {
-        let (carrier, context) = (number.document.carrier, ChannelContext(number.document, id: number.id, services))
+        let carrier = number.document.carrier
+        let context = ChannelContext(number.document, id: number.id, services)
         return try await services.database.transaction { transaction in
             let (entry, isNew) = try await log.record(
                 message, account: number.id, acknowledged: acknowledged, in: transaction)

@@ -52,7 +52,8 @@ struct FragmentStore: Sendable {
     ) async throws -> JobKind.Outcome {
         let rows = try await transaction.query("SELECT account, due FROM smpp_fragments WHERE key = \(key) FOR UPDATE")
         guard let row = rows.first else { return .done }
-        let (id, due): (String, Date) = (try row.get("account"), try row.get("due"))
+        let id: String = try row.get("account")
+        let due: Date = try row.get("due")
         guard due <= services.now else { return .again(at: due) }
         if let partial = try await take(key, in: transaction),
             let number = try await store.document(id, in: transaction)

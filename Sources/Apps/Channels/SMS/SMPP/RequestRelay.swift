@@ -45,7 +45,8 @@ struct RequestRelay: Sendable {
     /// Returns the SMS centre's id of the message. Without a message, it tests the connection.
     func send(_ message: ShortMessage?, key: String) async throws -> String {
         let sealed = message.map { services.secrets.seal(Data($0.encoded).base64EncodedString(), for: Self.topic(key)) }
-        let (outcomes, deadline) = (wakeUps(for: key), ContinuousClock.now + Self.timeLimit)
+        let outcomes = wakeUps(for: key)
+        let deadline = ContinuousClock.now + Self.timeLimit
         while await outcomes.next(), .now < deadline {
             let result = try await services.database.query(
                 """

@@ -9,7 +9,8 @@ extension TwilioNumber {
     private static let overlap: TimeInterval = 120
     private static let periodPerPoll: TimeInterval = 600
     private static let longestOutage: TimeInterval = 3 * 86_400
-    private static let (pageSize, pageLimit) = (500, 40)
+    private static let pageSize = 500
+    private static let pageLimit = 40
 
     func poll(_ context: ChannelContext) async throws -> TimeInterval {
         // The provider's log does not follow the test clock.

@@ -13,7 +13,8 @@ extension TwilioNumber {
 
     /// Takes messages and status callbacks, and responds with TwiML that sends nothing.
     func handle(_ webhook: WebhookRequest, _ context: ChannelContext) async throws -> Response {
-        let (body, query) = (try TwilioForm(webhook.body), webhook.request.uri.query)
+        let body = try TwilioForm(webhook.body)
+        let query = webhook.request.uri.query
         let url = context.webhookURL + (query.map { "?\($0)" } ?? "")
         guard let authToken, let signature = webhook.header("X-Twilio-Signature"),
             body.hasSignature(signature, url: url, token: authToken)

@@ -45,7 +45,8 @@ struct OpenSocialAccount: ChannelAccount {
     }
 
     func handle(_ webhook: WebhookRequest, _ context: ChannelContext) async throws -> Response {
-        let (bridge, intake) = (bridge(context), SocialIntake(context))
+        let bridge = bridge(context)
+        let intake = SocialIntake(context)
         let event = try bridge.verified(webhook)
         if event["type"]?.text == "searchTerms" {
             let terms = try await intake.searchTerms().map { JSONValue.text($0) }

@@ -24,9 +24,11 @@ package enum BlueskyRecord {
         let bytes = Array((record.string("text") ?? "").utf8)
         func offset(_ name: String, _ facet: JSONValue) -> Int { Int(facet["index"]?[name]?.integer ?? -1) }
         func isBoundary(_ offset: Int) -> Bool { offset == bytes.count || !UTF8.isContinuation(bytes[offset]) }
-        var (text, position) = ("", 0)
+        var text = ""
+        var position = 0
         for facet in record.items("facets").sorted(by: { offset("byteStart", $0) < offset("byteStart", $1) }) {
-            let (start, end) = (offset("byteStart", facet), offset("byteEnd", facet))
+            let start = offset("byteStart", facet)
+            let end = offset("byteEnd", facet)
             guard position <= start, start < end, end <= bytes.count, isBoundary(start), isBoundary(end),
                 let url = facet.items("features").first(where: { $0.string("$type") == linkType })?.string("uri")
             else { continue }
@@ -57,7 +59,8 @@ package enum BlueskyRecord {
 
     /// Returns the message of a post's record or of a chat message, with a line for content other than images.
     static func message(_ record: JSONValue, id: String, from did: String, profile: JSONValue?) -> IncomingMessage {
-        let (text, embed) = (plainText(record), record["embed"] ?? .null)
+        let text = plainText(record)
+        let embed = record["embed"] ?? .null
         let media = embed["media"] ?? embed
         let quoted = embed.string("record", "uri") ?? embed.string("record", "record", "uri")
         let link = media.string("external", "uri").flatMap { text.contains($0) ? nil : $0 }

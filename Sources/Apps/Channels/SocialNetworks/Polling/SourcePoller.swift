@@ -28,7 +28,8 @@ struct SourcePoller {
 
     /// Reads every inbox and the next few searches. Returns the seconds until the next poll.
     func poll(_ inboxes: [any PostSource], searches: [Timeline] = []) async throws -> TimeInterval {
-        let (now, deadline) = (context.services.now, ContinuousClock.now + Self.runTime)
+        let now = context.services.now
+        let deadline = ContinuousClock.now + Self.runTime
         let start = try await context.connectedAt() - Self.clockTolerance
         let stored: Schedule = try await context.decodedState("schedule") ?? Schedule()
         var schedule = Schedule(

@@ -25,7 +25,8 @@ struct Timeline: PostSource {
     }
 
     /// The pages of one poll. A search skips the rest, and any other list continues in the next poll.
-    private static let (pageLimit, searchPageLimit) = (10, 3)
+    private static let pageLimit = 10
+    private static let searchPageLimit = 3
 
     let name: String
     /// Nil unless the list is a search.

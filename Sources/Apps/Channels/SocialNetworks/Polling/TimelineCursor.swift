@@ -37,7 +37,9 @@ package struct TimelineCursor: Codable, Equatable {
     /// - Parameter lateness: how much older than the newest item a later one can be.
     package mutating func finishPass(lateness: TimeInterval) {
         let limit = max(floor, newest - lateness)
-        (floor, reached, page) = (limit, newest, nil)
+        floor = limit
+        reached = newest
+        page = nil
         seen = seen.filter { $0.value >= limit }
     }
 }

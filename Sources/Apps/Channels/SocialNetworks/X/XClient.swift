@@ -14,7 +14,8 @@ struct XClient: Sendable {
 
     /// Sends GET, or POST if there is a body.
     func call(_ path: String, _ query: [String: String?] = [:], body: ProviderBody? = nil) async throws -> JSONValue {
-        let (method, url) = (body == nil ? "GET" : "POST", account.apiUrl.endpoint(path, query))
+        let method = body == nil ? "GET" : "POST"
+        let url = account.apiUrl.endpoint(path, query)
         let response = try await context.request(method, url, headers: authorization(method, url), body: body)
         let result = response.json
         if response.isSuccess, result["data"] != nil || result["meta"] != nil { return result }

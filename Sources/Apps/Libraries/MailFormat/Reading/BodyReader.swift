@@ -117,7 +117,8 @@ struct BodyReader {
         // GMime takes a malformed type for binary data, where RFC 2045 says plain text.
         let isMalformed = string(g_mime_object_get_header(entity, "Content-Type"))?.contains("/") == false
         let type = isMalformed && name == nil ? "text/plain" : declared
-        var (encoded, encoding) = (ArraySlice<UInt8>(), GMIME_CONTENT_ENCODING_DEFAULT)
+        var encoded = ArraySlice<UInt8>()
+        var encoding = GMIME_CONTENT_ENCODING_DEFAULT
         if let part = as_part(entity), let content = g_mime_part_get_content(part),
             let stream = g_mime_data_wrapper_get_stream(content)?.pointee
         {

@@ -73,7 +73,8 @@ package struct Bounce: Sendable {
         if hasStatus && type.hasPrefix("multipart/report") || mail.header("x-failed-recipients") != nil { return true }
         let sender = (mail.from?.address ?? mail.header("from") ?? "").prefix { $0 != "@" }.lowercased().filter(
             \.isLetter)
-        let (subject, isPostmaster) = (mail.subject.lowercased(), sender == "postmaster")
+        let subject = mail.subject.lowercased()
+        let isPostmaster = sender == "postmaster"
         let isAnswer = mail.header("auto-submitted") != nil && (subject.hasPrefix("auto") || subject.hasPrefix("re:"))
         guard !isAnswer else { return false }
         if sender.contains("mailerdaemon") || sender.hasPrefix("maildelivery")

@@ -50,20 +50,29 @@ enum Charset {
         defer { g_iconv_close(converter) }
         let chunk = UnsafeMutableBufferPointer<CChar>.allocate(capacity: 16 << 10)
         defer { chunk.deallocate() }
-        var (output, hasProblem): ([UInt8], Bool) = ([], false)
+        var output: [UInt8] = []
+        var hasProblem: Bool = false
         bytes.withUnsafeBytes { input in
             var source = UnsafeMutablePointer(mutating: input.baseAddress?.assumingMemoryBound(to: CChar.self))
-            var (left, isFlushed) = (gsize(input.count), false)
+            var left = gsize(input.count)
+            var isFlushed = false
             while !isFlushed {
-                var (target, room) = (chunk.baseAddress, gsize(chunk.count))
+                var target = chunk.baseAddress
+                var room = gsize(chunk.count)
                 // A last call without input returns a letter that was held back for a possible accent.
-                if left == 0 { (source, isFlushed) = (nil, true) }
+                if left == 0 {
+                    source = nil
+                    isFlushed = true
+                }
                 let isInvalid = g_iconv(converter, &source, &left, &target, &room) == gsize.max && errno != E2BIG
                 output += UnsafeRawBufferPointer(start: chunk.baseAddress, count: chunk.count - Int(room))
                 guard isInvalid else { continue }
                 output += "\u{FFFD}".utf8
                 hasProblem = true
-                if left > 0 { (source, left) = (source?.successor(), left - 1) }
+                if left > 0 {
+                    source = source?.successor()
+                    left -= 1
+                }
             }
         }
         return Decoded(text: String(decoding: output, as: UTF8.self), hasProblem: hasProblem)

@@ -17,7 +17,8 @@ enum EncodedWords {
         // Some programs split a group of four digits between words.
         var carry = ""
         for index in pieces.indices.dropLast(4) where pieces[index].hasSuffix("=") && pieces[index + 4].hasPrefix("=") {
-            let (label, encoding) = (pieces[index + 1].lowercased(), pieces[index + 2].lowercased())
+            let label = pieces[index + 1].lowercased()
+            let encoding = pieces[index + 2].lowercased()
             guard encoding == "b" || encoding == "q" else { continue }
             pieces[index + 1] = Charset.actualCharsets[label] ?? label
             guard encoding == "b" else { continue }

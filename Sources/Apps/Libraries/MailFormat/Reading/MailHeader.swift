@@ -19,7 +19,8 @@ struct MailHeader: Sendable {
             let field = g_mime_header_list_get_header_at(list, index)
             let name = String(cString: g_mime_header_get_name(field)).lowercased()
             guard count(of: name) < Self.repeatLimit, let raw = g_mime_header_get_raw_value(field) else { continue }
-            let (value, half) = (UnsafeRawBufferPointer(start: raw, count: strlen(raw)), Self.valueLimit / 2)
+            let value = UnsafeRawBufferPointer(start: raw, count: strlen(raw))
+            let half = Self.valueLimit / 2
             let isLong = value.count > Self.valueLimit
             var kept = isLong ? Array(value.prefix(half)) : Array(value)
             if isLong {

@@ -4,7 +4,8 @@ import HTMLText
 
 /// A received mail. Reading never fails: whatever the bytes are, it returns what can be understood.
 package struct ParsedMail: Sendable {
-    private static let (partyLimit, referenceLimit) = (200, 100)
+    private static let partyLimit = 200
+    private static let referenceLimit = 100
 
     package let from: MailParty?
     package let replyTo: [MailParty]
@@ -42,8 +43,11 @@ package struct ParsedMail: Sendable {
         func ids(_ name: String) -> [String] { fields.text(name).map(MailHeader.ids) ?? [] }
         self.fields = fields
         from = parties("from").first ?? parties("sender").first
-        (replyTo, to, cc) = (parties("reply-to"), parties("to"), parties("cc"))
-        (subject, messageId) = (fields.text("subject") ?? "", ids("message-id").first)
+        replyTo = parties("reply-to")
+        to = parties("to")
+        cc = parties("cc")
+        subject = fields.text("subject") ?? ""
+        messageId = ids("message-id").first
         let parents = ids("in-reply-to").prefix(Self.referenceLimit)
         let ancestors = ids("references").filter { !parents.contains($0) } + parents.reversed()
         references = Array(ancestors.suffix(Self.referenceLimit))
@@ -52,7 +56,8 @@ package struct ParsedMail: Sendable {
         let needsHTML = sections.contains { $0.plain == nil && $0.html != nil }
         let body =
             needsHTML ? html.flatMap { HTMLText.text(of: $0) } : sections.compactMap(\.plain).joined(separator: "\n\n")
-        (self.html, text) = (html, (body ?? "").lines.joined(separator: "\n").trimmed)
+        self.html = html
+        text = (body ?? "").lines.joined(separator: "\n").trimmed
         let split = QuotedHistory.split(text, subject: subject, hasParent: !references.isEmpty)
         newText = split?.new ?? text
         quotedText = split?.quoted
@@ -61,7 +66,8 @@ package struct ParsedMail: Sendable {
             if let html, let id = part.contentId { part.isInline = strstr(html, ":\(id)") != nil }
             return part
         }
-        (hasCharsetProblem, isIncomplete) = (reader.hasCharsetProblem, reader.isIncomplete || body == nil)
+        hasCharsetProblem = reader.hasCharsetProblem
+        isIncomplete = reader.isIncomplete || body == nil
         fingerprint = Self.fingerprint(of: source, fields)
     }
 

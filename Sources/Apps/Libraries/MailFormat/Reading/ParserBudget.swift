@@ -9,12 +9,15 @@ struct ParserBudget {
     private static let partLimit = 10_000
     private static let fieldLimit = 50_000
     /// The limits on the fields that GMime interprets while it parses: in one header, and in all.
-    private static let (headerByteLimit, totalByteLimit) = (64 << 10, 2 << 20)
+    private static let headerByteLimit = 64 << 10
+    private static let totalByteLimit = 2 << 20
     private static let messageFields: Set = [
         "from", "sender", "reply-to", "to", "cc", "bcc", "subject", "date", "message-id",
     ]
 
-    private var (parts, fields, totalBytes) = (0, 0, 0)
+    private var parts = 0
+    private var fields = 0
+    private var totalBytes = 0
     private var hasDigest = false
     private var header: Header? = Header(isOutermost: true)
 
@@ -27,7 +30,8 @@ struct ParserBudget {
 
     /// Returns the length of the longest prefix that is within the budget.
     static func affordableLength(of bytes: [UInt8]) -> Int {
-        var (budget, start) = (ParserBudget(), 0)
+        var budget = ParserBudget()
+        var start = 0
         while start < bytes.count {
             var end = bytes.lineEnd(from: start)
             if bytes[start] == 45, bytes.has("--", at: start) {

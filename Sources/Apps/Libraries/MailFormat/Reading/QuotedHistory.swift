@@ -20,7 +20,8 @@ enum QuotedHistory {
 
     /// Returns nil if there is no history, or nothing but history.
     static func split(_ text: String, subject: String, hasParent: Bool) -> (new: String, quoted: String)? {
-        let (subject, lines) = (subject.lowercased(), text.lines)
+        let subject = subject.lowercased()
+        let lines = text.lines
         guard !forwardPrefixes.contains(where: subject.hasPrefix) else { return nil }
         let isReply = hasParent || replyPrefixes.contains(where: subject.hasPrefix)
         guard let history = (isReply ? copiedMessage(in: lines) : nil) ?? finalQuote(in: lines, isReply: isReply) else {

@@ -31,7 +31,8 @@ extension StringProtocol {
     /// The lines, which end with LF or CRLF.
     var lines: [String] {
         let bytes = Array(utf8)
-        var (lines, start): ([String], Int) = ([], 0)
+        var lines: [String] = []
+        var start: Int = 0
         while start <= bytes.count {
             let feed = bytes.offset(of: "\n", from: start) ?? bytes.count
             var end = feed

@@ -81,7 +81,8 @@ package struct DKIMKey: Sendable {
             EVP_MD_CTX_free(context)
             EVP_PKEY_free(key)
         }
-        var (signature, count) = ([UInt8](repeating: 0, count: 512), 512)
+        var signature = [UInt8](repeating: 0, count: 512)
+        var count = 512
         guard key != nil, EVP_DigestSignInit(context, nil, EVP_sha256(), nil, key) == 1,
             EVP_DigestSign(context, &signature, &count, content, content.count) == 1
         else { throw Failure() }

@@ -28,7 +28,11 @@ struct Calibration: Sendable {
                 for (sample, sum) in zip(short, sums) {
                     loss += log(sum + rest) - (sample.own.map(Double.init) ?? none) / temperature
                 }
-                if loss < least { (least, self.temperature, noneScore) = (loss, temperature, none) }
+                if loss < least {
+                    least = loss
+                    self.temperature = temperature
+                    noneScore = none
+                }
             }
         }
     }

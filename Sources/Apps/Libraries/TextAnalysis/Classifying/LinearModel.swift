@@ -43,8 +43,10 @@ struct LinearModel: Sendable {
     /// Trains on the chosen examples. One whose label is no class is a negative example for all of them.
     mutating func train(on chosen: [Int], of vectors: [SparseVector], labels: [Int]) {
         // A fixed seed makes every instance train the same model.
-        var (order, random) = (chosen, SeededRandom(seed: 1))
-        let (ridge, width) = (1 / (2 * cost), lanes * Lane.scalarCount)
+        var order = chosen
+        var random = SeededRandom(seed: 1)
+        let ridge = 1 / (2 * cost)
+        let width = lanes * Lane.scalarCount
         var changes: [(index: Int, step: Float)] = []
         for _ in 0..<Self.passLimit {
             order.shuffle(using: &random)
@@ -54,9 +56,8 @@ struct LinearModel: Sendable {
                 let curvature = vector.weights.reduce(ridge) { $0 + $1 * $1 }
                 changes.removeAll(keepingCapacity: true)
                 for (index, score) in scores(of: vector).enumerated() {
-                    let (sign, dual): (Float, Float) = (
-                        index == labels[example] ? 1 : -1, duals[example * classes + index]
-                    )
+                    let sign: Float = index == labels[example] ? 1 : -1
+                    let dual: Float = duals[example * classes + index]
                     let gradient = sign * score - 1 + ridge * dual
                     guard gradient < 0 || dual > 0 else { continue }
                     let updated = max(dual - gradient / curvature, 0)

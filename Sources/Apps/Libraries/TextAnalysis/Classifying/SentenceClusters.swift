@@ -19,7 +19,8 @@ package enum SentenceClusters {
         for root in roots.joined() { frequencies[root, default: 0] += 1 }
         // A word that occurs once cannot join two sentences, and so should not keep them apart.
         let weights = frequencies.mapValues { $0 == 1 ? 0.5 : log(1 + Double(sentences.count) / $0) }
-        var (members, squares): ([[Int]], [Double]) = ([], [])
+        var members: [[Int]] = []
+        var squares: [Double] = []
         /// The sum of each cluster's vectors, by word.
         var sums: [String: [Int: Double]] = [:]
         for (index, words) in roots.enumerated() where !words.isEmpty {
@@ -31,7 +32,10 @@ package enum SentenceClusters {
             }
             let nearest = products.map { ($0.value / squares[$0.key].squareRoot(), -$0.key) }.max(by: <)
             let cluster = nearest.flatMap { $0.0 >= similarity ? -$0.1 : nil } ?? members.count
-            if cluster == members.count { (members, squares) = (members + [[]], squares + [0]) }
+            if cluster == members.count {
+                members.append([])
+                squares.append(0)
+            }
             members[cluster].append(index)
             squares[cluster] += 1 + 2 * (products[cluster] ?? 0)
             for (word, weight) in vector { sums[word, default: [:]][cluster, default: 0] += weight }
@@ -43,7 +47,8 @@ package enum SentenceClusters {
 
     private static func keywords(of sentences: [String]) -> [String] {
         let words = sentences.flatMap(Words.of).filter { !Words.filler.contains($0) && !$0.contains(where: \.isNumber) }
-        var (counts, order): ([String: Int], [String]) = ([:], [])
+        var counts: [String: Int] = [:]
+        var order: [String] = []
         for word in words {
             if counts[word] == nil { order.append(word) }
             counts[word, default: 0] += 1

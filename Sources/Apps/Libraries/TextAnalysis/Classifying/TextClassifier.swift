@@ -41,7 +41,8 @@ package struct TextClassifier: Sendable {
         let isSmall = examples.count <= Self.smallLimit
         vocabulary = Vocabulary(examples.map(\.text), isSmall: isSmall, vectors: &vectors)
         dimensions = examples.first?.embedding?.count ?? 0
-        let (features, classes) = (vocabulary.count + dimensions + 1, labels.count)
+        let features = vocabulary.count + dimensions + 1
+        let classes = labels.count
         let cost: Float = isSmall ? 2 : dimensions == 0 ? 1 : 0.5
         model = LinearModel(features: 0, classes: classes, examples: 0, cost: cost)
         vectors = zip(vectors, examples).map { complete($0, $1.embedding) }

@@ -47,7 +47,8 @@ struct Vocabulary: Sendable {
 
     /// Unknown features count towards the vector's length, so that an unfamiliar text gets low scores.
     func vector(of text: String) -> SparseVector {
-        var (found, unknown): ([Int32], (words: Float, characters: Float)) = ([], (0, 0))
+        var found: [Int32] = []
+        var unknown: (words: Float, characters: Float) = (0, 0)
         Self.forEachGram(of: text, ignoring: ignored) { hash, word in
             if let feature = features[hash] { return found.append(feature) }
             if word { unknown.words += 1 } else { unknown.characters += 1 }
@@ -57,8 +58,10 @@ struct Vocabulary: Sendable {
 
     /// Gives the words and the characters half of the squared length each.
     private func weighing(_ counts: SparseVector, unknown: (words: Float, characters: Float)) -> SparseVector {
-        var (vector, square) = (counts, unknownRarity * unknownRarity)
-        var (words, characters) = (unknown.words * square, unknown.characters * square)
+        var vector = counts
+        var square = unknownRarity * unknownRarity
+        var words = unknown.words * square
+        var characters = unknown.characters * square
         for (index, feature) in counts.features.enumerated() {
             vector.weights[index] = (1 + log(counts.weights[index])) * rarity[Int(feature)]
             square = vector.weights[index] * vector.weights[index]

@@ -6,7 +6,8 @@ package enum Grounding {
     /// Returns whether at least `share` of the text's words, and all of its numbers and addresses, are in the sources.
     package static func isSupported(_ text: String, by sources: [String], share: Double) -> Bool {
         let source = sources.joined(separator: "\n")
-        let (roots, known) = (Words.roots(of: text), Set(Words.roots(of: source)))
+        let roots = Words.roots(of: text)
+        let known = Set(Words.roots(of: source))
         guard Set(roots).count * 3 > roots.count,
             Double(roots.count(where: known.contains)) >= share * Double(roots.count)
         else { return false }

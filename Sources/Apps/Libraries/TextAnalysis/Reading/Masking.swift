@@ -9,7 +9,8 @@ package enum Masking {
         let groups = digitGroups(in: characters)
         let ranges =
             ofFormats + cards(groups, characters) + socialSecurityNumbers(groups, characters) + ibans(in: characters)
-        var (result, position) = ("", 0)
+        var result = ""
+        var position = 0
         for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             if range.lowerBound >= position { result += String(characters[position..<range.lowerBound]) + placeholder }
             position = max(position, range.upperBound)
@@ -91,7 +92,9 @@ package enum Masking {
             guard head.map({ $0 < 10 }) == [false, false, true, true], start == 0 || value(start - 1) == nil else {
                 continue
             }
-            var (position, count, remainder) = (start + 4, 0, 0)
+            var position = start + 4
+            var count = 0
+            var remainder = 0
             while count < 30 {
                 if position < text.count, text[position] == " " { position += 1 }
                 guard let next = value(position) else { break }

@@ -9,7 +9,8 @@ package struct SpokenMasking: Sendable {
 
     /// Besides long numbers, this masks a number that continues one of the previous utterance.
     package mutating func masked(_ text: String) -> String {
-        let (continues, masked) = (endedWithDigit, Masking.masked(text))
+        let continues = endedWithDigit
+        let masked = Masking.masked(text)
         if let last = text.last(where: { $0.isLetter || $0.isNumber }) { endedWithDigit = last.isNumber }
         return masked.replacing(/[0-9](?:[ ,.-]{0,2}[0-9])*/) { match in
             let isFirst = !masked[..<match.range.lowerBound].contains(where: \.isLetter)

@@ -61,6 +61,7 @@ package struct Summary: Sendable, Equatable {
         }
         text = kept.sorted().map { sentences[$0].line }.map { "\($0.isCustomer ? "Customer" : responder): \($0.text)" }
             .joined(separator: "\n")
-        (reason, resolution) = (first.map { sentences[$0].line.text } ?? "", last.map { sentences[$0].line.text } ?? "")
+        reason = first.map { sentences[$0].line.text } ?? ""
+        resolution = last.map { sentences[$0].line.text } ?? ""
     }
 }

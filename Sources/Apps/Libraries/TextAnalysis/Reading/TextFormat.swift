@@ -17,7 +17,8 @@ package struct TextFormat: Sendable {
 
     /// Returns the matches that are not part of a longer word or number.
     package func matches(in text: [Character]) -> [Match] {
-        var (matches, start) = ([Match](), 0)
+        var matches = [Match]()
+        var start = 0
         while start < text.count {
             let isBoundary = Self.isSignificant(text[start]) && (start == 0 || !Self.isSignificant(text[start - 1]))
             if isBoundary, let match = match(text, at: start) {
@@ -31,8 +32,10 @@ package struct TextFormat: Sendable {
     }
 
     private func match(_ text: [Character], at start: Int) -> Match? {
-        var (position, value) = (start, "")
-        var (hasDigit, followsPunctuation) = (false, false)
+        var position = start
+        var value = ""
+        var hasDigit = false
+        var followsPunctuation = false
         for expected in format {
             guard Self.isSignificant(expected) || Self.placeholders.contains(expected) else {
                 value.append(expected)

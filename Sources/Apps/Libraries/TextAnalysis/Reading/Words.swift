@@ -18,7 +18,8 @@ package enum Words {
     package static func of(_ text: String) -> [String] {
         let isASCII = text.utf8.allSatisfy { $0 < 0x80 }
         let folded = (isASCII ? text : text.decomposedStringWithCompatibilityMapping).lowercased()
-        var (words, word) = ([String](), String.UnicodeScalarView())
+        var words = [String]()
+        var word = String.UnicodeScalarView()
         for scalar in folded.unicodeScalars where !(0x300...0x36F).contains(scalar.value) {
             if isInWord(scalar) {
                 word.append(scalar)

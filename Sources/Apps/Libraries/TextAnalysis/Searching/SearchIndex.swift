@@ -118,7 +118,8 @@ package struct SearchIndex: Sendable {
                 lexical = min(lexical, max(covered, postings[term]?.count == 1 ? 0.58 : 0.5))
             }
             let dense = closeness.isEmpty ? 0 : Double(closeness[position])
-            let (high, low) = (max(lexical, dense), min(lexical, dense))
+            let high = max(lexical, dense)
+            let low = min(lexical, dense)
             return Hit(id: entry.id, score: min(high + (1 - high) * low / 2, 1))
         }
         return Array(hits.sorted { ($0.score, $1.id) > ($1.score, $0.id) }.prefix(limit))
@@ -132,7 +133,8 @@ package struct SearchIndex: Sendable {
     }
 
     private func best(of values: [Float]) -> [Int] {
-        var (best, floor): ([Int], Float) = ([], 0)
+        var best: [Int] = []
+        var floor: Float = 0
         for (position, value) in values.enumerated() where value > floor && entries[position] != nil {
             best.insert(position, at: best.firstIndex { values[$0] < value } ?? best.count)
             if best.count > Self.candidateLimit { floor = values[best.removeLast()] }

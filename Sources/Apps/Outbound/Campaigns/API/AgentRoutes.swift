@@ -52,7 +52,8 @@ struct AgentRoutes: Sendable {
     }
 
     private func load(_ conversation: String) async throws -> (Attempt, CampaignPlan?, Candidate?) {
-guard let attempt = try await AttemptStore(stores.services.database).attempt(ofConversation: conversation) else {
+        guard let attempt = try await AttemptStore(stores.services.database).attempt(ofConversation: conversation)
+        else {
             throw Problem.notFound("campaign for this conversation")
         }
         guard let plan = try await stores.plan(attempt.campaign ?? "") else { return (attempt, nil, nil) }
@@ -62,7 +63,8 @@ guard let attempt = try await AttemptStore(stores.services.database).attempt(ofC
     private func view(_ conversation: String) async throws -> ConversationCampaign {
         let (attempt, plan, candidate) = try await load(conversation)
         var view = ConversationCampaign(attempt: attempt, campaignName: plan?.campaign.name)
-        let (address, gate) = (attempt.address ?? "", plan?.gate ?? Gate(channel: attempt.channel))
+        let address = attempt.address ?? ""
+        let gate = plan?.gate ?? Gate(channel: attempt.channel)
         if case .skip? = try await gate.blocks(of: [address], except: attempt.id, stores.services, in: nil)[address] {
             view.isBlocked = true
         }

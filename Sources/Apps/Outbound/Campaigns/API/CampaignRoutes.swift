@@ -22,7 +22,9 @@ struct CampaignRoutes: Sendable {
     private var services: Services { stores.services }
 
     var routes: [Route] {
-        let (path, read, run) = ("/campaigns/{id}", Access.permission(.readCampaigns), Access.permission(.runCampaigns))
+        let path = "/campaigns/{id}"
+        let read = Access.permission(.readCampaigns)
+        let run = Access.permission(.runCampaigns)
         let filters: [Schema.Field] = [
             .optional("state", .choice(ContactQueue.State.allCases.map(\.rawValue))),
             .optional("reason", .choice(AttemptResult.allCases.map(\.rawValue))),
@@ -94,7 +96,7 @@ struct CampaignRoutes: Sendable {
         if let problem = problems.first { throw Problem.conflict("The campaign cannot start. \(problem)") }
         return try await change(plan, "start", by: user) { transaction in
             try await CampaignRuns(services).start(plan.id, in: transaction)
-try await ContactQueue(campaign: plan.id).releaseUnreachable(in: transaction)
+            try await ContactQueue(campaign: plan.id).releaseUnreachable(in: transaction)
         }
     }
 
@@ -107,7 +109,7 @@ try await ContactQueue(campaign: plan.id).releaseUnreachable(in: transaction)
                 throw Problem.conflict("Stop the campaign first.")
             }
             try await CampaignRuns(services).stop(plan.id, in: transaction)
-try await ContactQueue(campaign: plan.id).recycle(input.contacts, in: transaction)
+            try await ContactQueue(campaign: plan.id).recycle(input.contacts, in: transaction)
         }
     }
 
@@ -127,10 +129,13 @@ try await ContactQueue(campaign: plan.id).recycle(input.contacts, in: transactio
     @Sendable private func contacts(_ call: Call, _ user: Principal) async throws -> ItemList<CampaignContact> {
         let plan = try await plan(call, user)
         _ = try await stores.lists.document(plan.campaign.list, for: user)
-let filter = CampaignContact.Filter(
-search: try await stores.search(for: call.query["q"], in: plan.list), state: call.query["state"].flatMap(ContactQueue.State.init), reason: call.query["reason"].flatMap(AttemptResult.init))
-let contacts = try await CampaignContact.page(of: plan, filter, after: call.ascendingCursor(), limit: call.limit + 1, services)
-return ItemList(contacts, limit: call.limit) { "\($0.contact.id)" }
+        let filter = CampaignContact.Filter(
+            search: try await stores.search(for: call.query["q"], in: plan.list),
+            state: call.query["state"].flatMap(ContactQueue.State.init),
+            reason: call.query["reason"].flatMap(AttemptResult.init))
+        let contacts = try await CampaignContact.page(
+            of: plan, filter, after: call.ascendingCursor(), limit: call.limit + 1, services)
+        return ItemList(contacts, limit: call.limit) { "\($0.contact.id)" }
     }
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
@@ -140,10 +145,10 @@ return ItemList(contacts, limit: call.limit) { "\($0.contact.id)" }
             ListContact.header(plan.list) + [
                 "campaign.state", "campaign.reason", "campaign.detail", "campaign.attempts",
             ]
-return Response(csv: plan.id, header: header, position: \CampaignContact.contact.id) {
-try await CampaignContact.exportPage(of: plan, after: $0, limit: $1, in: services.database)
-} cells: {
-$0.contact.cells(plan.list) + [$0.state.rawValue, $0.reason?.rawValue, $0.detail, "\($0.attempts)"]
-}
-}
+        return Response(csv: plan.id, header: header, position: \CampaignContact.contact.id) {
+            try await CampaignContact.exportPage(of: plan, after: $0, limit: $1, in: services.database)
+        } cells: {
+            $0.contact.cells(plan.list) + [$0.state.rawValue, $0.reason?.rawValue, $0.detail, "\($0.attempts)"]
+        }
+    }
 }

@@ -36,9 +36,9 @@ struct ContactRoutes: Sendable {
     let stores: CampaignStores
 
     var routes: [Route] {
-let path = "/contact-lists/{id}"
-let read = Access.permission(.readContacts)
-let change = Access.permission(.changeContacts)
+        let path = "/contact-lists/{id}"
+        let read = Access.permission(.readContacts)
+        let change = Access.permission(.changeContacts)
         return [
             Route(
                 .get, "\(path)/contacts", "List the contacts of a list", access: read,
@@ -53,10 +53,12 @@ let change = Access.permission(.changeContacts)
             },
             Route(.patch, "\(path)/contacts/{contact}", "Make a contact callable or uncallable", access: change) {
                 (call, user, input: ContactChange) in
-let selection = try await contact(call, user)
-try await ContactStore.setCallable(input.callable, for: selection, in: call.services.database)
-guard let changed = try await ContactStore.first(selection, in: call.services.database) else { throw Problem.notFound("such contact") }
-return changed
+                let selection = try await contact(call, user)
+                try await ContactStore.setCallable(input.callable, for: selection, in: call.services.database)
+                guard let changed = try await ContactStore.first(selection, in: call.services.database) else {
+                    throw Problem.notFound("such contact")
+                }
+                return changed
             },
             Route(.delete, "\(path)/contacts/{contact}", "Delete a contact", access: change) { call, user in
                 let selection = try await contact(call, user)
@@ -83,16 +85,18 @@ return changed
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<ListContact> {
         let list = try await stores.lists.document(call["id"], for: user)
-let contacts = try await ContactStore.page(
-of: call["id"], after: call.ascendingCursor(), matching: stores.search(for: call.query["q"], in: list), limit: call.limit + 1, call.services)
-return ItemList(contacts, limit: call.limit) { "\($0.id)" }
+        let contacts = try await ContactStore.page(
+            of: call["id"], after: call.ascendingCursor(), matching: stores.search(for: call.query["q"], in: list),
+            limit: call.limit + 1, call.services)
+        return ItemList(contacts, limit: call.limit) { "\($0.id)" }
     }
 
     @Sendable private func add(_ call: Call, _ user: Principal, _ input: NewContacts) async throws -> SavedContacts {
         let list = try await stores.lists.document(call["id"], for: user)
         try user.requireOwn(list)
         var reader = ContactReader(list, country: try await stores.country(or: list.country))
-        var (contacts, problems): ([ContactReader.Contact], [FieldProblem]) = ([], [])
+        var contacts: [ContactReader.Contact] = []
+        var problems: [FieldProblem] = []
         for (index, values) in input.contacts.enumerated() {
             for name in values.keys.sorted() where !list.columns.contains(where: { $0.name == name }) {
                 problems.append(
@@ -115,13 +119,14 @@ return ItemList(contacts, limit: call.limit) { "\($0.id)" }
     }
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {
-        let (id, list) = (call["id"], try await stores.lists.document(call["id"], for: user))
-let database = call.services.database
-return Response(csv: id, header: ListContact.header(list), position: \ListContact.id) {
-try await ContactStore.exportPage(of: id, after: $0, limit: $1, in: database)
-} cells: {
-$0.cells(list)
-}
+        let id = call["id"]
+        let list = try await stores.lists.document(call["id"], for: user)
+        let database = call.services.database
+        return Response(csv: id, header: ListContact.header(list), position: \ListContact.id) {
+            try await ContactStore.exportPage(of: id, after: $0, limit: $1, in: database)
+        } cells: {
+            $0.cells(list)
+        }
     }
 
     @Sendable private func erase(_ call: Call, _ user: Principal, _ input: ContactErasure) async throws -> ContactCount

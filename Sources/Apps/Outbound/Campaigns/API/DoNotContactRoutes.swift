@@ -19,7 +19,8 @@ struct DoNotContactRoutes: Sendable {
     let stores: CampaignStores
 
     var routes: [Route] {
-        let (path, change) = ("/do-not-contact-lists/{id}", Access.permission(.changeDoNotContact))
+        let path = "/do-not-contact-lists/{id}"
+        let change = Access.permission(.changeDoNotContact)
         return [
             Route(
                 .get, "\(path)/entries", "List the entries of a do-not-contact list",
@@ -38,13 +39,14 @@ struct DoNotContactRoutes: Sendable {
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<DoNotContactEntry> {
         let list = try await stores.doNotContact.document(call["id"], for: user)
-var search: ContactSearch?
-if let text = call.query["q"]?.nonBlank {
-let address = try? await stores.address(text, country: list.country, at: "")
-search = address.map(ContactSearch.address) ?? .text(text)
-}
-let store = DoNotContactStore(list: call["id"], database: call.services.database)
-let items = try await store.entries(matching: search, after: call.query["cursor"] ?? "", limit: call.limit + 1, call.services)
+        var search: ContactSearch?
+        if let text = call.query["q"]?.nonBlank {
+            let address = try? await stores.address(text, country: list.country, at: "")
+            search = address.map(ContactSearch.address) ?? .text(text)
+        }
+        let store = DoNotContactStore(list: call["id"], database: call.services.database)
+        let items = try await store.entries(
+            matching: search, after: call.query["cursor"] ?? "", limit: call.limit + 1, call.services)
         return ItemList(items, limit: call.limit, cursor: \.id)
     }
 
@@ -58,7 +60,8 @@ let items = try await store.entries(matching: search, after: call.query["cursor"
             entries.append(
                 (try await stores.address(text, country: country, at: "/addresses/\(index)"), input.expiresAt))
         }
-        try await DoNotContactStore(list: call["id"], database: call.services.database).add(entries, source: "user:\(user.id)", now: call.services.now)
+        try await DoNotContactStore(list: call["id"], database: call.services.database).add(
+            entries, source: "user:\(user.id)", now: call.services.now)
         return NoContent()
     }
 
@@ -73,7 +76,8 @@ let items = try await store.entries(matching: search, after: call.query["cursor"
             }
             try await CSVUpload.read(call, with: stream) { records, stream in
                 let entries = file.read(records, of: stream)
-                try await DoNotContactStore(list: call["id"], database: transaction).add(entries, source: "import:\(user.id)", now: call.services.now)
+                try await DoNotContactStore(list: call["id"], database: transaction).add(
+                    entries, source: "import:\(user.id)", now: call.services.now)
             }
             let result = file.result
             guard result.added + result.refused > 0 else {
@@ -86,7 +90,9 @@ let items = try await store.entries(matching: search, after: call.query["cursor"
     @Sendable private func delete(_ call: Call, _ user: Principal) async throws -> NoContent {
         try await user.requireOwn(stores.doNotContact.document(call["id"], for: user))
         try await call.services.database.transaction { transaction in
-guard try await DoNotContactStore(list: call["id"], database: transaction).delete(call["entry"]) else { throw Problem.notFound("such entry") }
+            guard try await DoNotContactStore(list: call["id"], database: transaction).delete(call["entry"]) else {
+                throw Problem.notFound("such entry")
+            }
             try await AuditLog.record(
                 kind: "do-not-contact-entries", id: call["id"], before: ["entry": .text(call["entry"])], after: nil,
                 by: user, at: call.services.now, in: transaction)

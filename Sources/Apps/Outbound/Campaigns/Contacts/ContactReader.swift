@@ -40,7 +40,9 @@ package struct ContactReader: Sendable {
 
     /// - Parameter cell: returns the text for a column's position in the list.
     package mutating func read(_ cell: (Int) -> String) throws(Refusal) -> Contact {
-        var (values, addresses, all): ([String: String], [String], String) = ([:], [], "")
+        var values: [String: String] = [:]
+        var addresses: [String] = []
+        var all: String = ""
         var key: String?
         for (index, column) in list.columns.enumerated() {
             let text = cell(index)

@@ -6,22 +6,22 @@ import JSONDocuments
 ///
 /// Campaigns read a list by its batches, which are numbered in the order of their commits.
 struct ContactStore {
-enum Selection {
-case list(String)
-case member(Int, of: String)
-case contact(Int)
-/// The contacts of all lists that have one of these addresses.
-case addresses([String])
+    enum Selection {
+        case list(String)
+        case member(Int, of: String)
+        case contact(Int)
+        /// The contacts of all lists that have one of these addresses.
+        case addresses([String])
 
-fileprivate var condition: SQL {
-switch self {
-case .list(let list): "list = \(list)"
-case .member(let id, let list): "list = \(list) AND id = \(id)"
-case .contact(let id): "id = \(id)"
-case .addresses(let addresses): "addresses && \(addresses)::text[]"
-}
-}
-}
+        fileprivate var condition: SQL {
+            switch self {
+            case .list(let list): "list = \(list)"
+            case .member(let id, let list): "list = \(list) AND id = \(id)"
+            case .contact(let id): "id = \(id)"
+            case .addresses(let addresses): "addresses && \(addresses)::text[]"
+            }
+        }
+    }
 
     /// The limit for a statement over a whole list.
     static let bulkTime = Duration.seconds(600)
@@ -66,23 +66,30 @@ case .addresses(let addresses): "addresses && \(addresses)::text[]"
             """)
     }
 
-static func count(of list: String, in database: Database) async throws -> Int {
-try await database.query("SELECT count(*) FROM contacts WHERE list = \(list)")[0].get("count")
-}
+    static func count(of list: String, in database: Database) async throws -> Int {
+        try await database.query("SELECT count(*) FROM contacts WHERE list = \(list)")[0].get("count")
+    }
 
-static func first(_ selection: Selection, in database: Database) async throws -> ListContact? {
-try await database.query("SELECT \(sql: ListContact.columns) FROM contact_rows WHERE \(sql: selection.condition)").first?.decode(ListContact.self)
-}
+    static func first(_ selection: Selection, in database: Database) async throws -> ListContact? {
+        try await database.query(
+            "SELECT \(sql: ListContact.columns) FROM contact_rows WHERE \(sql: selection.condition)"
+        ).first?.decode(ListContact.self)
+    }
 
-/// Leaves out the contacts that cannot be read.
-static func page(of list: String, after cursor: Int, matching search: ContactSearch?, limit: Int, _ services: Services) async throws -> [ListContact] {
-try await services.database.query(pageQuery(list, cursor, search, limit)).decodeReadable(ListContact.self, services)
-}
+    /// Leaves out the contacts that cannot be read.
+    static func page(
+        of list: String, after cursor: Int, matching search: ContactSearch?, limit: Int, _ services: Services
+    ) async throws -> [ListContact] {
+        try await services.database.query(pageQuery(list, cursor, search, limit)).decodeReadable(
+            ListContact.self, services)
+    }
 
-/// Throws at a contact that cannot be read.
-static func exportPage(of list: String, after cursor: Int, limit: Int, in database: Database) async throws -> [ListContact] {
-try await database.query(pageQuery(list, cursor, nil, limit)).decode(ListContact.self)
-}
+    /// Throws at a contact that cannot be read.
+    static func exportPage(
+        of list: String, after cursor: Int, limit: Int, in database: Database
+    ) async throws -> [ListContact] {
+        try await database.query(pageQuery(list, cursor, nil, limit)).decode(ListContact.self)
+    }
 
     private static func pageQuery(_ list: String, _ cursor: Int, _ search: ContactSearch?, _ limit: Int) -> SQL {
         """

@@ -2,14 +2,14 @@ import AppCore
 import Foundation
 
 /// An address on a do-not-contact list.
-    struct DoNotContactEntry: APIModel {
-        static let rules = [
-            "address": FieldRule(note: "Absent after an erasure. The entry still applies."),
-            "source": FieldRule(note: "user:ID, import:ID or campaign:ID."),
-        ]
-        let id: String
-        let address: String?
-        let expiresAt: Date?
-        let source: String
-        let time: Date
-    }
+struct DoNotContactEntry: APIModel {
+    static let rules = [
+        "address": FieldRule(note: "Absent after an erasure. The entry still applies."),
+        "source": FieldRule(note: "user:ID, import:ID or campaign:ID."),
+    ]
+    let id: String
+    let address: String?
+    let expiresAt: Date?
+    let source: String
+    let time: Date
+}

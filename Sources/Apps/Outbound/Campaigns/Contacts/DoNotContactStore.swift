@@ -8,7 +8,9 @@ struct DoNotContactStore {
     let list: String
     let database: any SQLExecutor
 
-    func entries(matching search: ContactSearch?, after cursor: String, limit: Int, _ services: Services) async throws -> [DoNotContactEntry] {
+    func entries(
+        matching search: ContactSearch?, after cursor: String, limit: Int, _ services: Services
+    ) async throws -> [DoNotContactEntry] {
         let matches: SQL =
             switch search {
             case nil: "true"

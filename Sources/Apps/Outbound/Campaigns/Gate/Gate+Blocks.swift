@@ -18,10 +18,13 @@ extension Gate {
     ) async throws -> [Verdict] {
         var refused: [String: Verdict] = [:]
         let known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
-        var (asked, ahead): (Set<String>, Int) = ([], 0)
+        var asked: Set<String> = []
+        var ahead: Int = 0
         while true {
             let now = stores.services.now
-            var (blocks, verdicts, chosen): ([String: Verdict], [Verdict], [String]) = (known, [], [])
+            var blocks: [String: Verdict] = known
+            var verdicts: [Verdict] = []
+            var chosen: [String] = []
             for candidate in candidates where chosen.count < wanted + ahead {
                 let verdict = decide(candidate, blocks: blocks, refusals: refused, now: now)
                 if chosen.count < wanted { verdicts.append(verdict) }
@@ -43,7 +46,8 @@ extension Gate {
     func blocks(
         of addresses: [String], except attempt: String, _ services: Services, in transaction: Transaction?
     ) async throws -> [String: Verdict] {
-        let (database, now): (any SQLExecutor, Date) = (transaction ?? services.database, services.now)
+        let database: any SQLExecutor = transaction ?? services.database
+        let now: Date = services.now
         var blocks: [String: Verdict] = [:]
         if channel == .voice || limits?.perDay != nil {
             let rows = try await database.query(

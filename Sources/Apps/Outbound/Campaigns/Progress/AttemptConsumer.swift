@@ -20,7 +20,8 @@ struct AttemptConsumer: FeedConsumer {
             )
         }
         guard !relevant.isEmpty else { return }
-        let attempts = try await AttemptStore(transaction).attempts(ofConversations: relevant.map(\.conversation), ledger.services)
+        let attempts = try await AttemptStore(transaction).attempts(
+            ofConversations: relevant.map(\.conversation), ledger.services)
         for (name, conversation, event) in relevant {
             guard let attempt = attempts.first(where: { $0.conversation == conversation }),
                 let data = event.document["data"]
@@ -44,7 +45,8 @@ struct AttemptConsumer: FeedConsumer {
     /// Catches up on the codes of the last day, whose rules can be opt-outs.
     func resynchronize(in database: Database) async throws {
         let cluster = ledger.services.cluster.client(forChannel: name)
-        let missing = try await AttemptStore(database).awaitingWrapUp(since: ledger.services.now - 86_400, ledger.services)
+        let missing = try await AttemptStore(database).awaitingWrapUp(
+            since: ledger.services.now - 86_400, ledger.services)
         for attempt in missing {
             let conversation = try await cluster.conversationIfPresent(attempt.conversation ?? "")
             let code = conversation?.segments.compactMap(\.wrapUpCode).last

@@ -108,7 +108,8 @@ package struct AttemptLedger: Sendable {
         return try await services.database.transaction { transaction in
             try await transaction.lock("attempts/\(address)")
             let blocks = try await gate.blocks(of: candidate.addresses, except: attempt.id, services, in: transaction)
-            let (verdict, now) = (gate.decide(candidate, blocks: blocks, now: services.now), services.now)
+            let verdict = gate.decide(candidate, blocks: blocks, now: services.now)
+            let now = services.now
             guard case .attempt = verdict else { return verdict }
             let rows = try await transaction.query(
                 """
@@ -147,7 +148,8 @@ package struct AttemptLedger: Sendable {
     ) async throws {
         try await end(id) { attempt, plan, transaction in
             // A delivery receipt can come first.
-            let (now, result) = (services.now, result == .sent ? attempt.result ?? result : result)
+            let now = services.now
+            let result = result == .sent ? attempt.result ?? result : result
             try await transaction.query(
                 """
                 UPDATE campaign_attempts SET ended_at = \(now), result = \(result.rawValue),
@@ -203,7 +205,8 @@ package struct AttemptLedger: Sendable {
             return try await Consents(services, in: transaction).set(
                 .optedOut, for: address, on: channel.rawValue, source: source)
         }
-        try await DoNotContactStore(list: list, database: transaction).add([(address, nil)], source: source, now: services.now)
+        try await DoNotContactStore(list: list, database: transaction).add(
+            [(address, nil)], source: source, now: services.now)
     }
 
     private func end(_ id: String, _ body: (Attempt, CampaignPlan?, Transaction) async throws -> Void) async throws {

@@ -46,7 +46,9 @@ package struct AttemptStore: Sendable {
     func attempt(ofConversation id: String) async throws -> Attempt? { try await first("conversation = \(id)") }
 
     /// Returns the attempt unless it has ended, and locks it until the transaction ends.
-    func lockOpen(_ id: String) async throws -> Attempt? { try await first("id = \(id) AND ended_at IS NULL FOR UPDATE") }
+    func lockOpen(_ id: String) async throws -> Attempt? {
+        try await first("id = \(id) AND ended_at IS NULL FOR UPDATE")
+    }
 
     package func attempts(_ ids: [String], _ services: Services) async throws -> [Attempt] {
         try await readable("id = ANY(\(ids))", services)
@@ -67,12 +69,14 @@ package struct AttemptStore: Sendable {
 
     /// Returns the newest attempts first.
     func page(_ filter: Filter, before cursor: Int, limit: Int, _ services: Services) async throws -> [Attempt] {
-        try await readable("\(sql: filter.condition) AND position < \(cursor) ORDER BY position DESC LIMIT \(limit)", services)
+        try await readable(
+            "\(sql: filter.condition) AND position < \(cursor) ORDER BY position DESC LIMIT \(limit)", services)
     }
 
     /// Returns the oldest attempts first, and throws at one that cannot be read.
     func exportPage(_ filter: Filter, after cursor: Int, limit: Int) async throws -> [Attempt] {
-        try await rows("\(sql: filter.condition) AND position > \(cursor) ORDER BY position LIMIT \(limit)").decode(Attempt.self)
+        try await rows("\(sql: filter.condition) AND position > \(cursor) ORDER BY position LIMIT \(limit)").decode(
+            Attempt.self)
     }
 
     /// Returns the attempt if its code has changed.

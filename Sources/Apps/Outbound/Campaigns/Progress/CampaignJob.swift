@@ -34,7 +34,9 @@ struct CampaignJob: Sendable {
     }
 
     private func run(_ id: String) async throws -> JobKind.Outcome {
-        let (services, runs, queue) = (stores.services, CampaignRuns(stores.services), ContactQueue(campaign: id))
+        let services = stores.services
+        let runs = CampaignRuns(stores.services)
+        let queue = ContactQueue(campaign: id)
         guard let isActive = try await runs.isActive(id), let plan = try await stores.plan(id) else { return .done }
         try await queue.enrol(stores, list: plan.campaign.list)
         try await queue.promote(now: services.now, in: services.database)

@@ -8,30 +8,30 @@ struct CampaignStatus: APIModel {
         case off, running, paused, complete
     }
 
-private struct Run: Decodable {
-/// Nil unless the campaign is switched on.
-let isComplete: Bool?
-let hasStarted: Bool
-let problem: String?
-let pacing: String?
-let agents: Int?
-let idleAgents: Int?
-}
+    private struct Run: Decodable {
+        /// Nil unless the campaign is switched on.
+        let isComplete: Bool?
+        let hasStarted: Bool
+        let problem: String?
+        let pacing: String?
+        let agents: Int?
+        let idleAgents: Int?
+    }
 
-private struct ContactGroup: Decodable {
-let state: ContactQueue.State
-let reason: AttemptResult?
-let count: Int
-}
+    private struct ContactGroup: Decodable {
+        let state: ContactQueue.State
+        let reason: AttemptResult?
+        let count: Int
+    }
 
-private struct AttemptGroup: Decodable {
-let result: AttemptResult?
-let code: String
-let count: Int
-let previews: Int
-let placed: Int
-let open: Int
-}
+    private struct AttemptGroup: Decodable {
+        let result: AttemptResult?
+        let code: String
+        let count: Int
+        let previews: Int
+        let placed: Int
+        let open: Int
+    }
 
     struct ContactCounts: APIModel {
         static let schemaName = "CampaignContactCounts"
@@ -55,16 +55,16 @@ let open: Int
                 self = known
                 return
             }
-total = try await ContactStore.count(of: plan.campaign.list, in: services.database)
-let groups = try await services.database.query(
-"SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(plan.id) GROUP BY 1, 2"
-).decodeReadable(ContactGroup.self, key: "state", services)
-for group in groups {
-states[group.state.rawValue, default: 0] += group.count
-if let reason = group.reason { reasons[reason.rawValue, default: 0] += group.count }
-if group.state == .done || group.state == .skipped { processed += group.count }
-if group.reason == .doNotContact || group.reason == .optedOut { blocked += group.count }
-}
+            total = try await ContactStore.count(of: plan.campaign.list, in: services.database)
+            let groups = try await services.database.query(
+                "SELECT state, reason, count(*) FROM campaign_contacts WHERE campaign = \(plan.id) GROUP BY 1, 2"
+            ).decodeReadable(ContactGroup.self, key: "state", services)
+            for group in groups {
+                states[group.state.rawValue, default: 0] += group.count
+                if let reason = group.reason { reasons[reason.rawValue, default: 0] += group.count }
+                if group.state == .done || group.state == .skipped { processed += group.count }
+                if group.reason == .doNotContact || group.reason == .optedOut { blocked += group.count }
+            }
             if total >= Self.largeList { Self.recent.set(self, for: plan.id, now: services.now) }
         }
     }
@@ -113,7 +113,9 @@ if group.reason == .doNotContact || group.reason == .optedOut { blocked += group
     var today = Today()
 
     init(_ plan: CampaignPlan, _ services: Services) async throws {
-        let (campaign, database, now) = (plan.campaign, services.database, services.now)
+        let campaign = plan.campaign
+        let database = services.database
+        let now = services.now
         id = plan.id
         name = campaign.name
         division = campaign.division
@@ -130,31 +132,31 @@ if group.reason == .doNotContact || group.reason == .optedOut { blocked += group
                 EXISTS (SELECT FROM campaign_cursors WHERE campaign = \(plan.id)) AS has_started
             FROM (SELECT) AS one LEFT JOIN campaign_runs ON campaign = \(plan.id)
             """
-)[0].decode(Run.self)
-state = run.isComplete.map { $0 ? .complete : .running } ?? (run.hasStarted ? .paused : .off)
-let live = state == .running ? run : nil
-problem = live?.problem
-pacing = live?.pacing
-agents = live?.agents
-idleAgents = live?.idleAgents
+        )[0].decode(Run.self)
+        state = run.isComplete.map { $0 ? .complete : .running } ?? (run.hasStarted ? .paused : .off)
+        let live = state == .running ? run : nil
+        problem = live?.problem
+        pacing = live?.pacing
+        agents = live?.agents
+        idleAgents = live?.idleAgents
         contacts = try await ContactCounts(plan, services)
         let attempts = try await database.query(
             """
             SELECT nullif(result, '') AS result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews, count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
             FROM campaign_attempts WHERE campaign = \(id) AND began >= \(plan.startOfDay(now)) GROUP BY 1, 2
             """
-).decodeReadable(AttemptGroup.self, key: "code", services)
-for group in attempts {
-today.attempts += group.placed
-today.inProgress += group.open
-if !group.code.isEmpty { today.wrapUpCodes[group.code, default: 0] += group.count }
-guard let result = group.result else { continue }
-today.results[result.rawValue, default: 0] += group.count
-if AttemptResult.liveAnswers.contains(result) {
-today.liveAnswers += group.count
-today.previewAnswers += group.previews
-}
-if result == .abandoned { today.abandoned += group.count }
-}
-}
+        ).decodeReadable(AttemptGroup.self, key: "code", services)
+        for group in attempts {
+            today.attempts += group.placed
+            today.inProgress += group.open
+            if !group.code.isEmpty { today.wrapUpCodes[group.code, default: 0] += group.count }
+            guard let result = group.result else { continue }
+            today.results[result.rawValue, default: 0] += group.count
+            if AttemptResult.liveAnswers.contains(result) {
+                today.liveAnswers += group.count
+                today.previewAnswers += group.previews
+            }
+            if result == .abandoned { today.abandoned += group.count }
+        }
+    }
 }

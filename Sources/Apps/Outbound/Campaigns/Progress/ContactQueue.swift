@@ -10,9 +10,9 @@ struct ContactQueue {
     }
 
     /// The contacts that a recycling makes ready again.
-enum Scope: String, Choice {
-case skipped, unreached, all
-}
+    enum Scope: String, Choice {
+        case skipped, unreached, all
+    }
 
     /// The lane of the contacts that any agent may preview. Other lanes are an owner's id, or empty.
     static let previewLane = "*"
@@ -213,32 +213,32 @@ case skipped, unreached, all
 }
 
 extension Candidate {
-private struct Stored: Decodable {
-let id: Int
-let cells: [String: String]
-/// The addresses that were checked when the contact was saved.
-let known: [String]
-let isCallable: Bool
-let lastResult: String?
-let lastCode: String?
-}
+    private struct Stored: Decodable {
+        let id: Int
+        let cells: [String: String]
+        /// The addresses that were checked when the contact was saved.
+        let known: [String]
+        let isCallable: Bool
+        let lastResult: String?
+        let lastCode: String?
+    }
 
-fileprivate init(_ row: Row, _ plan: CampaignPlan) throws {
-let stored = try row.decode(Stored.self)
-let cells = stored.cells
+    fileprivate init(_ row: Row, _ plan: CampaignPlan) throws {
+        let stored = try row.decode(Stored.self)
+        let cells = stored.cells
         var seen: Set<String> = []
         // A column that has become a phone column later holds unchecked text.
         self.init(
             addresses: plan.campaign.addressColumns(of: plan.list).compactMap { cells[$0] }.filter {
                 stored.known.contains($0) && seen.insert($0).inserted
             })
-contact = stored.id
-values = cells
-list = plan.list
-isCallable = stored.isCallable
-history = try row.decode("history")
-lastResult = stored.lastResult
-lastCode = stored.lastCode
+        contact = stored.id
+        values = cells
+        list = plan.list
+        isCallable = stored.isCallable
+        history = try row.decode("history")
+        lastResult = stored.lastResult
+        lastCode = stored.lastCode
         timeZone = plan.list.names(of: .timeZone).first.flatMap { cells[$0] }.flatMap {
             TimeZone.isName($0) ? $0 : nil
         }

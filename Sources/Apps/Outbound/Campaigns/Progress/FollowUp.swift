@@ -16,7 +16,8 @@ struct FollowUp {
     /// Returns whether a rule has decided on the next attempt.
     @discardableResult
     mutating func applyRules(_ moment: CampaignRuleSet.Rule.Moment) async throws -> Bool {
-        let (services, scope) = (stores.services, candidate.scope(now: stores.services.now))
+        let services = stores.services
+        let scope = candidate.scope(now: stores.services.now)
         var hasDecided = false
         for (rule, condition) in plan.gate.rules where rule.when == moment {
             do { guard try condition.isTrue(scope) else { continue } } catch {
@@ -76,7 +77,8 @@ extension AttemptLedger {
     package func wrapUp(
         _ conversation: String, code: String, plan: CampaignPlan?, in transaction: Transaction
     ) async throws {
-guard let attempt = try await AttemptStore(transaction).setWrapUpCode(code, of: conversation), attempt.endedAt != nil, let result = attempt.result,
+        guard let attempt = try await AttemptStore(transaction).setWrapUpCode(code, of: conversation),
+            attempt.endedAt != nil, let result = attempt.result,
             let plan
         else { return }
         try await transaction.query("UPDATE contact_results SET last_code = \(code) WHERE contact = \(attempt.contact)")

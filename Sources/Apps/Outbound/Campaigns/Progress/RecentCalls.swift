@@ -32,6 +32,6 @@ package struct RecentCalls: Sendable {
             \(sql: calls) \(plan.startOfDay(now)) AND \(raw: AttemptResult.sql(AttemptResult.liveAnswers))
             """)[0]
         liveAnswers = try day.get("live")
-abandoned = try day.get("abandoned")
+        abandoned = try day.get("abandoned")
     }
 }

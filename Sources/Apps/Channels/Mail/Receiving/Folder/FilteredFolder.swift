@@ -37,7 +37,8 @@ struct FilteredFolder: Sendable {
     func add(
         _ mail: ArrivedMail, _ reason: FilterReason, mailbox: String, division: String?, about party: String? = nil
     ) async throws {
-        let (parsed, files) = (mail.parsed, Attachments(services))
+        let parsed = mail.parsed
+        let files = Attachments(services)
         let file = try await files.store(
             mail.original, name: ArrivedMail.fileName, type: ArrivedMail.fileType, owner: Self.fileOwner,
             lifetime: ChannelContext.fileLifetime)

@@ -4,7 +4,8 @@ import Channels
 
 /// Reads one folder over one connection.
 struct IMAPClient: Sendable {
-    private static let (commandTime, fetchTime) = (Duration.seconds(20), Duration.seconds(180))
+    private static let commandTime = Duration.seconds(20)
+    private static let fetchTime = Duration.seconds(180)
     private static let responseLimit = 1 << 20
 
     private let connection: MailConnection

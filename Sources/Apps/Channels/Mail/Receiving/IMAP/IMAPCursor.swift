@@ -68,7 +68,8 @@ struct IMAPCursor: Decodable {
     /// Records that everything that was in the folder at this time has been read.
     mutating func complete(upTo uid: Int, at time: Date) {
         pass(uid)
-        (since, firstNew) = (max(since, time - Self.clockTolerance), last + 1)
+        since = max(since, time - Self.clockTolerance)
+        firstNew = last + 1
     }
 
     private static func source(of mailbox: Mailbox) -> String? {

@@ -28,7 +28,8 @@ struct IMAPPoller {
 
     /// Returns false if more mail is waiting.
     func poll() async throws -> Bool {
-        let (database, began) = (services.database, Date())
+        let database = services.database
+        let began = Date()
         guard var cursor = try await IMAPCursor.read(for: mailbox, id: context.id, in: database) else { return true }
         return try await IMAPClient.using(mailbox, context) { client, folder in
             cursor.adopt(folder)

@@ -38,7 +38,8 @@ package enum IMAPSyntax {
 
     /// Encodes a folder's name in modified UTF-7 (section 5.1.3), which leaves no control character.
     package static func encode(folder: String) -> String {
-        var (encoded, rest) = ("", Array(folder.utf16)[...])
+        var encoded = ""
+        var rest = Array(folder.utf16)[...]
         while !rest.isEmpty {
             let plain = rest.prefix { (0x20...0x7E).contains($0) }
             let other = rest[plain.endIndex...].prefix { !(0x20...0x7E).contains($0) }

@@ -23,7 +23,10 @@ struct DataDecoder {
 
     static func tooLarge(_ limit: Int) -> String { "552 5.3.4 The mail is larger than \(limit) bytes" }
 
-    mutating func refuse(_ reply: String) { (content, refusal) = ([], refusal ?? reply) }
+    mutating func refuse(_ reply: String) {
+        content = []
+        refusal = refusal ?? reply
+    }
 
     /// Returns whether the mail has ended. It leaves up to two bytes unread if their meaning depends on the next.
     mutating func read(_ input: [UInt8], from offset: inout Int) -> Bool {
@@ -48,7 +51,8 @@ struct DataDecoder {
                 isAtLineStart = false
                 break
             }
-            (offset, isAtLineStart) = (feed + 1, feed > offset && input[feed - 1] == 13)
+            isAtLineStart = feed > offset && input[feed - 1] == 13
+            offset = feed + 1
         }
         append(input[start..<offset])
         return false

@@ -16,7 +16,8 @@ actor MailSpool {
     private static let batchLimit = 32
     /// Senders are deferred while this many mails wait.
     private static let backlogLimit = 50_000
-    private static let (schedulingPause, sweepInterval) = (Duration.milliseconds(50), Duration.seconds(5))
+    private static let schedulingPause = Duration.milliseconds(50)
+    private static let sweepInterval = Duration.seconds(5)
 
     let directory: MailboxDirectory
     private let intake: MailIntake

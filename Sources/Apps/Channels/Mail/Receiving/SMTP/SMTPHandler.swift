@@ -23,7 +23,10 @@ final class SMTPHandler: ChannelDuplexHandler {
     private var slot: TransferBudget.Reservation?
     private var reserved: [TransferBudget.Reservation] = []
     private var deadline: Scheduled<Void>?
-    private var (isBusy, isClosed, isReadWanted, hasInputEnded) = (false, false, false, false)
+    private var isBusy = false
+    private var isClosed = false
+    private var isReadWanted = false
+    private var hasInputEnded = false
 
     init(_ options: SMTPSession.Options, client: String, spool: MailSpool, tls: (any TLSAcceptor)?) {
         self.spool = spool

@@ -37,7 +37,8 @@ package struct SMTPSession {
     private static let lineLimit = 2_048
     private static let recipientLimit = 100
     /// The commands, and the malformed ones among them, that a client may send for each mail.
-    private static let (commandLimit, errorLimit) = (1_000, 20)
+    private static let commandLimit = 1_000
+    private static let errorLimit = 20
     private static let deferral = "451 4.3.0 The mail cannot be stored now; try again later"
 
     private let options: Options
@@ -49,7 +50,8 @@ package struct SMTPSession {
     private var mailboxes: [String] = []
     private var data: DataDecoder?
     private var isEncrypted = false
-    private var (commands, errors) = (0, 0)
+    private var commands = 0
+    private var errors = 0
 
     /// - Parameter client: its IP address.
     package init(_ options: Options, client: String) {
@@ -74,7 +76,8 @@ package struct SMTPSession {
         }
         guard let feed else { return nil }
         let line = input[offset..<feed].dropLast(feed > offset && input[feed - 1] == 13 ? 1 : 0)
-        (offset, commands) = (feed + 1, commands + 1)
+        offset = feed + 1
+        commands += 1
         guard commands <= Self.commandLimit, errors < Self.errorLimit else {
             return .close(after: "421 4.7.0 Too many commands without a mail")
         }
