@@ -1,6 +1,7 @@
 import AppCore
 import Expressions
 import Foundation
+import TandemSDK
 
 /// The configuration of campaigns. Each value has its own caches, so create it once.
 package struct CampaignStores: Sendable {
@@ -51,7 +52,7 @@ package struct CampaignStores: Sendable {
     /// Returns the country of national numbers.
     package func country(or own: String?) async throws -> String? {
         if let own { return own }
-        return try await services.cluster.client(forChannel: Campaigns.name).json("organization")["country"]?.text
+        return try await services.cluster.client(forChannel: Campaigns.name).organization().country
     }
 
     /// A miss is confirmed, because work can start before the signal of a new document has cleared the cache.
@@ -83,9 +84,8 @@ package struct CampaignPlan: Sendable {
     package func problem(ofQueue queue: String?, taking mediaType: String, _ services: Services) async throws -> String?
     {
         guard let queue else { return nil }
-        let media = try await services.cluster.client(forChannel: Campaigns.name).json("queues/\(queue)")["mediaTypes"]?
-            .list
-        return media?.contains(.text(mediaType)) == false
+        let media = try await services.cluster.client(forChannel: Campaigns.name).queue(queue).mediaTypes
+        return media?.contains(MediaType(rawValue: mediaType)) == false
             ? "The queue \"\(queue)\" does not take the medium \(mediaType)." : nil
     }
 

@@ -181,15 +181,13 @@ struct NotificationRoutes: Sendable {
             }
         }
         let id = input.queue ?? context.account.routing.queue
-        let response = try await services.cluster.client(forChannel: MessageCampaigns.name).send(
-            "GET", "\(TandemClient.basePath)/queues/\(id)")
-        guard response.status == 200 || response.status == 404 else { throw TandemError(response) }
-        let queue = try JSONParser.parse(response.body)
-        let division = queue["division"]?.text?.nonBlank
-        guard response.status == 200, input.queue == nil || user.sees(division) else {
+        let cluster = services.cluster.client(forChannel: MessageCampaigns.name)
+        let queue = try await cluster.ifPresent { try await $0.queue(id) }
+        let division = queue?.division?.nonBlank
+        guard let queue, input.queue == nil || user.sees(division) else {
             throw Problem.invalid("/queue", "names no queue that you may use")
         }
-        guard queue["mediaTypes"]?.list?.contains(.text(context.account.mediaType)) != false else {
+        guard queue.mediaTypes?.contains(MediaType(rawValue: context.account.mediaType)) != false else {
             throw Problem.invalid("/queue", "does not take the medium \(context.account.mediaType)")
         }
         return division

@@ -15,12 +15,27 @@ public struct Queue: Decodable, Sendable {
         public let allowedNumbers: [String]?
     }
 
+    public struct LastAgentStage: Decodable, Sendable {
+        public let waitSeconds: Double?
+    }
+
+    /// The stages in which work waits for particular agents first.
+    public struct RoutingStages: Decodable, Sendable {
+        /// Nil if the queue does not wait for the customer's last agent.
+        public let lastAgent: LastAgentStage?
+    }
+
+    public struct RoutingRules: Decodable, Sendable {
+        public let stages: RoutingStages?
+    }
+
     public let id: String
     public let name: String
     public let division: String?
     public let mediaTypes: [MediaType]?
     public let overflow: Overflow?
     public let callback: CallbackRules?
+    public let routing: RoutingRules?
     public let wrapUpCodes: [String]?
     /// How long an offer alerts, by media type.
     public let alertSeconds: [String: Double]?

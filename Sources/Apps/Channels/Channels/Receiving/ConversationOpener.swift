@@ -102,13 +102,15 @@ struct ConversationOpener {
             required == nil || required == before.queue,
             let last = before.segments.last(where: { $0.role == "owner" && $0.connectedAt != nil })?.agent
         else { return false }
-        let (queue, agent): (JSONValue, Agent)
+        let queue: Queue
+        let agent: Agent
         do {
-            (queue, agent) = try await (cluster.json("queues/\(before.queue)"), cluster.agent(last))
+            queue = try await cluster.queue(before.queue)
+            agent = try await cluster.agent(last)
         } catch let error as TandemError where error.status == 404 {
             return false
         }
-        let hours = queue["threadingHours"]?[request.mediaType]?.number ?? (request.mediaType == "email" ? 168 : 72)
+        let hours = queue.threadingHours?[request.mediaType] ?? (request.mediaType == "email" ? 168 : 72)
         let isFresh = before.endedAt.map { context.services.now < $0 + hours * 3_600 } ?? true
         guard isFresh, agent.onQueue, agent.routingStatus != "notResponding", agent.queues.contains(before.queue) else {
             return false
@@ -119,7 +121,7 @@ struct ConversationOpener {
             request.skills = before.skills
         }
         request.routing?.lastAgent = last
-        if queue["routing"]?["stages"]?["lastAgent"] == nil, request.routing?.subscriber == nil {
+        if queue.routing?.stages?.lastAgent == nil, request.routing?.subscriber == nil {
             request.routing?.direct = last
         }
         return true

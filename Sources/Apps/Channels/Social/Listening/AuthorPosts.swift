@@ -1,6 +1,5 @@
 import AppCore
 import Database
-import JSONDocuments
 import TandemSDK
 
 /// The stored posts of one author in a user's divisions, also those written under another handle.
@@ -56,16 +55,14 @@ struct AuthorPosts {
             id: "apps:\(Social.name)", name: Social.name, clusterRoles: [.compliance], divisions: ["*"], permissions: []
         )
         let cluster = services.cluster.client(for: officer)
-        let customers: [JSONValue]
+        let customers: [Customer]
         do {
-            customers = try await cluster.json("customers?handle=\(FormEncoding.escape(handle))")["items"]?.list ?? []
+            customers = try await cluster.customers(with: .handle(handle))
         } catch let error as TandemError where error.status == 400 || error.status == 422 {
             // No customer can have a handle that the cluster refuses.
             return false
         }
-        for id in customers.compactMap({ $0["id"]?.text }) {
-            if try await cluster.json("customers/\(id)/legal-hold")["active"] == true { return true }
-        }
+        for customer in customers where try await cluster.legalHold(onCustomer: customer.id).active { return true }
         return false
     }
 }

@@ -1,3 +1,4 @@
+import AppCore
 import Channels
 import Foundation
 import JSONDocuments
@@ -16,37 +17,39 @@ struct BlueskyChatLog: PostSource {
         var cursor = try await cursor(from: start, context)
         for _ in 0..<Self.pageLimit {
             let body = try await client.call("chat.bsky.convo.getLog", ["cursor": cursor])
-            for event in body.items("logs") {
+            for event in body.items(at: "logs") {
                 if let post = try await post(event, from: start) { try await SocialIntake(context).receive(post) }
             }
-            guard let next = body.string("cursor") ?? body.items("logs").last?.string("rev"), next != cursor else {
+            guard let next = body.string(at: "cursor") ?? body.items(at: "logs").last?.string(at: "rev"), next != cursor
+            else {
                 return
             }
             cursor = next
             try await context.setState(name, to: cursor)
-            if body.items("logs").isEmpty || .now > deadline { return }
+            if body.items(at: "logs").isEmpty || .now > deadline { return }
         }
     }
 
     /// The first cursor is the revision of a message from before the start.
     private func cursor(from start: Date, _ context: ChannelContext) async throws -> String {
         if let stored = try await context.state(name) { return stored }
-        let chats = try await client.call("chat.bsky.convo.listConvos", ["limit": "100"]).items("convos")
-        let earlier = chats.compactMap { $0["lastMessage"] }.filter { ($0.time("sentAt") ?? start) < start }
+        let chats = try await client.call("chat.bsky.convo.listConvos", ["limit": "100"]).items(at: "convos")
+        let earlier = chats.compactMap { $0["lastMessage"] }.filter { ($0.time(at: "sentAt") ?? start) < start }
         // A reaction raises an old message's revision, so the lowest is the safe one.
-        let cursor = earlier.compactMap { $0.string("rev") }.min() ?? Self.firstRevision
+        let cursor = earlier.compactMap { $0.string(at: "rev") }.min() ?? Self.firstRevision
         try await context.setState(name, to: cursor)
         return cursor
     }
 
     private func post(_ event: JSONValue, from start: Date) async throws -> SocialPost? {
-        guard event.string("$type") == "chat.bsky.convo.defs#logCreateMessage", let chatID = event.string("convoId"),
-            let view = event["message"], view["text"] != nil, let id = view.string("id"),
-            let did = view.string("sender", "did"), did != ownID, let time = view.time("sentAt"), time >= start
+        guard event.string(at: "$type") == "chat.bsky.convo.defs#logCreateMessage",
+            let chatID = event.string(at: "convoId"),
+            let view = event["message"], view["text"] != nil, let id = view.string(at: "id"),
+            let did = view.string(at: "sender", "did"), did != ownID, let time = view.time(at: "sentAt"), time >= start
         else { return nil }
         let chat = try await chat(chatID)
-        guard chat?.string("kind", "$type") != "chat.bsky.convo.defs#groupConvo" else { return nil }
-        let profile = chat?.items("members").first { $0.string("did") == did }
+        guard chat?.string(at: "kind", "$type") != "chat.bsky.convo.defs#groupConvo" else { return nil }
+        let profile = chat?.items(at: "members").first { $0.string(at: "did") == did }
         let message = BlueskyRecord.message(view, id: "\(chatID)/\(id)", from: did, profile: profile)
         return SocialPost(message, isAddressed: true, time: time)
     }

@@ -30,13 +30,13 @@ struct BlueskyClient: Sendable {
     func record(_ key: String, in collection: String) async throws -> String? {
         let query = ["repo": try await session().did, "collection": collection, "rkey": key]
         let response = try await request("com.atproto.repo.getRecord", query, body: nil)
-        guard response.json.string("error") != "RecordNotFound" else { return nil }
+        guard response.json.string(at: "error") != "RecordNotFound" else { return nil }
         return try result(of: response).required("uri")
     }
 
     /// Returns the view of a post, unless it is deleted or blocked.
     func post(_ uri: String) async throws -> JSONValue? {
-        try await call("app.bsky.feed.getPosts", ["uris": uri]).items("posts").first
+        try await call("app.bsky.feed.getPosts", ["uris": uri]).items(at: "posts").first
     }
 
     func session() async throws -> Session {
@@ -68,10 +68,12 @@ struct BlueskyClient: Sendable {
 
     private func store(_ response: OutboundClient.Response, server: String) async throws -> Session {
         let body = try result(of: response)
-        let service = body.items("didDoc", "service").first { $0.string("id")?.hasSuffix("#atproto_pds") == true }
+        let service = body.items(at: "didDoc", "service").first {
+            $0.string(at: "id")?.hasSuffix("#atproto_pds") == true
+        }
         let session = try Session(
             passwordDigest: password.digest, did: body.required("did"),
-            server: service?.string("serviceEndpoint") ?? server,
+            server: service?.string(at: "serviceEndpoint") ?? server,
             accessToken: body.required("accessJwt"), refreshToken: body.required("refreshJwt"))
         if let problem = context.services.outbound.policy.problem(ofURL: session.server) {
             throw ChannelFailure.unavailable("The address of the account's data server \(problem).")
@@ -102,14 +104,14 @@ struct BlueskyClient: Sendable {
     private static func refusesToken(_ response: OutboundClient.Response) -> Bool {
         response.status == 401
             || (response.status == 400
-                && ["ExpiredToken", "InvalidToken"].contains(response.json.string("error") ?? ""))
+                && ["ExpiredToken", "InvalidToken"].contains(response.json.string(at: "error") ?? ""))
     }
 
     private func result(of response: OutboundClient.Response) throws -> JSONValue {
         let body = response.json
         guard response.isSuccess else {
             throw ChannelFailure(
-                response, reason: body.string("message") ?? body.string("error"),
+                response, reason: body.string(at: "message") ?? body.string(at: "error"),
                 reset: Double(response.headers["ratelimit-reset"] ?? ""), now: context.services.now)
         }
         guard body != .null else { throw ChannelFailure.unexpectedResponse }

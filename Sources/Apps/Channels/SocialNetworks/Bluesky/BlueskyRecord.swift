@@ -21,16 +21,17 @@ package enum BlueskyRecord {
 
     /// Returns a record's text with the full address of each link. Facets with an invalid range are ignored.
     package static func plainText(_ record: JSONValue) -> String {
-        let bytes = Array((record.string("text") ?? "").utf8)
+        let bytes = Array((record.string(at: "text") ?? "").utf8)
         func offset(_ name: String, _ facet: JSONValue) -> Int { Int(facet["index"]?[name]?.integer ?? -1) }
         func isBoundary(_ offset: Int) -> Bool { offset == bytes.count || !UTF8.isContinuation(bytes[offset]) }
         var text = ""
         var position = 0
-        for facet in record.items("facets").sorted(by: { offset("byteStart", $0) < offset("byteStart", $1) }) {
+        for facet in record.items(at: "facets").sorted(by: { offset("byteStart", $0) < offset("byteStart", $1) }) {
             let start = offset("byteStart", facet)
             let end = offset("byteEnd", facet)
             guard position <= start, start < end, end <= bytes.count, isBoundary(start), isBoundary(end),
-                let url = facet.items("features").first(where: { $0.string("$type") == linkType })?.string("uri")
+                let url = facet.items(at: "features").first(where: { $0.string(at: "$type") == linkType })?.string(
+                    at: "uri")
             else { continue }
             let label = String(decoding: bytes[start..<end], as: UTF8.self)
             let isShortened = label.contains(".") && url.contains(label.replacing("...", with: ""))
@@ -62,13 +63,13 @@ package enum BlueskyRecord {
         let text = plainText(record)
         let embed = record["embed"] ?? .null
         let media = embed["media"] ?? embed
-        let quoted = embed.string("record", "uri") ?? embed.string("record", "record", "uri")
-        let link = media.string("external", "uri").flatMap { text.contains($0) ? nil : $0 }
+        let quoted = embed.string(at: "record", "uri") ?? embed.string(at: "record", "record", "uri")
+        let link = media.string(at: "external", "uri").flatMap { text.contains($0) ? nil : $0 }
         let quote = quoted.map { "[Quotes \(webURL(ofPost: $0) ?? $0)]" }
         let lines = String(lines: [text, link, quote, media["video"] == nil ? nil : "[Video]"])
         var message = IncomingMessage(externalId: id, from: did, text: lines.nonBlank ?? "[Attachment]")
-        message.details["handle"] = profile?.string("handle").map { "@\($0)" }
-        message.senderName = profile?.string("displayName")?.nonBlank ?? message.details["handle"]
+        message.details["handle"] = profile?.string(at: "handle").map { "@\($0)" }
+        message.senderName = profile?.string(at: "displayName")?.nonBlank ?? message.details["handle"]
         return message
     }
 }

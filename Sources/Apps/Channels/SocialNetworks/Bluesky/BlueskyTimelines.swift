@@ -1,3 +1,4 @@
+import AppCore
 import Channels
 import Foundation
 import JSONDocuments
@@ -18,10 +19,11 @@ struct BlueskyTimelines {
                 "cursor": page,
             ]
             let body = try await client.call("app.bsky.feed.searchPosts", query)
-            let items = body.items("posts").compactMap {
-                Timeline.Item(id: $0.string("uri"), time: $0.time("indexedAt"), post: post($0, isAddressed: false))
+            let items = body.items(at: "posts").compactMap {
+                Timeline.Item(
+                    id: $0.string(at: "uri"), time: $0.time(at: "indexedAt"), post: post($0, isAddressed: false))
             }
-            return Timeline.Page(items: items, next: body.string("cursor"))
+            return Timeline.Page(items: items, next: body.string(at: "cursor"))
         }
     }
 
@@ -29,23 +31,23 @@ struct BlueskyTimelines {
     private func notifications(since: Date, page: String?) async throws -> Timeline.Page {
         let body = try await client.call(
             "app.bsky.notification.listNotifications", ["priority": "false", "limit": "100", "cursor": page])
-        let items = body.items("notifications").compactMap { notification -> Timeline.Item? in
-            let reason = notification.string("reason") ?? ""
+        let items = body.items(at: "notifications").compactMap { notification -> Timeline.Item? in
+            let reason = notification.string(at: "reason") ?? ""
             return Timeline.Item(
-                id: notification.string("uri").map { "\(reason) \($0)" }, time: notification.time("indexedAt"),
+                id: notification.string(at: "uri").map { "\(reason) \($0)" }, time: notification.time(at: "indexedAt"),
                 post: ["mention", "reply", "quote"].contains(reason) ? post(notification, isAddressed: true) : nil)
         }
-        return Timeline.Page(items: items, next: body.string("cursor"))
+        return Timeline.Page(items: items, next: body.string(at: "cursor"))
     }
 
     private func post(_ view: JSONValue, isAddressed: Bool) -> SocialPost? {
-        guard let uri = view.string("uri"), let did = view.string("author", "did"), did != ownID,
-            let record = view["record"], let time = view.time("indexedAt")
+        guard let uri = view.string(at: "uri"), let did = view.string(at: "author", "did"), did != ownID,
+            let record = view["record"], let time = view.time(at: "indexedAt")
         else { return nil }
         let message = BlueskyRecord.message(record, id: uri, from: did, profile: view["author"])
         var post = SocialPost(message, isAddressed: isAddressed, time: time)
-        post.parent = record.string("reply", "parent", "uri")
-        post.language = record.items("langs").first?.text
+        post.parent = record.string(at: "reply", "parent", "uri")
+        post.language = record.items(at: "langs").first?.text
         post.message.visibility = .public
         post.message.details["url"] = BlueskyRecord.webURL(ofPost: uri)
         post.message.details["parentUrl"] = post.parent.flatMap(BlueskyRecord.webURL)
@@ -72,8 +74,8 @@ struct BlueskyTimelines {
     private static func media(of post: JSONValue) -> JSONValue { post["embed"]?["media"] ?? post["embed"] ?? .null }
 
     private static func attachImages(of view: JSONValue, to post: inout SocialPost) {
-        for image in media(of: view).items("images") + media(of: view).items("items") {
-            if let url = image.string("fullsize") { post.attach(url, as: .image) }
+        for image in media(of: view).items(at: "images") + media(of: view).items(at: "items") {
+            if let url = image.string(at: "fullsize") { post.attach(url, as: .image) }
         }
     }
 }

@@ -18,7 +18,8 @@ struct GoogleReviews {
         Timeline(name: "reviews", lateness: Self.lateness) { _, page in
             let list = try body(of: await request("GET", "", ["pageSize": "50", "pageToken": page]))
             return Timeline.Page(
-                items: list.items("reviews").compactMap(Self.item), next: list.string("nextPageToken")?.nonBlank)
+                items: list.items(at: "reviews").compactMap(Self.item), next: list.string(at: "nextPageToken")?.nonBlank
+            )
         }
     }
 
@@ -37,19 +38,19 @@ struct GoogleReviews {
     }
 
     private static func item(_ review: JSONValue) -> Timeline.Item? {
-        guard let id = review.string("reviewId"), let time = review.time("updateTime") else { return nil }
-        let rating = ratings[review.string("starRating") ?? ""]
+        guard let id = review.string(at: "reviewId"), let time = review.time(at: "updateTime") else { return nil }
+        let rating = ratings[review.string(at: "starRating") ?? ""]
         let text =
-            review.string("comment")?.nonBlank ?? rating.map { "[\($0) of 5 stars, without text]" } ?? "[No text]"
+            review.string(at: "comment")?.nonBlank ?? rating.map { "[\($0) of 5 stars, without text]" } ?? "[No text]"
         // Only a change of the text or the rating is a new message.
         let version = "\(rating ?? 0) \(text)".digest.prefix(16)
         var message = IncomingMessage(externalId: "\(id) \(version)", from: id, text: text)
         message.reference = id
         message.visibility = .public
         message.allowsAutomaticResponse = false
-        message.senderName = review.string("reviewer", "displayName") ?? "Anonymous reviewer"
+        message.senderName = review.string(at: "reviewer", "displayName") ?? "Anonymous reviewer"
         message.details["rating"] = rating.map { "\($0)" }
-        if review.time("createTime") != time { message.details["edited"] = "true" }
+        if review.time(at: "createTime") != time { message.details["edited"] = "true" }
         var post = SocialPost(message, isAddressed: true, time: time)
         post.contentType = .review
         return Timeline.Item(id: "\(id) \(time.timeIntervalSince1970)", time: time, post: post)
@@ -73,7 +74,7 @@ struct GoogleReviews {
 
     private func body(of response: OutboundClient.Response) throws -> JSONValue {
         let body = response.json
-        let reason = body.string("error", "message")
+        let reason = body.string(at: "error", "message")
         switch response.status {
         case 200..<300 where body == .null: throw ChannelFailure.unexpectedResponse
         case 200..<300: return body

@@ -88,9 +88,9 @@ struct MastodonClient: Sendable {
             return body
         }
         // A missing scope, or a disabled account.
-        if response.status == 403, let reason = body.string("error") { throw ChannelFailure.unauthorized(reason) }
+        if response.status == 403, let reason = body.string(at: "error") { throw ChannelFailure.unauthorized(reason) }
         let reset = response.headers["x-ratelimit-reset"].flatMap { try? TandemJSON.date(from: $0) }
         throw ChannelFailure(
-            response, reason: body.string("error"), reset: reset?.timeIntervalSince1970, now: context.services.now)
+            response, reason: body.string(at: "error"), reset: reset?.timeIntervalSince1970, now: context.services.now)
     }
 }

@@ -27,24 +27,24 @@ struct MastodonTimelines {
         let list = try await client.get("/api/v1/notifications", query).items()
         let items = list.compactMap { notification in
             Timeline.Item(
-                id: notification.string("id"), time: notification.time("created_at"),
+                id: notification.string(at: "id"), time: notification.time(at: "created_at"),
                 post: post(notification["status"] ?? .null, isAddressed: true))
         }
-        return Timeline.Page(items: items, next: list.last?.string("id"))
+        return Timeline.Page(items: items, next: list.last?.string(at: "id"))
     }
 
     private func hashtag(_ tag: String) -> Timeline {
         Timeline(name: "tag \(tag.digest)", query: "#\(tag)") { _, page in
             let path = "/api/v1/timelines/tag/\(FormEncoding.escape(tag))"
             let list = try await client.find(path, ["limit": "\(Self.pageSize)", "max_id": page])?.list ?? []
-            return Timeline.Page(items: list.compactMap(found), next: list.last?.string("id"))
+            return Timeline.Page(items: list.compactMap(found), next: list.last?.string(at: "id"))
         }
     }
 
     private func search(_ term: String) -> Timeline {
         Timeline(name: "search \(term.digest)", query: term.searchPhrase) { _, page in
             let query = ["q": term.searchPhrase, "type": "statuses", "limit": "\(Self.pageSize)", "offset": page]
-            let list = try await client.get("/api/v2/search", query).items("statuses")
+            let list = try await client.get("/api/v2/search", query).items(at: "statuses")
             let offset = (Int(page ?? "") ?? 0) + list.count
             return Timeline.Page(items: list.compactMap(found), next: list.isEmpty ? nil : "\(offset)")
         }
@@ -54,47 +54,48 @@ struct MastodonTimelines {
     private func found(_ status: JSONValue) -> Timeline.Item? {
         let post = post(status, isAddressed: false)
         return Timeline.Item(
-            id: status.string("id"), time: status.time("created_at"),
+            id: status.string(at: "id"), time: status.time(at: "created_at"),
             post: post?.message.visibility == .public ? post : nil)
     }
 
     private func post(_ status: JSONValue, isAddressed: Bool) -> SocialPost? {
-        guard let id = status.string("id"), let author = status["account"], let handle = author.string("acct") else {
+        guard let id = status.string(at: "id"), let author = status["account"], let handle = author.string(at: "acct")
+        else {
             return nil
         }
         let address = (handle.contains("@") ? handle : "\(handle)@\(domain)").lowercased()
         guard "@\(address)" != client.account.ownAddress else { return nil }
-        let audience = status.string("visibility")
+        let audience = status.string(at: "visibility")
         var message = IncomingMessage(externalId: id, from: address, text: text(of: status))
         message.visibility = audience == "public" || audience == "unlisted" ? .public : .private
-        message.senderName = author.string("display_name")?.nonBlank ?? "@\(address)"
+        message.senderName = author.string(at: "display_name")?.nonBlank ?? "@\(address)"
         message.allowsAutomaticResponse = author["bot"]?.flag != true
-        message.details = ["handle": "@\(address)", "url": status.string("url"), "audience": audience].compactMapValues
-        { $0 }
+        message.details = ["handle": "@\(address)", "url": status.string(at: "url"), "audience": audience]
+            .compactMapValues { $0 }
         var post = SocialPost(
-            message, isAddressed: isAddressed, time: status.time("created_at") ?? client.context.services.now)
-        post.parent = status.string("in_reply_to_id")
-        post.language = status.string("language")
+            message, isAddressed: isAddressed, time: status.time(at: "created_at") ?? client.context.services.now)
+        post.parent = status.string(at: "in_reply_to_id")
+        post.language = status.string(at: "language")
         if !message.text.links.isEmpty { post.contentType = .link }
-        for media in status.items("media_attachments") {
-            guard let url = media.string("url") ?? media.string("remote_url") else { continue }
-            post.attach(url, as: media.string("type") == "image" ? .image : .video)
+        for media in status.items(at: "media_attachments") {
+            guard let url = media.string(at: "url") ?? media.string(at: "remote_url") else { continue }
+            post.attach(url, as: media.string(at: "type") == "image" ? .image : .video)
         }
         return post
     }
 
     private func text(of status: JSONValue) -> String {
         // The targets of mentions and hashtags would only clutter the text.
-        let html = (status.string("content") ?? "").replacing(/<a [^<>]*>(?=[@#])/, with: "<a>")
+        let html = (status.string(at: "content") ?? "").replacing(/<a [^<>]*>(?=[@#])/, with: "<a>")
         var body = (HTMLText.text(of: html) ?? html).nonBlank ?? ""
         // In a private mention, the leading handle is only the address.
         let first = body.prefix { !$0.isWhitespace }.lowercased()
         let own = client.account.ownAddress
-        if status.string("visibility") == "direct", first == own || own.hasPrefix("\(first)@") {
+        if status.string(at: "visibility") == "direct", first == own || own.hasPrefix("\(first)@") {
             body = String(body.dropFirst(first.count)).nonBlank ?? body
         }
-        let options = status.items("poll", "options").compactMap { $0.string("title") }
-        let warning = status.string("spoiler_text")?.nonBlank.map { "[Content warning: \($0)]" }
+        let options = status.items(at: "poll", "options").compactMap { $0.string(at: "title") }
+        let warning = status.string(at: "spoiler_text")?.nonBlank.map { "[Content warning: \($0)]" }
         return String(lines: [warning, body, options.isEmpty ? nil : "[Poll: \(options.joined(separator: " / "))]"])
     }
 
@@ -103,7 +104,7 @@ struct MastodonTimelines {
         let parent = try await client.get("/api/v1/statuses/\(FormEncoding.escape(id))")
         var post = original
         post.message.details["parentText"] = text(of: parent)
-        post.message.details["parentUrl"] = parent.string("url")
+        post.message.details["parentUrl"] = parent.string(at: "url")
         return post
     }
 }

@@ -19,11 +19,11 @@ struct XClient: Sendable {
         let response = try await context.request(method, url, headers: authorization(method, url), body: body)
         let result = response.json
         if response.isSuccess, result["data"] != nil || result["meta"] != nil { return result }
-        let error = result.items("errors").first
-        let reason = error?.string("message") ?? error?.string("detail") ?? result.string("detail")
+        let error = result.items(at: "errors").first
+        let reason = error?.string(at: "message") ?? error?.string(at: "detail") ?? result.string(at: "detail")
         if response.isSuccess, reason == nil { throw ChannelFailure.unexpectedResponse }
         // Replies wait while an administrator adds credit or a permission.
-        if response.status == 402 || result.string("type")?.hasSuffix("/oauth1-permissions") == true {
+        if response.status == 402 || result.string(at: "type")?.hasSuffix("/oauth1-permissions") == true {
             throw ChannelFailure.unauthorized(reason ?? "The app has no credit or permission for this request.")
         }
         throw ChannelFailure(

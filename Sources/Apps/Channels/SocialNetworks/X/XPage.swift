@@ -14,33 +14,35 @@ struct XPage {
     /// Leaves out groups, whose conversation id is not a pair of user ids.
     var directMessages: Timeline.Page {
         page { event in
-            guard event.string("dm_conversation_id")?.contains("-") == true else { return nil }
-            return content(of: event, by: event.string("sender_id"), isDirect: true)
+            guard event.string(at: "dm_conversation_id")?.contains("-") == true else { return nil }
+            return content(of: event, by: event.string(at: "sender_id"), isDirect: true)
         }
     }
 
     func posts(areAddressed: Bool) -> Timeline.Page { page { post($0, isAddressed: areAddressed) } }
 
     static func reference(_ type: String, of post: JSONValue) -> String? {
-        (post.items("referenced_tweets") + post.items("referenced_posts")).first { $0.string("type") == type }?.string(
+        (post.items(at: "referenced_tweets") + post.items(at: "referenced_posts")).first {
+            $0.string(at: "type") == type
+        }?.string(
             "id")
     }
 
     private func page(_ read: (JSONValue) -> SocialPost?) -> Timeline.Page {
-        let items = body.items("data").compactMap {
-            Timeline.Item(id: $0.string("id"), time: $0.time("created_at"), post: read($0))
+        let items = body.items(at: "data").compactMap {
+            Timeline.Item(id: $0.string(at: "id"), time: $0.time(at: "created_at"), post: read($0))
         }
-        return Timeline.Page(items: items, next: body.string("meta", "next_token"))
+        return Timeline.Page(items: items, next: body.string(at: "meta", "next_token"))
     }
 
     private func post(_ item: JSONValue, isAddressed: Bool) -> SocialPost? {
         guard Self.reference("retweeted", of: item) == nil,
-            var post = content(of: item, by: item.string("author_id"), isDirect: false)
+            var post = content(of: item, by: item.string(at: "author_id"), isDirect: false)
         else { return nil }
         let isProtected = included("users", post.message.from)?["protected"]?.flag == true
         guard isAddressed || !isProtected else { return nil }
         post.isAddressed = isAddressed
-        post.language = item.string("lang")
+        post.language = item.string(at: "lang")
         post.message.visibility = isProtected ? .private : .public
         post.message.details["url"] = "https://x.com/i/status/\(post.message.externalId)"
         post.parent = Self.reference("replied_to", of: item)
@@ -52,27 +54,27 @@ struct XPage {
     }
 
     private func content(of item: JSONValue, by author: String?, isDirect: Bool) -> SocialPost? {
-        guard let author, author != ownID, let id = item.string("id"), let time = item.time("created_at") else {
+        guard let author, author != ownID, let id = item.string(at: "id"), let time = item.time(at: "created_at") else {
             return nil
         }
         var message = IncomingMessage(externalId: id, from: author, text: Self.text(of: item))
         let user = included("users", author)
-        message.senderName = user?.string("name")
-        message.details["handle"] = user?.string("username").map { "@\($0)" }
+        message.senderName = user?.string(at: "name")
+        message.details["handle"] = user?.string(at: "username").map { "@\($0)" }
         var post = SocialPost(message, isAddressed: true, time: time)
         if !message.text.links.isEmpty { post.contentType = .link }
-        for key in item.items("attachments", "media_keys").compactMap(\.text) {
+        for key in item.items(at: "attachments", "media_keys").compactMap(\.text) {
             guard let media = included("media", key, field: "media_key") else { continue }
-            let videos = media.items("variants").filter { $0.string("content_type") == "video/mp4" }
+            let videos = media.items(at: "variants").filter { $0.string(at: "content_type") == "video/mp4" }
             let smallest = videos.min { Self.bitRate($0) < Self.bitRate($1) }
-            guard let url = (smallest ?? media).string("url") else { continue }
+            guard let url = (smallest ?? media).string(at: "url") else { continue }
             post.attach(url, as: smallest == nil ? .image : .video, needsCredentials: isDirect)
         }
         return post
     }
 
     private func included(_ kind: String, _ id: String, field: String = "id") -> JSONValue? {
-        body.items("includes", kind).first { $0.string(field) == id }
+        body.items(at: "includes", kind).first { $0.string(at: field) == id }
     }
 
     private static func bitRate(_ video: JSONValue) -> Int64 { video["bit_rate"]?.integer ?? 0 }
@@ -80,10 +82,10 @@ struct XPage {
     /// Returns the whole text of a long post, without X's escapes and shortened links.
     private static func text(of item: JSONValue) -> String {
         let source = item["note_tweet"] ?? item["note_post"] ?? item
-        var text = source.string("text") ?? ""
+        var text = source.string(at: "text") ?? ""
         for (escape, plain) in [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&")] { text.replace(escape, with: plain) }
-        for link in source.items("entities", "urls") {
-            if let short = link.string("url")?.nonBlank, let full = link.string("expanded_url") {
+        for link in source.items(at: "entities", "urls") {
+            if let short = link.string(at: "url")?.nonBlank, let full = link.string(at: "expanded_url") {
                 text.replace(short, with: full)
             }
         }

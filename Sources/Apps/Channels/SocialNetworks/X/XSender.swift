@@ -38,8 +38,9 @@ struct XSender: Sendable {
         let query = [
             "start_time": (message.time - 5).ISO8601Format(), "tweet.fields": "referenced_tweets", "max_results": "100",
         ]
-        let own = try await client.call("/2/users/\(FormEncoding.escape(client.ownID()))/tweets", query).items("data")
-        guard let id = own.first(where: { XPage.reference("replied_to", of: $0) == post })?.string("id") else {
+        let own = try await client.call("/2/users/\(FormEncoding.escape(client.ownID()))/tweets", query).items(
+            at: "data")
+        guard let id = own.first(where: { XPage.reference("replied_to", of: $0) == post })?.string(at: "id") else {
             return nil
         }
         return try await client.context.threadKey(referredToBy: [id]) == nil ? id : nil

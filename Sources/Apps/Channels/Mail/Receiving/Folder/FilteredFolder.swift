@@ -118,8 +118,7 @@ struct FilteredFolder: Sendable {
     private func customer(with address: String) async throws -> String? {
         let cluster = services.cluster.client(forChannel: Mailbox.channel)
         do {
-            return try await cluster.json("customers?email=\(FormEncoding.escape(address))")["items"]?.list?.first?[
-                "id"]?.text
+            return try await cluster.customers(with: .email(address)).first?.id
         } catch let error as TandemError where error.status == 400 || error.status == 422 {
             return nil
         }
