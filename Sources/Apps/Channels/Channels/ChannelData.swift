@@ -30,8 +30,10 @@ struct ChannelData: AddressKeyedData {
         // This also locks the threads, so that the deletion sees a message that is just arriving.
         let threads: [String] = try await transaction.query(
             """
-            UPDATE channel_threads SET conversation = CASE WHEN conversation <> ALL(\(conversations)) THEN conversation END
-            WHERE id IN (SELECT thread FROM channel_conversations WHERE conversation = ANY(\(conversations))) RETURNING id
+            UPDATE channel_threads
+                SET conversation = CASE WHEN conversation <> ALL(\(conversations)) THEN conversation END
+            WHERE id IN (SELECT thread FROM channel_conversations WHERE conversation = ANY(\(conversations)))
+            RETURNING id
             """
         ).map { try $0.get("id") }
         guard !threads.isEmpty else { return }
@@ -51,7 +53,8 @@ struct ChannelData: AddressKeyedData {
         [
             "channelMessages": """
             SELECT json_build_object(
-                'conversation', message.conversation, 'number', number, 'channel', channel, 'address', address, 'name', name,
+                'conversation', message.conversation, 'number', number, 'channel', channel, 'address', address,
+                'name', name,
                 'reference', reference, 'details', details) AS item
             FROM channel_incoming message JOIN channel_threads ON thread = channel_threads.id
             WHERE message.conversation = ANY(\(conversations)) ORDER BY message.id LIMIT \(limit)
@@ -75,7 +78,8 @@ struct ChannelData: AddressKeyedData {
         [
             "channelConsents": """
             SELECT to_jsonb(consents) - 'id' AS item FROM consents
-            WHERE \(sql: Self.isConsent(of: subject.conversations)) OR address = ANY(\(Self.addresses(among: subject.identifiers)))
+            WHERE \(sql: Self.isConsent(of: subject.conversations))
+                OR address = ANY(\(Self.addresses(among: subject.identifiers)))
             ORDER BY time LIMIT \(limit)
             """
         ]
@@ -91,7 +95,10 @@ struct ChannelData: AddressKeyedData {
             let oldest = services.now - Self.unusedLifetime
             do {
                 try await services.database.query(
-                    "DELETE FROM channel_threads WHERE conversation IS NULL AND used_at < \(oldest) AND \(sql: Self.isUnused)"
+                    """
+                    DELETE FROM channel_threads
+                    WHERE conversation IS NULL AND used_at < \(oldest) AND \(sql: Self.isUnused)
+                    """
                 )
                 try await services.database.query("DELETE FROM channel_receipts WHERE time < \(oldest)")
                 try await services.database.query(

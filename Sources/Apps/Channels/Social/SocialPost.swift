@@ -9,7 +9,8 @@ package struct SocialPost: Sendable {
         case text, image, video, link, review
     }
 
-    /// Its `details` can have `url`, `handle`, `parentText`, `parentUrl` and `rating` (1 to 5), which the desktop shows.
+    /// Its `details` can have `url`, `handle`, `parentText`, `parentUrl` and `rating` (1 to 5), which
+    /// the desktop shows.
     package var message: IncomingMessage
     /// Whether it was written to the account. A post that only a search found reaches an agent only by escalation.
     package var isAddressed: Bool

@@ -26,7 +26,8 @@ struct SocialSubscription: APIModel {
         try await transaction.query(
             """
             SELECT agent FROM social_subscriptions
-            WHERE account = \(context.key) AND address = \(address.storable(600)) AND expires_at > \(context.services.now)
+            WHERE account = \(context.key) AND address = \(address.storable(600))
+                AND expires_at > \(context.services.now)
             """
         ).first?.get("agent")
     }
@@ -40,7 +41,8 @@ struct SocialSubscription: APIModel {
         try await transaction.query(
             """
             INSERT INTO social_subscriptions AS old (account, address, platform, name, agent, conversation, expires_at)
-            VALUES (\(thread.account), \(thread.address), \(platform.rawValue), \(thread.name), \(agent), \(conversation.id),
+            VALUES (\(thread.account), \(thread.address), \(platform.rawValue), \(thread.name), \(agent),
+                \(conversation.id),
                 \(time + lifetime))
             ON CONFLICT (account, address) DO UPDATE SET id = DEFAULT, name = excluded.name, agent = excluded.agent,
                 conversation = excluded.conversation, expires_at = excluded.expires_at

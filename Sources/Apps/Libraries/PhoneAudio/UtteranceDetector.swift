@@ -52,7 +52,8 @@ package struct UtteranceDetector: Sendable {
     private mutating func take(frame: ArraySlice<Int16>) -> Event? {
         let level = (frame.reduce(0) { $0 + Double($1) * Double($1) } / Double(Self.frame)).squareRoot()
         let isLoud = level > max(Self.quietestSpeech, 3 * noise)
-        // The estimate falls quickly and rises over seconds, so the gaps between words keep it at the background's level.
+        // The estimate falls quickly and rises over seconds, so the gaps between words keep it at the
+        // background's level.
         noise += (level - noise) * (level < noise ? 0.3 : 0.002)
         samples += frame
         guard isSpeaking else {

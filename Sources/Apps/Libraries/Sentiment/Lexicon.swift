@@ -9,55 +9,56 @@ enum Lexicon {
 
     private static let words = table([
         3: """
-        adore amazing awesome best bliss breathtaking brilliant delight delightful ecstatic excellent exceptional exquisite
-        fabulous fantastic flawless glorious gorgeous greatest happiest incredible lifesaver love lovely magnificent
-        marvellous marvelous masterpiece outstanding overjoyed perfect perfection phenomenal sensational spectacular
-        splendid stellar stunning superb terrific thrill wonderful
+        adore amazing awesome best bliss breathtaking brilliant delight delightful ecstatic excellent exceptional
+        exquisite fabulous fantastic flawless glorious gorgeous greatest happiest incredible lifesaver love lovely
+        magnificent marvellous marvelous masterpiece outstanding overjoyed perfect perfection phenomenal sensational
+        spectacular splendid stellar stunning superb terrific thrill wonderful
         """,
         2: """
-        admire adorable amazed appreciate attentive bargain beautiful bless bravo caring celebrate charming cheerful classy
-        comfortable comfy congrats congratulate congratulation cool courteous cute delicious dependable efficient
-        effortless elegant enjoy enjoyable entertaining epic excite fab fascinating fave favorite favourite finest friendly
-        fun gem generous genius glad good grateful gratitude great handsome happier happy helpful hilarious hooray ideal
-        impress impressive inspire inspirational intuitive joy kindness knowledgeable kudos legendary magical nice nicest
-        pleasant pleased pleasure polite praise proud recommend refreshing reliable remarkable satisfy seamless smile stoked
-        stylish success successful sweet talented tasty thank thankful thankyou thoughtful thx trustworthy woohoo yay yum yummy
+        admire adorable amazed appreciate attentive bargain beautiful bless bravo caring celebrate charming cheerful
+        classy comfortable comfy congrats congratulate congratulation cool courteous cute delicious dependable efficient
+        effortless elegant enjoy enjoyable entertaining epic excite fab fascinating fave favorite favourite finest
+        friendly fun gem generous genius glad good grateful gratitude great handsome happier happy helpful hilarious
+        hooray ideal impress impressive inspire inspirational intuitive joy kindness knowledgeable kudos legendary
+        magical nice nicest pleasant pleased pleasure polite praise proud recommend refreshing reliable remarkable
+        satisfy seamless smile stoked stylish success successful sweet talented tasty thank thankful thankyou thoughtful
+        thx trustworthy woohoo yay yum yummy
         """,
         1: """
-        accurate affordable beauty better brave cheers clean clever convenient cosy cozy decent durable easier easy effective
-        fast faster fixed fresh funny handy healthy hero hopeful improve innovative interesting liked loyal lucky neat
-        optimistic peaceful professional prompt relax relieved resolved respectful responsive smart smooth solid solved
-        speedy sturdy supportive trust useful valuable welcome winner worth worthwhile wow
+        accurate affordable beauty better brave cheers clean clever convenient cosy cozy decent durable easier easy
+        effective fast faster fixed fresh funny handy healthy hero hopeful improve innovative interesting liked loyal
+        lucky neat optimistic peaceful professional prompt relax relieved resolved respectful responsive smart smooth
+        solid solved speedy sturdy supportive trust useful valuable welcome winner worth worthwhile wow
         """,
         0: "goods goodness cooling lately",
         -1: """
         afraid alarming awkward bland blame bug cancelled canceled chaos clunky complicated confuse confusion costly
         cracked crazy crisis cry danger dead delay denied dented difficult doubt dull error expensive fault fear freeze
-        glitch guilty harm hassle inconvenience inconvenient incorrect kill lack lag laggy late leak lose loss lost mediocre
-        meh missing mistake noisy outage outdated overdue pricey problem refuse reject risky scratched sick sigh silly slow
-        slower sluggish smh stale strange stress struggle stuck threat tired torn trouble unable unavailable unclear
-        uncomfortable unfortunate unresolved unstable weak weird worry
+        glitch guilty harm hassle inconvenience inconvenient incorrect kill lack lag laggy late leak lose loss lost
+        mediocre meh missing mistake noisy outage outdated overdue pricey problem refuse reject risky scratched sick
+        sigh silly slow slower sluggish smh stale strange stress struggle stuck threat tired torn trouble unable
+        unavailable unclear uncomfortable unfortunate unresolved unstable weak weird worry
         """,
         -2: """
-        absurd anger angry annoy arrogant ashamed bad betray bogus bored boring boycott broke broken buggy careless cheat
-        clueless complain complaint corrupt corruption coward crap crappy crash creepy crooked cruel damage damn dangerous
-        deceive deceptive defect defective depress destroy dirty disappoint dishonest dislike dismissive disrespect
-        disrespectful dissatisfied disturbing dodgy dumb embarrass fail failure fake faulty ffs flimsy fool frustrate
-        frustration greedy gross gutted harass heartbroken hopeless hurt hypocrisy hypocrite ignorant ignore impolite
-        inadequate inept inferior insult irresponsible irritate junk lame lazy liar lie loser lousy lying mad malfunction
-        mess miserable mislead misled nasty neglect nonsense offend offensive overcharge overpriced overrated pain painful
-        pointless poor regret ridiculous rotten rubbish rude ruin sad scandal scared scary selfish shady shame shocking
-        shoddy sloppy steal stink stole stolen stranded stressful stupid stupidity suck suffer theft threaten toxic tragedy
-        tragic trash ugh ugly underwhelming unfair unfriendly unhappy unhelpful unimpressed unpleasant unprofessional
-        unreliable unresponsive unsafe upset violent waste worse wrong wtf yuck
+        absurd anger angry annoy arrogant ashamed bad betray bogus bored boring boycott broke broken buggy careless
+        cheat clueless complain complaint corrupt corruption coward crap crappy crash creepy crooked cruel damage damn
+        dangerous deceive deceptive defect defective depress destroy dirty disappoint dishonest dislike dismissive
+        disrespect disrespectful dissatisfied disturbing dodgy dumb embarrass fail failure fake faulty ffs flimsy fool
+        frustrate frustration greedy gross gutted harass heartbroken hopeless hurt hypocrisy hypocrite ignorant ignore
+        impolite inadequate inept inferior insult irresponsible irritate junk lame lazy liar lie loser lousy lying mad
+        malfunction mess miserable mislead misled nasty neglect nonsense offend offensive overcharge overpriced
+        overrated pain painful pointless poor regret ridiculous rotten rubbish rude ruin sad scandal scared scary
+        selfish shady shame shocking shoddy sloppy steal stink stole stolen stranded stressful stupid stupidity suck
+        suffer theft threaten toxic tragedy tragic trash ugh ugly underwhelming unfair unfriendly unhappy unhelpful
+        unimpressed unpleasant unprofessional unreliable unresponsive unsafe upset violent waste worse wrong wtf yuck
         """,
         -3: """
         abuse abusive abysmal appalled appalling asshole atrocious awful bastard bullshit catastrophe despicable despise
-        disaster disastrous disgrace disgraceful disgust dreadful evil fiasco filthy fraud fraudulent fuck fuming furious
-        garbage hate hateful hideous horrendous horrible horrid horrific idiot idiotic incompetence incompetent inedible
-        inexcusable infuriate livid loathe moron nightmare outrage outrageous pathetic pissed racist ripoff scam scammed
-        scammer scum shambles shameful shit shitty sickening terrible thief thieves unacceptable unbearable unusable useless
-        vile worst worthless
+        disaster disastrous disgrace disgraceful disgust dreadful evil fiasco filthy fraud fraudulent fuck fuming
+        furious garbage hate hateful hideous horrendous horrible horrid horrific idiot idiotic incompetence incompetent
+        inedible inexcusable infuriate livid loathe moron nightmare outrage outrageous pathetic pissed racist ripoff
+        scam scammed scammer scum shambles shameful shit shitty sickening terrible thief thieves unacceptable unbearable
+        unusable useless vile worst worthless
         """,
     ])
 
@@ -74,8 +75,8 @@ enum Lexicon {
         """,
         -2: """
         still_waiting still_no still_nothing on_hold fed_up let_down sick_of tired_of fell_apart falling_apart hung_up
-        stopped_working charged_twice money_back a_joke too_long takes_forever took_forever took_ages is_down thumbs_down
-        gave_up last_straw low_quality do_better expected_better
+        stopped_working charged_twice money_back a_joke too_long takes_forever took_forever took_ages is_down
+        thumbs_down gave_up last_straw low_quality do_better expected_better
         """,
         -3: "never_again rip_off ripped_off thanks_for_nothing stay_away steer_clear one_star zero_stars cant_stand",
     ])

@@ -35,7 +35,10 @@ enum CampaignReports {
         ReportView.addInteractionColumn(
             "campaignResult", "Campaign result",
             sql:
-                "(SELECT nullif(upper(left(result, 1)) || lower(regexp_replace(substr(result, 2), '([A-Z])', ' \\1', 'g')), '') \(attempt))"
+                """
+                (SELECT nullif(upper(left(result, 1))
+                    || lower(regexp_replace(substr(result, 2), '([A-Z])', ' \\1', 'g')), '') \(attempt))
+                """
         )
         ReportView.addInteractionFilter(
             ReportDimension("campaign", "Campaign", column: "(SELECT campaign \(attempt))", references: "campaigns"))

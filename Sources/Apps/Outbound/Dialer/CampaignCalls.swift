@@ -108,7 +108,10 @@ final class CampaignCalls: CallSource {
         let runs = CampaignRuns(services)
         if failures.add(isBad: call.result == .failed, to: call.campaign) {
             let problem =
-                "The last \(failures.limit) calls have failed: the trunks are down or full, the carrier refuses the calls, or their flow cannot start."
+                """
+                The last \(failures.limit) calls have failed: the trunks are down or full, the carrier refuses the \
+                calls, or their flow cannot start.
+                """
             try await runs.hold(call.campaign, seconds: Self.failurePause, because: problem)
         }
         guard call.progress.waitingSince != nil, abandons.add(isBad: call.isAbandoned, to: call.campaign),
@@ -117,7 +120,10 @@ final class CampaignCalls: CallSource {
         let day = try await RecentCalls(of: plan, count: 0, now: services.now, in: services.database)
         guard 100 * Double(day.abandoned) > dialing.abandonPercent * Double(day.liveAnswers) else { return }
         let problem =
-            "The last \(abandons.limit) people who answered got no agent in time, and the day is above its abandon cap. Check that agents' phones answer at once."
+            """
+            The last \(abandons.limit) people who answered got no agent in time, and the day is above its abandon cap. \
+            Check that agents' phones answer at once.
+            """
         try await runs.hold(call.campaign, seconds: Self.abandonPause, because: problem)
     }
 

@@ -59,7 +59,8 @@ actor DialLoop {
         return roster
     }
 
-    /// Returns whether there is work. Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
+    /// Returns whether there is work.
+    /// Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
     private func round() async throws -> Bool {
         current = await calls.line.calls()
         rosters = [:]
@@ -89,7 +90,8 @@ actor DialLoop {
 
     /// Looks after an attempt that has no call: a preview, or one that a crash has left.
     private func follow(_ known: Attempt) async throws {
-        // A preview's call saves its file before it is marked as placed, and stores its result before it deletes the file.
+        // A preview's call saves its file before it is marked as placed, and stores its result before
+        // it deletes the file.
         if known.placed {
             return try await ledger.settle(known.id, as: .unknown, detail: "The call's record was lost.")
         }

@@ -5,8 +5,8 @@ import Database
 import Foundation
 import TandemSDK
 
-/// Sends one message at most once. The job is repeated, but `is_sending` is committed before the provider is called, and is
-/// cleared only when the provider has certainly not taken the message.
+/// Sends one message at most once. The job is repeated, but `is_sending` is committed before the provider is called,
+/// and is cleared only when the provider has certainly not taken the message.
 struct DeliveryJob: Sendable {
     static let name = "notifications.send"
     /// The pause while a message's campaign is stopped, or a provider of do-not-contact lists is down.
@@ -89,7 +89,10 @@ struct DeliveryJob: Sendable {
             return nil
         }
         let claimed = try await services.database.query(
-            "UPDATE notification_outbox SET is_sending = true WHERE attempt = \(attempt.id) AND NOT is_sending RETURNING 1"
+            """
+            UPDATE notification_outbox SET is_sending = true WHERE attempt = \(attempt.id) AND NOT is_sending
+            RETURNING 1
+            """
         )
         guard !claimed.isEmpty else { return services.now + Self.pause }
         // A shutdown lets the provider respond.
@@ -149,7 +152,10 @@ struct DeliveryJob: Sendable {
             return nil
         }
         try await services.database.query(
-            "UPDATE notification_outbox SET is_sending = false, is_deferred = \(isDeferred), failures = \(number) WHERE attempt = \(attempt.id)"
+            """
+            UPDATE notification_outbox SET is_sending = false, is_deferred = \(isDeferred), failures = \(number)
+            WHERE attempt = \(attempt.id)
+            """
         )
         if let campaign = attempt.campaign, number > 1, !isDeferred {
             try await runs.hold(

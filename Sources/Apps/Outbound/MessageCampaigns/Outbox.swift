@@ -48,7 +48,8 @@ struct Outbox: Sendable {
         }
     }
 
-    /// Returns the messages of a campaign that wait for its account. Those that one recipient's server defers do not count.
+    /// Returns the messages of a campaign that wait for its account.
+    /// Those that one recipient's server defers do not count.
     func backlog(of campaign: String) async throws -> Int {
         try await services.database.query(
             "SELECT count(*) FROM notification_outbox WHERE campaign = \(campaign) AND NOT is_deferred")[0].get("count")

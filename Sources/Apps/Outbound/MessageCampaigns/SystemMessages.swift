@@ -21,7 +21,8 @@ package struct SystemMessages: Sendable {
 
     package init(_ services: Services) { outbox = Outbox(CampaignStores(services)) }
 
-    /// Checks a document's fields `account` and `template`. The template must use one variable, and may use `contact.name`.
+    /// Checks a document's fields `account` and `template`.
+    /// The template must use one variable, and may use `contact.name`.
     package func check(
         account: String, template id: String?, using variable: String, at pointer: String, _ checks: inout KindChecks
     ) async throws {

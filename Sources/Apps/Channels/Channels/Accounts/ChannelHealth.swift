@@ -38,7 +38,8 @@ package struct ChannelHealth: Sendable {
                 """
                 INSERT INTO channel_failures
                 VALUES (\(context.key), \(activity.rawValue), \(reason.storable(500)), \(services.now), 1)
-                ON CONFLICT (account, activity) DO UPDATE SET reason = excluded.reason, count = channel_failures.count + 1
+                ON CONFLICT (account, activity) DO UPDATE
+                SET reason = excluded.reason, count = channel_failures.count + 1
                 RETURNING since, count
                 """)[0]
             var isSerious = try row.get("since", as: Date.self) + Self.tolerance <= services.now
@@ -52,7 +53,8 @@ package struct ChannelHealth: Sendable {
         let rows = try await services.database.query(
             """
             SELECT FROM channel_failures
-            WHERE account = \(context.key) AND activity = \(activity.rawValue) AND since <= \(services.now - Self.tolerance)
+            WHERE account = \(context.key) AND activity = \(activity.rawValue)
+                AND since <= \(services.now - Self.tolerance)
             """)
         return !rows.isEmpty
     }

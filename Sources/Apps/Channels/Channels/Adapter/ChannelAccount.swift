@@ -7,7 +7,8 @@ import TandemSDK
 
 /// The centre's account at one provider, and the adapter for that provider.
 ///
-/// An adapter only translates. It never retries, removes duplicates or calls the cluster, and it throws ``ChannelFailure``.
+/// An adapter only translates.
+/// It never retries, removes duplicates or calls the cluster, and it throws ``ChannelFailure``.
 package protocol ChannelAccount: ConfigurationKind {
     /// The name in reports and in the consent list, as `sms`: lower-case letters and hyphens. It never changes.
     static var channel: String { get }

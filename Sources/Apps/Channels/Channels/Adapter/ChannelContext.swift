@@ -108,7 +108,8 @@ package struct ChannelContext: Sendable {
         return content
     }
 
-    /// Returns a value of the adapter, such as a cursor or a token. A change of the account's address deletes all values.
+    /// Returns a value of the adapter, such as a cursor or a token.
+    /// A change of the account's address deletes all values.
     package func state(_ name: String) async throws -> String? {
         try await services.database.query("SELECT value FROM channel_state WHERE account = \(key) AND name = \(name)")
             .first.flatMap { services.openOrReport(try $0.get("value"), for: "\(key)/state") }

@@ -4,7 +4,8 @@ import JSONDocuments
 extension JSONValue {
     /// Reads a provider's response, with null for each value that the strict parser refuses.
     ///
-    /// Some providers pass on JSON that a customer wrote. One deeply nested message must not make its whole page unreadable.
+    /// Some providers pass on JSON that a customer wrote.
+    /// One deeply nested message must not make its whole page unreadable.
     package static func salvaged(from bytes: [UInt8], depth: Int = 0) -> JSONValue {
         if let value = try? JSONParser.parse(bytes, valueLimit: bytes.count) { return value }
         let text = bytes.drop { $0 <= UInt8(ascii: " ") }

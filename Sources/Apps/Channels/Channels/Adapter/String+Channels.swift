@@ -13,7 +13,8 @@ extension String {
 
     package func equalsInConstantTime(_ other: String) -> Bool { Secrets.areEqual(Array(utf8), Array(other.utf8)) }
 
-    /// Splits the text into pieces of at most `limit` units, after white space where possible. Joined, they are the text.
+    /// Splits the text into pieces of at most `limit` units, after white space where possible.
+    /// Joined, they are the text.
     /// - Parameter width: the units of a code point; by default those of UTF-16.
     package func pieces(ofAtMost limit: Int, width: (Unicode.Scalar) -> Int = UTF16.width) -> [String] {
         var pieces: [String] = []

@@ -4,7 +4,8 @@ import MessageStore
 
 /// The opt-ins and opt-outs of the whole product. The opt-outs are the suppression list.
 ///
-/// A row is keyed by a hash of channel and address, so an opt-out still applies after an erasure has removed the address.
+/// A row is keyed by a hash of channel and address, so an opt-out still applies after an erasure has
+/// removed the address.
 package struct Consents: Sendable {
     package enum State: String, Choice {
         case optedIn, optedOut
@@ -68,7 +69,8 @@ package struct Consents: Sendable {
         try await database.query(
             """
             INSERT INTO consents
-            VALUES (\(Self.id(of: address, on: channel)), \(channel), \(address), \(state.rawValue), \(source), \(services.now))
+            VALUES (\(Self.id(of: address, on: channel)), \(channel), \(address), \(state.rawValue), \(source),
+                \(services.now))
             ON CONFLICT (id) DO UPDATE SET address = excluded.address, state = excluded.state, source = excluded.source,
                 time = excluded.time
             WHERE consents.state <> excluded.state
@@ -87,7 +89,8 @@ package struct Consents: Sendable {
         let rows = try await database.query(
             """
             SELECT conversation FROM channel_threads
-            WHERE address = \(address) AND channel = \(channel) AND conversation IS NOT NULL ORDER BY used_at DESC LIMIT 20
+            WHERE address = \(address) AND channel = \(channel) AND conversation IS NOT NULL ORDER BY used_at DESC
+            LIMIT 20
             """)
         for row in rows {
             try await services.hub.publish(ConversationSignal.channel.on(row.get("conversation")), onCommitOf: database)

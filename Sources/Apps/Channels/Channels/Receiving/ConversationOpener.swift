@@ -44,7 +44,8 @@ struct ConversationOpener {
         return (conversation.id, message.allowsAutomaticResponse ? response : nil)
     }
 
-    /// Falls back to the account's default queue, and then to an anonymous customer, if the cluster refuses the request.
+    /// Falls back to the account's default queue, and then to an anonymous customer, if the cluster
+    /// refuses the request.
     func create(_ request: NewConversation) async throws -> Conversation {
         var plain = thread.conversationRequest(context)
         plain.threadKey = request.threadKey

@@ -53,12 +53,15 @@ struct Inbox {
         let added = try await transaction.query(
             """
             WITH added AS (
-                INSERT INTO channel_incoming (account, external_id, thread, reference, is_public, details, content, time)
+                INSERT INTO channel_incoming
+                (account, external_id, thread, reference, is_public, details, content, time)
                 SELECT \(context.key), \(externalId), \(thread.id), \(reference),
                     \(message.visibility == .public), \(details.encodedText), \(content), \(services.now)
-                WHERE NOT EXISTS (SELECT FROM channel_erased WHERE account = \(context.key) AND external_id = \(externalId))
+                WHERE NOT EXISTS (SELECT FROM channel_erased
+                WHERE account = \(context.key) AND external_id = \(externalId))
                 ON CONFLICT DO NOTHING RETURNING is_public)
-            UPDATE channel_threads SET received_at = CASE WHEN is_public THEN received_at ELSE greatest(received_at, \(sentAt)) END
+            UPDATE channel_threads
+                SET received_at = CASE WHEN is_public THEN received_at ELSE greatest(received_at, \(sentAt)) END
             FROM added WHERE id = \(thread.id) RETURNING id
             """)
         guard !added.isEmpty else {
@@ -81,7 +84,10 @@ struct Inbox {
     /// Returns the thread's oldest waiting messages.
     func entries(of thread: ChannelThread, limit: Int) async throws -> [Entry] {
         try await services.database.query(
-            "SELECT * FROM channel_incoming WHERE thread = \(thread.id) AND content IS NOT NULL ORDER BY id LIMIT \(limit)"
+            """
+            SELECT * FROM channel_incoming WHERE thread = \(thread.id) AND content IS NOT NULL ORDER BY id
+            LIMIT \(limit)
+            """
         ).decode(StoredEntry.self).map { stored in
             let unreadable = IncomingMessage(
                 externalId: stored.externalId, from: thread.address,

@@ -2,7 +2,8 @@ import AppCore
 import Foundation
 import TandemSDK
 
-/// Keeps a conversation that arrived outside opening hours out of its queue, under a lease, until the service line opens.
+/// Keeps a conversation that arrived outside opening hours out of its queue, under a lease, until the
+/// service line opens.
 struct OpeningJob: Sendable {
     static let name = "channels.opening"
     static let lease = NewLease(seconds: 86_400)

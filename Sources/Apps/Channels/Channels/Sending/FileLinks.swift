@@ -29,6 +29,9 @@ extension ChannelContext {
             file: file.id, conversation: message.conversation ?? "", until: message.time + FileLink.lifetime)
         let token = try services.signer.sign(link, for: FileLink.purpose)
         return
-            "\(services.settings.baseURL)\(TandemClient.basePath)/channel-files/\(token)/\(FormEncoding.escape(file.name))"
+            """
+            \(services.settings.baseURL)\(TandemClient.basePath)/channel-files/\(token)/\
+            \(FormEncoding.escape(file.name))
+            """
     }
 }

@@ -5,8 +5,8 @@ import TandemSDK
 
 /// Carries a reply's options past the cluster, whose messages have none.
 ///
-/// The options are stored before the message is posted. If the sender sees the message before its number is recorded, it
-/// finds them by agent and content, so a crash can never turn a private reply public or a forward into a reply.
+/// The options are stored before the message is posted. If the sender sees the message before its number is recorded,
+/// it finds them by agent and content, so a crash can never turn a private reply public or a forward into a reply.
 struct ReplyLog {
     /// The longest time between storing the options and the message's commit.
     private static let postingTime: TimeInterval = 300
@@ -30,7 +30,8 @@ struct ReplyLog {
             let stored = try await transaction.query(
                 """
                 INSERT INTO channel_replies AS old
-                VALUES (\(conversation), \(agent.id), \(clientId), \(fingerprint), \(options.json().encodedText), \(services.now))
+                VALUES (\(conversation), \(agent.id), \(clientId), \(fingerprint), \(options.json().encodedText),
+                    \(services.now))
                 ON CONFLICT (conversation, agent, client_id) DO UPDATE SET time = excluded.time
                 WHERE old.fingerprint = excluded.fingerprint AND old.options = excluded.options RETURNING 1
                 """)

@@ -51,8 +51,8 @@ struct SendGate {
         // Providers have their own rules for replies to a post.
         guard message.isInWindow || message.options.template != nil || message.inReplyTo?.visibility == .public else {
             throw ChannelFailure.rejected(
-                "The customer has not written in the last \(capabilities.windowHours ?? 0) hours, so this channel allows "
-                    + (capabilities.templates ? "only a template." : "no message."))
+                "The customer has not written in the last \(capabilities.windowHours ?? 0) hours, so this channel "
+                    + "allows " + (capabilities.templates ? "only a template." : "no message."))
         }
         return message
     }
@@ -69,7 +69,8 @@ struct SendGate {
                 UNION ALL SELECT false FROM channel_incoming
                     WHERE thread = \(conversation.thread.id) AND content IS NOT NULL AND NOT is_public
                 UNION ALL SELECT is_public FROM channel_outgoing WHERE conversation = \(conversation.id)
-                UNION ALL SELECT options->>'visibility' = 'public' FROM channel_replies WHERE conversation = \(conversation.id)
+                UNION ALL SELECT options->>'visibility' = 'public' FROM channel_replies
+                WHERE conversation = \(conversation.id)
             ) messages
             """)
         return try rows[0].get("is_public") ? .public : .private

@@ -43,7 +43,10 @@ struct MailboxDirectory: Sendable {
                 throw Problem.invalid(Mailbox.pointer(ofAddress: index), "belongs to another mailbox")
             }
             try await transaction.query(
-                "INSERT INTO mail_addresses VALUES (\(address), \(id)) ON CONFLICT (address) DO UPDATE SET mailbox = \(id)"
+                """
+                INSERT INTO mail_addresses VALUES (\(address), \(id))
+                ON CONFLICT (address) DO UPDATE SET mailbox = \(id)
+                """
             )
         }
     }

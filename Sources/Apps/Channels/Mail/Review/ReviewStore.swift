@@ -4,7 +4,8 @@ import Database
 import Foundation
 import JSONDocuments
 
-/// The reviews of held mail. Only lists skip an unreadable review, because the other results decide whether mail leaves.
+/// The reviews of held mail.
+/// Only lists skip an unreadable review, because the other results decide whether mail leaves.
 struct ReviewStore {
     private static let table: SQL = "mail_reviews JOIN mail_outgoing USING (id)"
 

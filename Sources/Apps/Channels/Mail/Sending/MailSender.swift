@@ -92,7 +92,8 @@ struct MailSender: Sendable {
         }
         var heading = try await defaults(
             of: action, answering: target, customer: message.to, in: conversation)
-        // Otherwise a sender could aim automatic mail at any number of strangers through Reply-To (RFC 3834, section 4).
+        // Otherwise a sender could aim automatic mail at any number of strangers through Reply-To (RFC
+        // 3834, section 4).
         if message.agent == nil {
             heading.to = MailHeading(.reply, answering: nil, customer: message.to, isOwn: isOwn).to
         }

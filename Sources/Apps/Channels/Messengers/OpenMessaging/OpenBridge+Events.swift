@@ -46,7 +46,10 @@ extension OpenBridge {
         guard abs(context.services.now.timeIntervalSince1970 - Double(timestamp)) <= Double(Self.toleranceSeconds)
         else {
             throw Problem.unauthorized(
-                "webhook-timestamp is more than \(Self.toleranceSeconds) seconds from the server's time. Sign each attempt again."
+                """
+                webhook-timestamp is more than \(Self.toleranceSeconds) seconds from the server's time. Sign each \
+                attempt again.
+                """
             )
         }
         return try webhook.json()

@@ -16,7 +16,8 @@ struct WhatsAppNumber: GraphAccount {
             "number": FieldRule(.text(3...30), title: "Phone number", note: "With its country code, as +4930123456."),
             "phoneNumberId": FieldRule(.text(1...40), title: "Phone number ID", note: "From the Meta app's API setup."),
             "businessAccountId": FieldRule(
-                .text(1...40), title: "Business account ID", note: "The WhatsApp Business account that has the number."),
+                .text(1...40), title: "Business account ID",
+                note: "The WhatsApp Business account that has the number."),
             "listLabel": FieldRule(.text(1...20), note: "On the button that opens a menu's list.", standard: "Choose"),
             "consentKeywords": FieldRule(standard: [:]),
         ])

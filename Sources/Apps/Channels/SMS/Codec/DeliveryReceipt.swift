@@ -1,6 +1,7 @@
 import AppCore
 
-/// The notation of the id in a receipt's text. `decimal` and `hexadecimal` mean that `submit_sm_resp` uses the other one.
+/// The notation of the id in a receipt's text.
+/// `decimal` and `hexadecimal` mean that `submit_sm_resp` uses the other one.
 package enum ReceiptNotation: String, Choice {
     case unchanged, decimal, hexadecimal
 }

@@ -33,7 +33,8 @@ struct DeliveryLog {
         let known = try await transaction.query(
             """
             UPDATE smpp_deliveries SET time = \(services.now) WHERE id = (
-                SELECT id FROM smpp_deliveries WHERE fingerprint = \(fingerprint) AND id <> ALL(\(acknowledged)) LIMIT 1)
+                SELECT id FROM smpp_deliveries WHERE fingerprint = \(fingerprint) AND id <> ALL(\(acknowledged))
+                LIMIT 1)
             RETURNING id
             """)
         if let row = known.first { return (try row.get("id"), false) }

@@ -76,7 +76,8 @@ struct RequestRelay: Sendable {
         let rows = try await services.database.query(
             """
             UPDATE smpp_requests SET session = \(session) WHERE outcome IS NULL AND key = (
-                SELECT key FROM smpp_requests WHERE \(sql: isWaiting) AND (session IS NULL OR (session <> \(session) AND NOT is_once))
+                SELECT key FROM smpp_requests
+                WHERE \(sql: isWaiting) AND (session IS NULL OR (session <> \(session) AND NOT is_once))
                 ORDER BY position LIMIT 1)
             RETURNING key, message
             """)

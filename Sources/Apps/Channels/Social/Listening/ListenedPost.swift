@@ -12,7 +12,8 @@ struct ListenedPost: APIModel {
     /// Selects a row of `social_posts` as the JSON column `item`.
     static let item: SQL = """
         content || jsonb_build_object(
-            'id', id::text, 'platform', platform, 'account', account, 'time', time, 'topics', topics, 'sentiment', sentiment,
+            'id', id::text, 'platform', platform, 'account', account, 'time', time, 'topics', topics,
+            'sentiment', sentiment,
             'contentType', content_type, 'isRouted', routed_thread IS NOT NULL, 'conversation', conversation) AS item
         """
 

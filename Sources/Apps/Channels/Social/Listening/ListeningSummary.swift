@@ -53,7 +53,8 @@ struct ListeningSummary: APIModel {
         let starts: [Date] = try await transaction.query(
             """
             SELECT date_part('epoch', start::timestamptz) AS seconds FROM generate_series(
-                date_trunc(\(interval.rawValue), \(range.lowerBound)::\(raw: type)), \(range.upperBound - 1)::\(raw: type),
+                date_trunc(\(interval.rawValue), \(range.lowerBound)::\(raw: type)),
+                \(range.upperBound - 1)::\(raw: type),
                 \("1 \(interval.rawValue)")::interval) start
             LIMIT \(intervalLimit + 1)
             """
@@ -70,22 +71,27 @@ struct ListeningSummary: APIModel {
     ) async throws -> [ListeningCounts] {
         let counts: SQL = """
             count(*) AS mentions, count(DISTINCT author_key) AS users, count(*) FILTER (WHERE is_routed) AS routed,
-            count(*) FILTER (WHERE sentiment = 'positive') AS positive, count(*) FILTER (WHERE sentiment = 'negative') AS negative,
-            count(*) FILTER (WHERE sentiment = 'neutral') AS neutral, count(*) FILTER (WHERE sentiment = 'unknown') AS unknown
+            count(*) FILTER (WHERE sentiment = 'positive') AS positive,
+                count(*) FILTER (WHERE sentiment = 'negative') AS negative,
+            count(*) FILTER (WHERE sentiment = 'neutral') AS neutral,
+                count(*) FILTER (WHERE sentiment = 'unknown') AS unknown
             """
         return try await transaction.query(
             """
             WITH posts AS (
-                SELECT width_bucket(time, \(starts.map(\.sqlText))::timestamptz[]) - 1 AS slot, topics, platform, content_type,
+                SELECT width_bucket(time, \(starts.map(\.sqlText))::timestamptz[]) - 1 AS slot, topics, platform,
+                content_type,
                     author_key, sentiment, routed_thread IS NOT NULL AS is_routed
                 FROM social_posts WHERE \(sql: condition)),
             counted AS (
-                SELECT slot AS "interval", NULL AS topic, platform, content_type AS "contentType", \(sql: counts) FROM posts
+                SELECT slot AS "interval", NULL AS topic, platform, content_type AS "contentType", \(sql: counts)
+                FROM posts
                 GROUP BY GROUPING SETS ((), slot, platform, (platform, content_type))
                 UNION ALL SELECT slot, topic, platform, NULL, \(sql: counts) FROM posts, unnest(topics) topic
                 WHERE topic = ANY(\(topics)) GROUP BY topic, GROUPING SETS ((), slot, platform))
             SELECT to_jsonb(counted) || jsonb_build_object(
-                'netSentiment', round(100.0 * (positive - negative) / nullif(positive + negative + neutral, 0), 2)) AS item
+                'netSentiment',
+                round(100.0 * (positive - negative) / nullif(positive + negative + neutral, 0), 2)) AS item
             FROM counted
             """
         ).map { try $0.json("item") }

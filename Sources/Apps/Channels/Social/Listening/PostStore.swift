@@ -48,7 +48,8 @@ struct PostStore {
             VALUES (\(key), \(context.account.division), \(context.channel), \(context.key), \(authorKey),
                 date_trunc('second', \(post.time)::timestamptz), \(verdict.topics), \(verdict.sentiment.rawValue),
                 \(post.contentType.rawValue), \(content.encodedText))
-            ON CONFLICT (key) DO UPDATE SET topics = ARRAY(SELECT DISTINCT unnest(old.topics || excluded.topics) ORDER BY 1)
+            ON CONFLICT (key) DO UPDATE
+            SET topics = ARRAY(SELECT DISTINCT unnest(old.topics || excluded.topics) ORDER BY 1)
             WHERE NOT old.topics @> excluded.topics RETURNING routed_thread IS NULL AS is_new
             """
         ).first?.get("is_new") ?? false
@@ -57,7 +58,8 @@ struct PostStore {
     func markRouted() async throws {
         try await transaction.query(
             """
-            UPDATE social_posts SET account = \(context.key), routed_thread = \(post.threadKey.storable(Self.fieldLimit))
+            UPDATE social_posts SET account = \(context.key),
+                routed_thread = \(post.threadKey.storable(Self.fieldLimit))
             WHERE key = \(key) AND routed_thread IS NULL
             """)
     }

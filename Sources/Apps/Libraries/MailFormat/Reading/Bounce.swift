@@ -54,7 +54,8 @@ package struct Bounce: Sendable {
         isForBadAddress = isFailure && Self.namesBadAddress("\(reason) \(typed("status") ?? "")")
     }
 
-    /// Reads a server's reply by its enhanced status code (RFC 3463, RFC 7505). A full mailbox or a spam filter does not count.
+    /// Reads a server's reply by its enhanced status code (RFC 3463, RFC 7505).
+    /// A full mailbox or a spam filter does not count.
     package static func namesBadAddress(_ reply: String) -> Bool {
         let codes = reply.matches(of: #/(?:^|[^0-9.])([45]\.[0-9]{1,3}\.[0-9]{1,3})(?![0-9]|\.[0-9])/#).map {
             String($0.1)

@@ -23,8 +23,8 @@ package enum Phrases {
     private static let greetings = set("hi hello hey morning afternoon evening hallo guten bonjour salut hola buenos")
     private static let courtesies = set(
         """
-        good day there you very much so a lot please i am m im for now it s that thats is was will be else more have nice \
-        great perfect cool ok okay everything the your help helps helped tag dias bitte
+        good day there you very much so a lot please i am m im for now it s that thats is was will be else more have \
+        nice great perfect cool ok okay everything the your help helps helped tag dias bitte
         """)
     private static let agreeing = set("yes y yeah yep yup sure ja oui si")
     private static let accepting = agreeing.union(

@@ -26,7 +26,8 @@ package struct Summary: Sendable, Equatable {
         self.resolution = resolution
     }
 
-    /// Quotes the customer's first request, the last statement in reply, a request after that, and the most central sentences.
+    /// Quotes the customer's first request, the last statement in reply, a request after that, and the
+    /// most central sentences.
     /// - Parameter responder: the name of the other side, as `Agent`.
     package init(extractingFrom lines: [Line], responder: String) {
         let sentences: [(line: Line, roots: Set<String>)] = lines.flatMap { line in

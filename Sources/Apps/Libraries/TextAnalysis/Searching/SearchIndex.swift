@@ -3,7 +3,8 @@ import Foundation
 /// An inverted index of documents in one language. The caller supplies stemmed terms.
 ///
 /// A score is a share, from 0 to 1, so that one threshold fits every collection: the share of the query's weight that a
-/// document has, raised if the query also covers one of the document's headings, and joined with the embeddings' cosine.
+/// document has, raised if the query also covers one of the document's headings, and joined with the
+/// embeddings' cosine.
 package struct SearchIndex: Sendable {
     package struct Document: Sendable {
         let id: String
@@ -74,7 +75,8 @@ package struct SearchIndex: Sendable {
         log(1 + Double(entries.count + 1) / Double(max(postings[term]?.count ?? 0, 1)))
     }
 
-    /// Returns the terms to search for: without unknown numbers, and with a known term in place of one that has a typing mistake.
+    /// Returns the terms to search for: without unknown numbers, and with a known term in place of one
+    /// that has a typing mistake.
     package func corrected(_ terms: Set<String>) -> Set<String> {
         let known: [String] = terms.compactMap { term in
             guard postings[term] == nil else { return term }

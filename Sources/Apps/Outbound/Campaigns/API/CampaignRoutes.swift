@@ -10,7 +10,10 @@ struct CampaignRoutes: Sendable {
         static let rules = [
             "contacts": FieldRule(
                 note:
-                    "Unreached are those whose attempts are used up, or whose message was rejected. With unreached and all, the contacts get all their attempts again."
+                    """
+                    Unreached are those whose attempts are used up, or whose message was rejected. With unreached and \
+                    all, the contacts get all their attempts again.
+                    """
             )
         ]
         let contacts: ContactQueue.Scope

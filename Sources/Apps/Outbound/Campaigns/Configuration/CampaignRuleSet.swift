@@ -18,11 +18,13 @@ struct CampaignRuleSet: ConfigurationKind {
             "name": FieldRule(.text(1...100)),
             "condition": FieldRule(
                 .text(1...2_000),
-                note: "An expression over the list's columns and attempt.count, attempt.result and attempt.wrapUpCode."),
+                note: "An expression over the list's columns and attempt.count, "
+                    + "attempt.result and attempt.wrapUpCode."),
             "action": FieldRule(note: "Before an attempt: skip or preview. Afterwards: any other."),
             "minutes": FieldRule(.integer(0...525_600), note: "Until the retry.", standard: 60),
             "list": FieldRule(
-                .identifier, note: "For addToList. It gets the columns of the same names.", references: "contact-lists"),
+                .identifier, note: "For addToList. It gets the columns of the same names.",
+                references: "contact-lists"),
         ]
 
         let name: String

@@ -17,7 +17,10 @@ package struct ContactList: ConfigurationKind {
             "name": FieldRule(.text(1...40), note: "Its name in templates, filters and scripts, as firstName."),
             "type": FieldRule(
                 note:
-                    "A row with a known key replaces that contact's values. An owner is the id of the only agent who gets the contact.",
+                    """
+                    A row with a known key replaces that contact's values. An owner is the id of the only agent who \
+                    gets the contact.
+                    """,
                 standard: "text"),
             "heading": FieldRule(.text(1...200), note: "Its heading in files; by default its name."),
         ]

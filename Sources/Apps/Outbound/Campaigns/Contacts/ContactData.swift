@@ -17,7 +17,10 @@ package struct ContactData: AddressKeyedData {
 
     package func expire(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query(
-            "UPDATE campaign_attempts SET conversation = NULL, address = NULL, detail = NULL WHERE conversation = ANY(\(conversations))"
+            """
+            UPDATE campaign_attempts SET conversation = NULL, address = NULL, detail = NULL
+            WHERE conversation = ANY(\(conversations))
+            """
         )
     }
 
@@ -41,12 +44,14 @@ package struct ContactData: AddressKeyedData {
         return [
             "campaignContacts": """
             SELECT json_build_object('list', list, 'values', cells) AS item FROM contacts
-            WHERE addresses && \(addresses)::text[] OR addresses && \(own)::text[] AND \(sql: subject.isVisible(division))
+            WHERE addresses && \(addresses)::text[]
+                OR addresses && \(own)::text[] AND \(sql: subject.isVisible(division))
             ORDER BY id LIMIT \(limit)
             """,
             "campaignAttempts": """
             SELECT json_build_object('campaign', campaign, 'time', began, 'address', address, 'result', result) AS item
-            FROM campaign_attempts WHERE address = ANY(\(addresses)) OR address = ANY(\(own)) AND \(sql: subject.isVisible("division"))
+            FROM campaign_attempts WHERE address = ANY(\(addresses))
+                OR address = ANY(\(own)) AND \(sql: subject.isVisible("division"))
             ORDER BY position LIMIT \(limit)
             """,
         ]

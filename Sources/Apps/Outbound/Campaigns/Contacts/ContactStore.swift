@@ -37,7 +37,8 @@ struct ContactStore {
             "id")
     }
 
-    /// Adds contacts, or replaces the values of those with the same keys. Returns nil for each whose key the batch already has.
+    /// Adds contacts, or replaces the values of those with the same keys.
+    /// Returns nil for each whose key the batch already has.
     func save(_ contacts: [ContactReader.Contact], first isFirst: Bool) async throws -> [(id: Int, isNew: Bool)?] {
         var seen: Set<String> = []
         let distinct = contacts.filter { seen.insert($0.key).inserted }
@@ -45,10 +46,12 @@ struct ContactStore {
             """
             INSERT INTO contacts AS old (list, key, batch, is_first, cells, addresses)
             SELECT \(list), key, \(batch), \(isFirst), cells::jsonb, string_to_array(addresses, ' ')
-            FROM unnest(\(distinct.map(\.key))::text[], \(distinct.map { JSONValue.object($0.values.map { .init($0, .text($1)) }).encodedText })::text[],
+            FROM unnest(\(distinct.map(\.key))::text[],
+                \(distinct.map { JSONValue.object($0.values.map { .init($0, .text($1)) }).encodedText })::text[],
                 \(distinct.map { $0.addresses.joined(separator: " ") })::text[]) AS given (key, cells, addresses)
             ON CONFLICT (list, key) DO UPDATE
-            SET batch = excluded.batch, is_first = excluded.is_first, cells = excluded.cells, addresses = excluded.addresses
+            SET batch = excluded.batch, is_first = excluded.is_first, cells = excluded.cells,
+                addresses = excluded.addresses
             WHERE old.batch <> excluded.batch RETURNING id, key, xmax = 0 AS is_new
             """, timeout: .seconds(60))
         var saved: [String: (id: Int, isNew: Bool)] = [:]
@@ -61,7 +64,8 @@ struct ContactStore {
         try await transaction.lock("contacts/\(list)")
         try await transaction.query(
             """
-            UPDATE contact_batches SET position = (SELECT coalesce(max(position), 0) + 1 FROM contact_batches WHERE list = \(list))
+            UPDATE contact_batches
+                SET position = (SELECT coalesce(max(position), 0) + 1 FROM contact_batches WHERE list = \(list))
             WHERE id = \(batch)
             """)
     }
@@ -101,7 +105,8 @@ struct ContactStore {
     static func setCallable(_ isCallable: Bool, for selection: Selection, in database: some SQLExecutor) async throws {
         try await database.query(
             """
-            INSERT INTO contact_results (contact, is_callable) SELECT id, \(isCallable) FROM contacts WHERE \(sql: selection.condition)
+            INSERT INTO contact_results (contact, is_callable) SELECT id, \(isCallable) FROM contacts
+            WHERE \(sql: selection.condition)
             ON CONFLICT (contact) DO UPDATE SET is_callable = excluded.is_callable
             """)
     }

@@ -34,7 +34,8 @@ struct DoNotContactStore {
             FROM unnest(\(entries.map(\.address.digest))::text[], \(entries.map(\.address))::text[],
                 \(entries.map { $0.expiry?.sqlText ?? "infinity" })::text[]) AS entry (id, address, expiry)
             GROUP BY id, address
-            ON CONFLICT (id, list) DO UPDATE SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
+            ON CONFLICT (id, list) DO UPDATE
+            SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
             WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity')
             """)
     }

@@ -9,8 +9,8 @@ extension Gate {
     private static let busyPause: TimeInterval = 10
     private static let aheadLimit = 100
 
-    /// Decides on candidates in order, until `wanted` of them may be tried. Providers are asked about those, and about some
-    /// more once they have refused one.
+    /// Decides on candidates in order, until `wanted` of them may be tried. Providers are asked about those, and about
+    /// some more once they have refused one.
     /// - Parameter attempt: is left out when other attempts are counted.
     /// - Throws: ``ProviderFailure``.
     func decide(
@@ -53,8 +53,10 @@ extension Gate {
             let rows = try await database.query(
                 """
                 SELECT address, bool_or(ended_at IS NULL) AS is_open,
-                    (array_agg(began ORDER BY began DESC) FILTER (WHERE is_placed AND began > \(now - 86_400)))[\(limits?.perDay ?? 0)] AS oldest
-                FROM campaign_attempts WHERE address = ANY(\(addresses)) AND channel = \(channel.rawValue) AND id <> \(attempt) GROUP BY address
+                    (array_agg(began ORDER BY began DESC) FILTER (WHERE is_placed
+                    AND began > \(now - 86_400)))[\(limits?.perDay ?? 0)] AS oldest
+                FROM campaign_attempts WHERE address = ANY(\(addresses)) AND channel = \(channel.rawValue)
+                    AND id <> \(attempt) GROUP BY address
                 """)
             for row in rows {
                 if let oldest: Date = try row.optional("oldest") {
@@ -73,7 +75,8 @@ extension Gate {
         let entries = try await database.query(
             """
             SELECT id, list FROM do_not_contact
-            WHERE id = ANY(\(Array(hashes.keys))) AND list = ANY(\(Array(lists.keys))) AND (expires_at IS NULL OR expires_at > \(now))
+            WHERE id = ANY(\(Array(hashes.keys))) AND list = ANY(\(Array(lists.keys)))
+                AND (expires_at IS NULL OR expires_at > \(now))
             """)
         for entry in entries {
             guard let address = hashes[try entry.get("id")], let list = lists[try entry.get("list")] else { continue }

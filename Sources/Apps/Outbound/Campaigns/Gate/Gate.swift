@@ -89,7 +89,8 @@ package struct Gate: Sendable {
     package init(channel: OutboundChannel) { self.channel = channel }
 
     /// - Parameters:
-    ///   - blocks: the verdicts of the stored lists and of other attempts, by address. A list's entry blocks the whole contact.
+    ///   - blocks: the verdicts of the stored lists and of other attempts, by address.
+    ///     A list's entry blocks the whole contact.
     ///   - refusals: those of providers, which can concern the kind of number, and so block only that.
     package func decide(
         _ candidate: Candidate, blocks: [String: Verdict], refusals: [String: Verdict] = [:], now: Date

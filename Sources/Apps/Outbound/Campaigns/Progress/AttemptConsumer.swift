@@ -32,7 +32,9 @@ struct AttemptConsumer: FeedConsumer {
                 func seconds(_ field: String) -> Double { data[field]?.number ?? 0 }
                 try await transaction.query(
                     """
-                    UPDATE campaign_attempts SET talk_seconds = coalesce(talk_seconds, 0) + \("\(seconds("talkSeconds") + seconds("holdSeconds"))"),
+                    UPDATE campaign_attempts
+                        SET talk_seconds = coalesce(talk_seconds, 0)
+                            + \("\(seconds("talkSeconds") + seconds("holdSeconds"))"),
                         wrap_up_seconds = coalesce(wrap_up_seconds, 0) + \("\(seconds("afterContactWorkSeconds"))")
                     WHERE id = \(attempt.id)
                     """)
@@ -73,7 +75,10 @@ struct AttemptConsumer: FeedConsumer {
         try await transaction.query(
             "UPDATE contact_results SET last_result = \(result.rawValue) WHERE contact = \(attempt.contact)")
         try await transaction.query(
-            "UPDATE campaign_contacts SET reason = \(result.rawValue) WHERE contact = \(attempt.contact) AND campaign = \(attempt.campaign) AND state = 'done'"
+            """
+            UPDATE campaign_contacts SET reason = \(result.rawValue)
+            WHERE contact = \(attempt.contact) AND campaign = \(attempt.campaign) AND state = 'done'
+            """
         )
     }
 }

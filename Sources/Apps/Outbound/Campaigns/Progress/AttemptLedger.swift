@@ -5,8 +5,9 @@ import Foundation
 
 /// Starts attempts, each at most once.
 ///
-/// `take` commits an attempt for a contact. `clear` passes it through the gate again and marks it as placed, just before it
-/// leaves. After a crash, an attempt that is not placed is released, and a placed one without a result becomes `unknown`.
+/// `take` commits an attempt for a contact. `clear` passes it through the gate again and marks it as placed, just
+/// before it leaves. After a crash, an attempt that is not placed is released, and a placed one without
+/// a result becomes `unknown`.
 package struct AttemptLedger: Sendable {
     package typealias Taken = (attempt: NewAttempt, candidate: Candidate)
 
@@ -64,7 +65,8 @@ package struct AttemptLedger: Sendable {
         let lane: String? = try await services.database.query(
             """
             SELECT wanted FROM unnest(\(lanes)::text[]) AS wanted, LATERAL (
-                SELECT rank FROM campaign_contacts WHERE campaign = \(plan.id) AND state = 'ready' AND lane = wanted ORDER BY rank LIMIT 1) AS first
+                SELECT rank FROM campaign_contacts WHERE campaign = \(plan.id) AND state = 'ready' AND lane = wanted
+                ORDER BY rank LIMIT 1) AS first
             ORDER BY rank LIMIT 1
             """
         ).first?.get("wanted")
@@ -130,7 +132,8 @@ package struct AttemptLedger: Sendable {
             }
             try await transaction.query(
                 """
-                UPDATE campaign_attempts SET is_placed = false, ended_at = \(services.now), result = \(result.rawValue), detail = \(verdict.refusal)
+                UPDATE campaign_attempts SET is_placed = false, ended_at = \(services.now), result = \(result.rawValue),
+                    detail = \(verdict.refusal)
                 WHERE id = \(id)
                 """)
             guard let plan,
@@ -159,7 +162,8 @@ package struct AttemptLedger: Sendable {
             try await transaction.query(
                 """
                 INSERT INTO contact_results AS old (contact, attempts, last_result, last_code, last_attempt_at)
-                SELECT id, 1, \(result.rawValue), \(attempt.wrapUpCode), \(now) FROM contacts WHERE id = \(attempt.contact)
+                SELECT id, 1, \(result.rawValue), \(attempt.wrapUpCode), \(now) FROM contacts
+                WHERE id = \(attempt.contact)
                 ON CONFLICT (contact) DO UPDATE SET attempts = old.attempts + 1, last_result = excluded.last_result,
                     last_code = excluded.last_code, last_attempt_at = excluded.last_attempt_at
                 """)
@@ -181,8 +185,10 @@ package struct AttemptLedger: Sendable {
     package func note(_ id: String, _ change: AttemptChange) async throws {
         try await services.database.query(
             """
-            UPDATE campaign_attempts SET conversation = coalesce(\(change.conversation), conversation), agent = coalesce(\(change.agent), agent),
-                answered_at = \(change.answeredAt), waiting_at = \(change.waitingAt), flow_at = \(change.flowAt), parts = \(change.parts),
+            UPDATE campaign_attempts SET conversation = coalesce(\(change.conversation), conversation),
+                agent = coalesce(\(change.agent), agent),
+                answered_at = \(change.answeredAt), waiting_at = \(change.waitingAt), flow_at = \(change.flowAt),
+                parts = \(change.parts),
                 result = coalesce(\(change.result?.rawValue), result)
             WHERE id = \(id) AND ended_at IS NULL
             """)

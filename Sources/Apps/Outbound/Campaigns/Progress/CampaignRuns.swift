@@ -28,7 +28,10 @@ package struct CampaignRuns: Sendable {
     func start(_ id: String, in transaction: Transaction) async throws {
         try await transaction.query("INSERT INTO campaign_cursors VALUES (\(id), 0) ON CONFLICT DO NOTHING")
         try await transaction.query(
-            "INSERT INTO campaign_runs VALUES (\(id)) ON CONFLICT (campaign) DO UPDATE SET is_complete = false, hold_until = \(services.now)"
+            """
+            INSERT INTO campaign_runs VALUES (\(id))
+            ON CONFLICT (campaign) DO UPDATE SET is_complete = false, hold_until = \(services.now)
+            """
         )
         try await CampaignJob.wake(id, services, in: transaction)
     }
@@ -67,7 +70,10 @@ package struct CampaignRuns: Sendable {
     package func hold(_ id: String, seconds: TimeInterval, because problem: String) async throws {
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
-                "UPDATE campaign_runs SET problem = \(problem), hold_until = \(services.now + seconds) WHERE campaign = \(id) RETURNING 1"
+                """
+                UPDATE campaign_runs SET problem = \(problem), hold_until = \(services.now + seconds)
+                WHERE campaign = \(id) RETURNING 1
+                """
             )
             guard !rows.isEmpty,
                 let campaign = try await ConfigurationStore<Campaign>(services).document(id, in: transaction)
@@ -84,7 +90,8 @@ package struct CampaignRuns: Sendable {
     func isActive(_ id: String) async throws -> Bool? {
         let rows = try await services.database.query(
             """
-            SELECT \(sql: isFree) AS is_free, problem IS NOT NULL AND hold_until < \(services.now - Self.quietTime) AS has_passed
+            SELECT \(sql: isFree) AS is_free,
+                problem IS NOT NULL AND hold_until < \(services.now - Self.quietTime) AS has_passed
             FROM campaign_runs WHERE campaign = \(id) AND NOT is_complete
             """)
         if try rows.first?.get("has_passed") == true { try await update(id, "problem = NULL", if: "true") }
@@ -96,7 +103,8 @@ package struct CampaignRuns: Sendable {
         guard isOver || !plan.campaign.alwaysRunning else { return }
         let isEmpty: SQL = """
             NOT \(sql: ContactQueue(campaign: plan.id).isBehind(plan.campaign.list)) AND NOT EXISTS (
-                SELECT FROM campaign_contacts WHERE campaign = \(plan.id) AND state IN ('ready', 'waiting', 'inProgress'))
+                SELECT FROM campaign_contacts
+                WHERE campaign = \(plan.id) AND state IN ('ready', 'waiting', 'inProgress'))
             """
         let condition: SQL = isOver ? "true" : isEmpty
         guard try await !services.database.query("SELECT WHERE \(sql: condition)").isEmpty else { return }

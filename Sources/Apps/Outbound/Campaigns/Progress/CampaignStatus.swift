@@ -128,7 +128,8 @@ struct CampaignStatus: APIModel {
         isScheduled = plan.isScheduled(at: now)
         let run = try await database.query(
             """
-            SELECT is_complete, CASE WHEN hold_until > \(now - Self.grace) THEN problem END AS problem, pacing, agents, idle_agents,
+            SELECT is_complete, CASE WHEN hold_until > \(now - Self.grace) THEN problem END AS problem, pacing, agents,
+                idle_agents,
                 EXISTS (SELECT FROM campaign_cursors WHERE campaign = \(plan.id)) AS has_started
             FROM (SELECT) AS one LEFT JOIN campaign_runs ON campaign = \(plan.id)
             """
@@ -142,7 +143,8 @@ struct CampaignStatus: APIModel {
         contacts = try await ContactCounts(plan, services)
         let attempts = try await database.query(
             """
-            SELECT nullif(result, '') AS result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews, count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
+            SELECT nullif(result, '') AS result, code, count(*), count(*) FILTER (WHERE mode = 'preview') AS previews,
+                count(*) FILTER (WHERE is_placed) AS placed, count(*) FILTER (WHERE ended_at IS NULL) AS open
             FROM campaign_attempts WHERE campaign = \(id) AND began >= \(plan.startOfDay(now)) GROUP BY 1, 2
             """
         ).decodeReadable(AttemptGroup.self, key: "code", services)

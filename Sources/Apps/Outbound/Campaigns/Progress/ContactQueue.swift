@@ -83,18 +83,23 @@ struct ContactQueue {
                 WITH new AS (
                     SELECT contacts.id, position > \(after) AS is_changed,
                         row_number() OVER (ORDER BY \(sql: (order + ["contacts.id"]).joined(", ")))
-                            + CASE WHEN is_first THEN -position ELSE \(sortsAll ? 0 : newest) END * \(Self.batchSpan) AS rank,
+                            + CASE WHEN is_first THEN -position
+                            ELSE \(sortsAll ? 0 : newest) END * \(Self.batchSpan) AS rank,
                         coalesce(cells->>\(list.names(of: .owner).first)::text,
-                            CASE WHEN cells->>\(list.names(of: .previewOnly).first)::text = 'yes' THEN \(Self.previewLane) ELSE '' END) AS lane
+                            CASE WHEN cells->>\(list.names(of: .previewOnly).first)::text = 'yes'
+                            THEN \(Self.previewLane) ELSE '' END) AS lane
                     FROM contact_batches JOIN contacts ON batch = contact_batches.id
-                    WHERE contact_batches.list = \(id) AND position > \(sortsAll ? 0 : after) AND position <= \(newest)),
+                    WHERE contact_batches.list = \(id) AND position > \(sortsAll ? 0 : after)
+                    AND position <= \(newest)),
                 changed AS (
-                    UPDATE campaign_contacts old SET rank = \(sql: rank), lane = CASE WHEN is_changed THEN new.lane ELSE old.lane END,
+                    UPDATE campaign_contacts old
+                    SET rank = \(sql: rank), lane = CASE WHEN is_changed THEN new.lane ELSE old.lane END,
                         state = CASE WHEN \(sql: isRevised) THEN 'ready' ELSE state END,
                         reason = CASE WHEN \(sql: isRevised) THEN NULL ELSE reason END
                     FROM new WHERE contact = new.id AND campaign = \(campaign) AND state <> 'inProgress'
                         AND (old.rank <> \(sql: rank) OR (is_changed AND old.lane <> new.lane) OR \(sql: isRevised)))
-                INSERT INTO campaign_contacts (contact, campaign, rank, lane) SELECT id, \(campaign), rank, lane FROM new ON CONFLICT DO NOTHING
+                INSERT INTO campaign_contacts (contact, campaign, rank, lane) SELECT id, \(campaign), rank, lane
+                FROM new ON CONFLICT DO NOTHING
                 """, timeout: ContactStore.bulkTime)
             try await transaction.query("UPDATE campaign_cursors SET position = \(newest) WHERE campaign = \(campaign)")
         }
@@ -104,13 +109,16 @@ struct ContactQueue {
     func promote(now: Date, in database: Database) async throws {
         try await database.query(
             """
-            UPDATE campaign_contacts SET state = 'ready', reason = NULL WHERE campaign = \(campaign) AND state = 'waiting' AND contact = ANY(ARRAY(
-                SELECT contact FROM campaign_contacts WHERE campaign = \(campaign) AND state = 'waiting' AND due_at <= \(now)
+            UPDATE campaign_contacts SET state = 'ready', reason = NULL
+            WHERE campaign = \(campaign) AND state = 'waiting' AND contact = ANY(ARRAY(
+                SELECT contact FROM campaign_contacts
+                WHERE campaign = \(campaign) AND state = 'waiting' AND due_at <= \(now)
                 ORDER BY due_at, rank LIMIT \(Self.promotionLimit)))
             """)
     }
 
-    /// Makes the contacts ready that callable times, routes or the list's time zone held back, as those may have changed.
+    /// Makes the contacts ready that callable times, routes or the list's time zone held back, as those
+    /// may have changed.
     func releaseUnreachable(in transaction: Transaction) async throws {
         try await transaction.query(
             """
@@ -148,7 +156,8 @@ struct ContactQueue {
             ]
         return try await database.query(
             """
-            SELECT contact_rows.*, to_json(addresses) AS known, history FROM (\(sql: parts.joined(" UNION ALL "))) AS next
+            SELECT contact_rows.*, to_json(addresses) AS known, history
+            FROM (\(sql: parts.joined(" UNION ALL "))) AS next
             JOIN contact_rows ON id = contact ORDER BY rank LIMIT \(limit)
             """
         ).map { try Candidate($0, plan) }
@@ -157,7 +166,8 @@ struct ContactQueue {
     func candidate(_ contact: Int?, of plan: CampaignPlan, in database: some SQLExecutor) async throws -> Candidate? {
         try await database.query(
             """
-            SELECT contact_rows.*, to_json(addresses) AS known, history FROM campaign_contacts JOIN contact_rows ON id = contact
+            SELECT contact_rows.*, to_json(addresses) AS known, history FROM campaign_contacts
+            JOIN contact_rows ON id = contact
             WHERE campaign = \(campaign) AND contact = \(contact)
             """
         ).first.map { try Candidate($0, plan) }
@@ -198,12 +208,15 @@ struct ContactQueue {
         let changed = try await transaction.query(
             """
             UPDATE campaign_contacts old
-            SET state = new.state, reason = new.reason, detail = new.detail, due_at = new.due_at, lane = coalesce(new.lane, old.lane)
+            SET state = new.state, reason = new.reason, detail = new.detail, due_at = new.due_at,
+                lane = coalesce(new.lane, old.lane)
             FROM json_to_recordset(\(JSONValue.list(rows).encodedText))
-                AS new (contact bigint, tried integer, state text, reason text, detail text, due_at timestamptz, lane text)
+                AS new (contact bigint, tried integer, state text, reason text, detail text, due_at timestamptz,
+                lane text)
             WHERE old.contact = new.contact AND old.contact = ANY(ARRAY(
                     SELECT contact FROM campaign_contacts
-                    WHERE campaign = \(campaign) AND contact = ANY(\(verdicts.map { "\($0.candidate.contact)" })::bigint[])
+                    WHERE campaign = \(campaign)
+                    AND contact = ANY(\(verdicts.map { "\($0.candidate.contact)" })::bigint[])
                     FOR UPDATE \(raw: state == .ready ? "SKIP LOCKED" : "")))
                 AND campaign = \(campaign) AND old.state = \(state.rawValue) AND jsonb_array_length(history) = tried
             RETURNING old.contact

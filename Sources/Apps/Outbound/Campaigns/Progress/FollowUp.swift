@@ -64,7 +64,8 @@ struct FollowUp {
         let reason = retries ? .spacing : pause == nil ? result : .attemptLimit
         try await transaction.query(
             """
-            UPDATE campaign_contacts SET history = \(String(decoding: TandemJSON.encode(candidate.history), as: UTF8.self)),
+            UPDATE campaign_contacts
+                SET history = \(String(decoding: TandemJSON.encode(candidate.history), as: UTF8.self)),
                 state = \(retries ? "waiting" : "done"), reason = \(reason.rawValue), detail = \(detail),
                 due_at = \(retries ? stores.services.now + (pause ?? 0) : nil)
             WHERE campaign = \(plan.id) AND contact = \(candidate.contact)
@@ -83,7 +84,9 @@ extension AttemptLedger {
         else { return }
         try await transaction.query("UPDATE contact_results SET last_code = \(code) WHERE contact = \(attempt.contact)")
         let state: String? = try await transaction.query(
-            "SELECT state FROM campaign_contacts WHERE campaign = \(plan.id) AND contact = \(attempt.contact) FOR UPDATE"
+            """
+            SELECT state FROM campaign_contacts WHERE campaign = \(plan.id) AND contact = \(attempt.contact) FOR UPDATE
+            """
         ).first?.get("state")
         var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
         candidate.lastResult = result.rawValue

@@ -42,11 +42,15 @@ package struct NewAttempt: Sendable {
             return .object(fields.compactMap { name, text in text.map { .init(name, .text($0)) } })
         }
         let columns =
-            "id, campaign, division, list, contact, channel, mode, address, queue, agent, tag, sender, sender_name, result, detail, ended_at"
+            """
+            id, campaign, division, list, contact, channel, mode, address, queue, agent, tag, sender, sender_name,
+                result, detail, ended_at
+            """
         return try await transaction.query(
             """
             INSERT INTO campaign_attempts (\(raw: columns), began, updated) SELECT \(raw: columns), \(now), \(now)
-            FROM json_populate_recordset(NULL::campaign_attempts, \(JSONValue.list(rows).encodedText)) ON CONFLICT DO NOTHING RETURNING 1
+            FROM json_populate_recordset(NULL::campaign_attempts, \(JSONValue.list(rows).encodedText))
+            ON CONFLICT DO NOTHING RETURNING 1
             """
         ).count
     }

@@ -20,11 +20,15 @@ package struct RecentCalls: Sendable {
         delays = try await database.query(
             """
             SELECT date_part('epoch', waiting_at - began) AS delay \(sql: calls) \(now - Self.period)
-                AND (ended_at IS NOT NULL OR waiting_at IS NOT NULL) AND result NOT IN ('failed', 'unknown', 'cancelled') \(sql: newest)
+                AND (ended_at IS NOT NULL OR waiting_at IS NOT NULL)
+                AND result NOT IN ('failed', 'unknown', 'cancelled') \(sql: newest)
             """
         ).reversed().map { try $0.optional("delay") }
         handleTimes = try await database.query(
-            "SELECT talk_seconds + wrap_up_seconds AS seconds \(sql: calls) \(now - Self.period) AND talk_seconds IS NOT NULL \(sql: newest)"
+            """
+            SELECT talk_seconds + wrap_up_seconds AS seconds \(sql: calls) \(now - Self.period)
+                AND talk_seconds IS NOT NULL \(sql: newest)
+            """
         ).map { try $0.get("seconds") }
         let day = try await database.query(
             """

@@ -3,7 +3,8 @@ import Channels
 import Database
 import MailFormat
 
-/// Erases and exports filtered mail: by the customer that it is linked to, and by the addresses of the profile and its conversations.
+/// Erases and exports filtered mail: by the customer that it is linked to, and by the addresses of the
+/// profile and its conversations.
 struct FilteredMailData: AddressKeyedData {
     let services: Services
 
@@ -31,7 +32,10 @@ struct FilteredMailData: AddressKeyedData {
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
         let isParty = try await Self.isParty(of: subject.conversations, in: services.database)
         let condition: SQL =
-            "(\(sql: isParty) OR party = ANY(\(subject.identifiers.map(Self.party))) AND \(sql: subject.isVisible("division")))"
+            """
+            (\(sql: isParty) OR party = ANY(\(subject.identifiers.map(Self.party)))
+                AND \(sql: subject.isVisible("division")))
+            """
         return ["filteredMailByAddress": Self.items(where: "customer IS NULL AND \(sql: condition)", limit: limit)]
     }
 
@@ -58,7 +62,8 @@ struct FilteredMailData: AddressKeyedData {
     private static func items(where condition: SQL, limit: Int) -> SQL {
         """
         SELECT json_build_object(
-            'id', id::text, 'from', sender, 'fromName', sender_name, 'subject', subject, 'reason', reason, 'time', time) AS item
+            'id', id::text, 'from', sender, 'fromName', sender_name, 'subject', subject, 'reason', reason,
+            'time', time) AS item
         FROM mail_filtered WHERE \(sql: condition) ORDER BY id LIMIT \(limit)
         """
     }

@@ -2,7 +2,8 @@ import AppCore
 import Database
 import Foundation
 
-/// How far a mailbox's folder has been read. Its times are compared with the server's, so the test clock does not apply.
+/// How far a mailbox's folder has been read.
+/// Its times are compared with the server's, so the test clock does not apply.
 struct IMAPCursor: Decodable {
     /// The server's clock may be this far behind.
     private static let clockTolerance: TimeInterval = 300

@@ -2,7 +2,8 @@ import MailFormat
 
 /// Collects the content after DATA and removes the stuffed dots (RFC 5321, 4.5.2).
 ///
-/// Only CRLF ends a line. If a bare LF did, a mail could end early here and smuggle a second one past the server in front.
+/// Only CRLF ends a line.
+/// If a bare LF did, a mail could end early here and smuggle a second one past the server in front.
 struct DataDecoder {
     /// A mail that is larger gets its final capacity at once, so that growing never holds it twice.
     private static let growthLimit = 1 << 20

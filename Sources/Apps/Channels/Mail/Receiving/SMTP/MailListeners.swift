@@ -36,7 +36,10 @@ struct MailListeners: Sendable {
         let ports = [settings.smtp.map { "SMTP on port \($0.port)" }, settings.lmtp.map { "LMTP on port \($0.port)" }]
         guard let list = ports.compactMap(\.self).joined(separator: " and ").nonBlank else {
             throw ChannelFailure.rejected(
-                "This instance does not listen for mail. Add an IMAP server, or ask the operator to set mail.smtp or mail.lmtp."
+                """
+                This instance does not listen for mail. Add an IMAP server, or ask the operator to set mail.smtp or \
+                mail.lmtp.
+                """
             )
         }
         return "Tandem receives by \(list)."

@@ -2,7 +2,8 @@ import AppCore
 import Database
 import Foundation
 
-/// Commits the mail of the listeners. Small mails of concurrent connections share one commit, and ``SpoolJob`` reads them.
+/// Commits the mail of the listeners.
+/// Small mails of concurrent connections share one commit, and ``SpoolJob`` reads them.
 actor MailSpool {
     private struct Entry {
         let lane: Int
@@ -93,7 +94,8 @@ actor MailSpool {
         arrivals.continuation.yield()
     }
 
-    /// Schedules the jobs after each commit, off the senders' path, and at intervals for the mail of a crashed instance.
+    /// Schedules the jobs after each commit, off the senders' path, and at intervals for the mail of a
+    /// crashed instance.
     @Sendable nonisolated func scheduleJobs() async {
         async let _: Void = tick()
         for await _ in arrivals.stream {
