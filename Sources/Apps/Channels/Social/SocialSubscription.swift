@@ -53,13 +53,15 @@ struct SocialSubscription: APIModel {
     /// Returns the newest subscriptions first.
     static func list(
         of agent: String, before cursor: Int, limit: Int, _ services: Services
-    ) async throws -> [SocialSubscription] {
-        try await services.database.query(
+    ) async throws -> ItemList<SocialSubscription> {
+        let rows = try await services.database.query(
             """
             SELECT * FROM social_subscriptions
-            WHERE agent = \(agent) AND expires_at > \(services.now) AND id < \(cursor) ORDER BY id DESC LIMIT \(limit)
+            WHERE agent = \(agent) AND expires_at > \(services.now) AND id < \(cursor)
+            ORDER BY id DESC LIMIT \(limit + 1)
             """
-        ).decodeReadable(SocialSubscription.self, services)
+        )
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     static func delete(_ id: String, of agent: String, in database: Database) async throws {

@@ -13,9 +13,8 @@ enum SubscriptionRoutes {
     }
 
     @Sendable private static func list(_ call: Call, _ user: Principal) async throws -> ItemList<SocialSubscription> {
-        let items = try await SocialSubscription.list(
-            of: user.id, before: call.descendingCursor(), limit: call.limit + 1, call.services)
-        return ItemList(items, limit: call.limit, cursor: \.id)
+        try await SocialSubscription.list(
+            of: user.id, before: call.descendingCursor(), limit: call.limit, call.services)
     }
 
     /// Also succeeds if the subscription has just expired or passed to another agent.

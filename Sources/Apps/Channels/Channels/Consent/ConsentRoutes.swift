@@ -39,9 +39,8 @@ struct ConsentRoutes: Sendable {
         let filter = Consents.Filter(
             channel: call.query["channel"], state: call.query["state"].flatMap(Consents.State.init), text: text,
             ids: exact)
-        let items = try await Consents(call.services).list(
-            filter, after: call.query["cursor"] ?? "", limit: call.limit + 1)
-        return ItemList(items, limit: call.limit, cursor: \.id)
+        return try await Consents(call.services).list(
+            filter, after: call.query["cursor"] ?? "", limit: call.limit)
     }
 
     @Sendable private func record(_ call: Call, _ user: Principal, _ input: NewChannelConsent) async throws -> NoContent

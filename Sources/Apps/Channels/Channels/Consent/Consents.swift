@@ -36,16 +36,17 @@ package struct Consents: Sendable {
             .first?.decode("state", as: State.self)
     }
 
-    func list(_ filter: Filter, after cursor: String, limit: Int) async throws -> [ChannelConsent] {
-        try await database.query(
+    func list(_ filter: Filter, after cursor: String, limit: Int) async throws -> ItemList<ChannelConsent> {
+        let rows = try await database.query(
             """
             SELECT * FROM consents
             WHERE id > \(cursor) AND channel = coalesce(\(filter.channel), channel)
               AND state = coalesce(\(filter.state?.rawValue), state)
               AND (coalesce(address, '') ILIKE \(SQL.containing(filter.text)) OR id = ANY(\(filter.ids)))
-            ORDER BY id LIMIT \(limit)
+            ORDER BY id LIMIT \(limit + 1)
             """
-        ).decodeReadable(ChannelConsent.self, services)
+        )
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Returns whether the entry existed.

@@ -30,9 +30,8 @@ enum ReviewRoutes {
 
     @Sendable private static func list(_ call: Call, _ user: Principal) async throws -> ItemList<MailReview> {
         let state = call.query["state"].flatMap(MailReview.State.init) ?? .pending
-        let reviews = try await ReviewStore(call.services).list(
-            state, for: user, cursor: call.descendingCursor(), limit: call.limit + 1)
-        return ItemList(reviews, limit: call.limit) { "\($0.position)" }
+        return try await ReviewStore(call.services).list(
+            state, for: user, cursor: call.descendingCursor(), limit: call.limit)
     }
 
     @Sendable private static func decide(

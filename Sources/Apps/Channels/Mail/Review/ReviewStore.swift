@@ -31,15 +31,17 @@ struct ReviewStore {
 
     /// Returns pending reviews oldest first, and others newest first.
     /// - Parameter cursor: the last position of the previous page, or `Int.max` for the first page.
-    func list(_ state: MailReview.State, for user: Principal, cursor: Int, limit: Int) async throws -> [MailReview] {
+    func list(
+        _ state: MailReview.State, for user: Principal, cursor: Int, limit: Int
+    ) async throws -> ItemList<MailReview> {
         let page: SQL =
             state == .pending
             ? "position > \(cursor == .max ? 0 : cursor) ORDER BY position"
             : "position < \(cursor) ORDER BY position DESC"
-        return try await rows(
-            "state = \(state.rawValue) AND \(sql: Self.isVisible(to: user)) AND \(sql: page) LIMIT \(limit)"
+        let found = try await rows(
+            "state = \(state.rawValue) AND \(sql: Self.isVisible(to: user)) AND \(sql: page) LIMIT \(limit + 1)"
         )
-        .decodeReadable(MailReview.self, services)
+        return try ItemList(rows: found, limit: limit, key: "position", services)
     }
 
     /// Returns the newest reviews first.

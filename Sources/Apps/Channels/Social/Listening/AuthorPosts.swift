@@ -21,9 +21,8 @@ struct AuthorPosts {
     }
 
     func export(cursor: String?, limit: Int) async throws -> ItemList<ListenedPost> {
-        try await ListenedPost.page(where: condition, cursor: cursor, limit: limit, in: services.database) {
-            try $0.decode("item", as: ListenedPost.self)
-        }
+        try await ListenedPost.page(
+            where: condition, cursor: cursor, limit: limit, skipsUnreadable: false, services, in: services.database)
     }
 
     /// Deletes the posts, unless the author has a legal hold.

@@ -37,10 +37,10 @@ struct ListenedPost: APIModel {
     let conversation: String?
 
     /// Returns a page of the posts that meet the condition, newest first.
-    /// - Parameter decode: reads the column `item`, or returns nil to leave the post out.
+    /// - Parameter skipsUnreadable: false throws at a post that cannot be read.
     static func page(
-        where condition: SQL, cursor: String?, limit: Int, in database: some SQLExecutor,
-        decode: (Row) throws -> ListenedPost?
+        where condition: SQL, cursor: String?, limit: Int, skipsUnreadable: Bool, _ services: Services,
+        in database: some SQLExecutor
     ) async throws -> ItemList<ListenedPost> {
         var isAfter: SQL = "true"
         if let cursor {
@@ -50,12 +50,14 @@ struct ListenedPost: APIModel {
             }
             isAfter = "(time, id) < (to_timestamp(\(Int(seconds))), \(id))"
         }
-        let posts: [ListenedPost] = try await database.query(
+        let rows = try await database.query(
             """
-            SELECT id, \(sql: item) FROM social_posts WHERE \(sql: condition) AND \(sql: isAfter)
+            SELECT floor(extract(epoch FROM time))::bigint::text || '.' || id::text AS next_cursor, \(sql: item)
+            FROM social_posts WHERE \(sql: condition) AND \(sql: isAfter)
             ORDER BY time DESC, id DESC LIMIT \(limit + 1)
-            """
-        ).compactMap(decode)
-        return ItemList(posts, limit: limit) { "\(Int($0.time.timeIntervalSince1970)).\($0.id)" }
+            """)
+        func post(_ row: Row) throws -> ListenedPost { try row.decode("item") }
+        if !skipsUnreadable { _ = try rows.prefix(limit).map(post) }
+        return try ItemList(rows: rows, limit: limit, key: "next_cursor", services, decode: post)
     }
 }

@@ -46,10 +46,8 @@ struct ListeningFilter: APIModel {
         cursor: String?, limit: Int, from reports: Reports, as user: Principal, _ services: Services
     ) async throws -> ItemList<ListenedPost> {
         try await read(from: reports, as: user) { _, condition, transaction in
-            try await ListenedPost.page(where: condition, cursor: cursor, limit: limit, in: transaction) { row in
-                let id: String = try row.get("id")
-                return services.decodeOrReport("ListenedPost \(id)") { try row.decode("item", as: ListenedPost.self) }
-            }
+            try await ListenedPost.page(
+                where: condition, cursor: cursor, limit: limit, skipsUnreadable: true, services, in: transaction)
         }
     }
 

@@ -26,9 +26,8 @@ struct AttemptRoutes: Sendable {
                 .get, "/campaign-attempts", "List attempts and skipped contacts, newest first", access: access,
                 query: query + Route.paging
             ) { call, user in
-                let attempts = try await AttemptStore(call.services.database).page(
-                    Self.filter(call, user), before: call.descendingCursor(), limit: call.limit + 1, call.services)
-                return ItemList(attempts, limit: call.limit) { "\($0.position)" }
+                try await AttemptStore(call.services.database).page(
+                    Self.filter(call, user), before: call.descendingCursor(), limit: call.limit, call.services)
             },
             Route(
                 .get, "/campaign-attempts/export", "Download attempts as CSV", access: access, query: query,

@@ -136,9 +136,8 @@ struct CampaignRoutes: Sendable {
             search: try await stores.search(for: call.query["q"], in: plan.list),
             state: call.query["state"].flatMap(ContactQueue.State.init),
             reason: call.query["reason"].flatMap(AttemptResult.init))
-        let contacts = try await CampaignContact.page(
-            of: plan, filter, after: call.ascendingCursor(), limit: call.limit + 1, services)
-        return ItemList(contacts, limit: call.limit) { "\($0.contact.id)" }
+        return try await CampaignContact.page(
+            of: plan, filter, after: call.ascendingCursor(), limit: call.limit, services)
     }
 
     @Sendable private func export(_ call: Call, _ user: Principal) async throws -> Response {

@@ -85,10 +85,9 @@ struct ContactRoutes: Sendable {
 
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<ListContact> {
         let list = try await stores.lists.document(call["id"], for: user)
-        let contacts = try await ContactStore.page(
+        return try await ContactStore.page(
             of: call["id"], after: call.ascendingCursor(), matching: stores.search(for: call.query["q"], in: list),
-            limit: call.limit + 1, call.services)
-        return ItemList(contacts, limit: call.limit) { "\($0.id)" }
+            limit: call.limit, call.services)
     }
 
     @Sendable private func add(_ call: Call, _ user: Principal, _ input: NewContacts) async throws -> SavedContacts {

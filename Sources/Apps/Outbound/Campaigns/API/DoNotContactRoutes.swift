@@ -45,9 +45,8 @@ struct DoNotContactRoutes: Sendable {
             search = address.map(ContactSearch.address) ?? .text(text)
         }
         let store = DoNotContactStore(list: call["id"], database: call.services.database)
-        let items = try await store.entries(
-            matching: search, after: call.query["cursor"] ?? "", limit: call.limit + 1, call.services)
-        return ItemList(items, limit: call.limit, cursor: \.id)
+        return try await store.entries(
+            matching: search, after: call.query["cursor"] ?? "", limit: call.limit, call.services)
     }
 
     @Sendable private func add(

@@ -83,9 +83,9 @@ struct ContactStore {
     /// Leaves out the contacts that cannot be read.
     static func page(
         of list: String, after cursor: Int, matching search: ContactSearch?, limit: Int, _ services: Services
-    ) async throws -> [ListContact] {
-        try await services.database.query(pageQuery(list, cursor, search, limit)).decodeReadable(
-            ListContact.self, services)
+    ) async throws -> ItemList<ListContact> {
+        let rows = try await services.database.query(pageQuery(list, cursor, search, limit + 1))
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Throws at a contact that cannot be read.

@@ -10,19 +10,20 @@ struct DoNotContactStore {
 
     func entries(
         matching search: ContactSearch?, after cursor: String, limit: Int, _ services: Services
-    ) async throws -> [DoNotContactEntry] {
+    ) async throws -> ItemList<DoNotContactEntry> {
         let matches: SQL =
             switch search {
             case nil: "true"
             case .address(let address): "id = \(address.digest)"
             case .text(let text): "address ILIKE \(SQL.containing(text))"
             }
-        return try await database.query(
+        let rows = try await database.query(
             """
             SELECT * FROM do_not_contact WHERE list = \(list) AND id > \(cursor) AND \(sql: matches)
-            ORDER BY id LIMIT \(limit)
+            ORDER BY id LIMIT \(limit + 1)
             """
-        ).decodeReadable(DoNotContactEntry.self, services)
+        )
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Adds addresses. An entry that exists keeps the later of the two expiries.

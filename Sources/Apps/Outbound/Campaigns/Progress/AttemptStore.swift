@@ -68,9 +68,11 @@ package struct AttemptStore: Sendable {
     }
 
     /// Returns the newest attempts first.
-    func page(_ filter: Filter, before cursor: Int, limit: Int, _ services: Services) async throws -> [Attempt] {
-        try await readable(
-            "\(sql: filter.condition) AND position < \(cursor) ORDER BY position DESC LIMIT \(limit)", services)
+    func page(_ filter: Filter, before cursor: Int, limit: Int, _ services: Services) async throws -> ItemList<Attempt>
+    {
+        let found = try await rows(
+            "\(sql: filter.condition) AND position < \(cursor) ORDER BY position DESC LIMIT \(limit + 1)")
+        return try ItemList(rows: found, limit: limit, key: "position", services)
     }
 
     /// Returns the oldest attempts first, and throws at one that cannot be read.

@@ -47,11 +47,9 @@ extension CampaignContact {
     /// Leaves out the contacts that cannot be read.
     static func page(
         of plan: CampaignPlan, _ filter: Filter, after cursor: Int, limit: Int, _ services: Services
-    ) async throws -> [Self] {
-        try await services.database.query(pageQuery(plan, filter, cursor, limit)).compactMap { row in
-            let id: String = try row.get("id")
-            return services.decodeOrReport("CampaignContact \(id)") { try Self(row) }
-        }
+    ) async throws -> ItemList<Self> {
+        let rows = try await services.database.query(pageQuery(plan, filter, cursor, limit + 1))
+        return try ItemList(rows: rows, limit: limit, services) { try Self($0) }
     }
 
     /// Throws at a contact that cannot be read.

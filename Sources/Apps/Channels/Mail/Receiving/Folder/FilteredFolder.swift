@@ -9,7 +9,7 @@ import TandemSDK
 
 /// Stores the mail that no agent gets, until a supervisor releases it or it expires.
 struct FilteredFolder: Sendable {
-    struct Entry: Decodable {
+    struct Entry: APIModel {
         let id: String
         let mailbox: String
         let reason: FilterReason
@@ -61,15 +61,16 @@ struct FilteredFolder: Sendable {
     /// - Parameter text: a part of an address, of the sender's name or of the subject.
     func entries(
         for user: Principal, reason: FilterReason?, containing text: String, before cursor: Int, limit: Int
-    ) async throws -> [Entry] {
-        try await services.database.query(
+    ) async throws -> ItemList<Entry> {
+        let rows = try await services.database.query(
             """
             SELECT * FROM mail_filtered
             WHERE id < \(cursor) AND \(sql: Self.isVisible(to: user)) AND reason = coalesce(\(reason?.rawValue), reason)
               AND concat_ws(' ', sender, sender_name, party, subject) ILIKE \(SQL.containing(text))
-            ORDER BY id DESC LIMIT \(limit)
+            ORDER BY id DESC LIMIT \(limit + 1)
             """
-        ).decodeReadable(Entry.self, services)
+        )
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     func entry(_ id: String, for user: Principal) async throws -> Entry {

@@ -59,17 +59,18 @@ struct FilteredMailRoutes: Sendable {
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<FilteredMail> {
         let entries = try await folder.entries(
             for: user, reason: call.query["reason"].flatMap(FilterReason.init(rawValue:)),
-            containing: call.query["q"] ?? "", before: call.descendingCursor(), limit: call.limit + 1)
-        var items: [FilteredMail] = []
-        for entry in entries { items.append(try await summary(entry)) }
-        return ItemList(items, limit: call.limit, cursor: \.id)
+            containing: call.query["q"] ?? "", before: call.descendingCursor(), limit: call.limit)
+        var names: [String: String] = [:]
+        for id in Set(entries.items.map(\.mailbox)) { names[id] = try await directory.mailbox(id)?.name }
+        return entries.map { Self.summary($0, mailboxName: names[$0.mailbox]) }
     }
 
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> FilteredMailContent {
         let entry = try await folder.entry(call["id"], for: user)
         let parsed = try await folder.mail(of: entry)?.parsed
         return FilteredMailContent(
-            mail: try await summary(entry), text: parsed?.text.storable(Self.textLimit) ?? "",
+            mail: Self.summary(entry, mailboxName: try await directory.mailbox(entry.mailbox)?.name),
+            text: parsed?.text.storable(Self.textLimit) ?? "",
             attachments: parsed?.attachments.map(\.name) ?? [])
     }
 
@@ -87,9 +88,8 @@ struct FilteredMailRoutes: Sendable {
         return NoContent()
     }
 
-    private func summary(_ entry: FilteredFolder.Entry) async throws -> FilteredMail {
-        let name = try await directory.mailbox(entry.mailbox)?.name
-        return FilteredMail(
+    private static func summary(_ entry: FilteredFolder.Entry, mailboxName name: String?) -> FilteredMail {
+        FilteredMail(
             id: entry.id, mailbox: entry.mailbox, mailboxName: name, reason: entry.reason, from: entry.sender,
             fromName: entry.senderName, subject: entry.subject, time: entry.time,
             expiresAt: entry.time + FilteredFolder.retention)
