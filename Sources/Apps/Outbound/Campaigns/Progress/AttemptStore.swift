@@ -91,7 +91,7 @@ package struct AttemptStore: Sendable {
         ).first?.decode(Attempt.self)
     }
 
-    private func rows(_ clauses: SQL) async throws -> [Row] {
+    fileprivate func rows(_ clauses: SQL) async throws -> [Row] {
         try await database.query("SELECT \(sql: Self.columns) FROM campaign_attempts WHERE \(sql: clauses)")
     }
 
@@ -99,5 +99,11 @@ package struct AttemptStore: Sendable {
 
     private func readable(_ clauses: SQL, _ services: Services) async throws -> [Attempt] {
         try await rows(clauses).decodeReadable(Attempt.self, services)
+    }
+}
+
+extension Attempt {
+    package static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Attempt] {
+        try await AttemptStore(database).rows(condition).decode(Attempt.self)
     }
 }
