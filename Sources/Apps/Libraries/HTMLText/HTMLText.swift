@@ -52,7 +52,7 @@ package struct HTMLText {
     /// Keeps only the tags that hide their content, which cannot nest.
     private static func withoutTags(_ html: [UInt8]) -> [UInt8] {
         var text: [UInt8] = []
-        var start: Int = 0
+        var start = 0
         while let open = html.offset(of: "<", from: start) {
             text += html[start..<open]
             let kept = ["<style", "</style", "<script", "</script"].first { html.has($0, at: open) }

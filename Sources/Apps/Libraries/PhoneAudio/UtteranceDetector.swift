@@ -35,7 +35,7 @@ package struct UtteranceDetector: Sendable {
 
     /// Returns the utterances of a whole track, each with the position of its first sample.
     package static func utterances(in track: [Int16]) -> [(offset: Int, samples: [Int16])] {
-        var detector: Self = Self()
+        var detector = Self()
         var found: [(Int, [Int16])] = []
         let length = track.count / frame * frame
         for end in stride(from: frame, through: length, by: frame) {

@@ -130,7 +130,7 @@ struct DeliveryJob: Sendable {
     ) async throws -> Date? {
         let next = services.now + failure.pause(attempt: number, jitter: .random(in: 0...1))
         var result: AttemptResult? = next < parcel.expiresAt ? nil : .rejected
-        var isDeferred: Bool = false
+        var isDeferred = false
         switch failure {
         case .uncertain: result = .unknown
         case .rejected, .held: result = .rejected

@@ -25,7 +25,7 @@ struct XPage {
         (post.items(at: "referenced_tweets") + post.items(at: "referenced_posts")).first {
             $0.string(at: "type") == type
         }?.string(
-            "id")
+            at: "id")
     }
 
     private func page(_ read: (JSONValue) -> SocialPost?) -> Timeline.Page {

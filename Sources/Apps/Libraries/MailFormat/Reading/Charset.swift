@@ -51,7 +51,7 @@ enum Charset {
         let chunk = UnsafeMutableBufferPointer<CChar>.allocate(capacity: 16 << 10)
         defer { chunk.deallocate() }
         var output: [UInt8] = []
-        var hasProblem: Bool = false
+        var hasProblem = false
         bytes.withUnsafeBytes { input in
             var source = UnsafeMutablePointer(mutating: input.baseAddress?.assumingMemoryBound(to: CChar.self))
             var left = gsize(input.count)

@@ -32,7 +32,7 @@ extension StringProtocol {
     var lines: [String] {
         let bytes = Array(utf8)
         var lines: [String] = []
-        var start: Int = 0
+        var start = 0
         while start <= bytes.count {
             let feed = bytes.offset(of: "\n", from: start) ?? bytes.count
             var end = feed

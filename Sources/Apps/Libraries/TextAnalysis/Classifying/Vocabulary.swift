@@ -48,7 +48,7 @@ struct Vocabulary: Sendable {
     /// Unknown features count towards the vector's length, so that an unfamiliar text gets low scores.
     func vector(of text: String) -> SparseVector {
         var found: [Int32] = []
-        var unknown: (words: Float, characters: Float) = (0, 0)
+        var unknown = (words: Float(0), characters: Float(0))
         Self.forEachGram(of: text, ignoring: ignored) { hash, word in
             if let feature = features[hash] { return found.append(feature) }
             if word { unknown.words += 1 } else { unknown.characters += 1 }

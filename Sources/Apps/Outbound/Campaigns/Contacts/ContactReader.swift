@@ -42,7 +42,7 @@ package struct ContactReader: Sendable {
     package mutating func read(_ cell: (Int) -> String) throws(Refusal) -> Contact {
         var values: [String: String] = [:]
         var addresses: [String] = []
-        var all: String = ""
+        var all = ""
         var key: String?
         for (index, column) in list.columns.enumerated() {
             let text = cell(index)

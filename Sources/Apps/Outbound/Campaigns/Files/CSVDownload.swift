@@ -5,12 +5,12 @@ import TextFiles
 
 extension Response {
     /// A CSV file that is read page by page.
-/// - Parameter page: returns the records whose position follows the cursor, in that order.
-init<Record>(
-csv name: String, header: [String], position: @escaping @Sendable (Record) -> Int,
-page: @escaping @Sendable (_ cursor: Int, _ limit: Int) async throws -> [Record],
-cells: @escaping @Sendable (Record) throws -> [String?]
-) {
+    /// - Parameter page: returns the records whose position follows the cursor, in that order.
+    init<Record>(
+        csv name: String, header: [String], position: @escaping @Sendable (Record) -> Int,
+        page: @escaping @Sendable (_ cursor: Int, _ limit: Int) async throws -> [Record],
+        cells: @escaping @Sendable (Record) throws -> [String?]
+    ) {
         @Sendable func line(_ cells: [String?]) -> String {
             cells.map { $0.map(CSVCell.quoted) ?? "" }.joined(separator: ",") + "\r\n"
         }

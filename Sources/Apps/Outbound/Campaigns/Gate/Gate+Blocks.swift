@@ -19,7 +19,7 @@ extension Gate {
         var refused: [String: Verdict] = [:]
         let known = try await blocks(of: candidates.flatMap(\.addresses), except: attempt, stores.services, in: nil)
         var asked: Set<String> = []
-        var ahead: Int = 0
+        var ahead = 0
         while true {
             let now = stores.services.now
             var blocks: [String: Verdict] = known

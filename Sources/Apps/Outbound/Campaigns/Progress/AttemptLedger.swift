@@ -279,9 +279,8 @@ extension CampaignPlan {
         attributes["campaign"] = id
         attributes["campaignName"] = campaign.name
         attributes["campaignAttempt"] = attempt
-        (attributes["contactId"], attributes["script"]) = (
-            "\(candidate.contact)", campaign.script ?? attributes["script"]
-        )
+        attributes["contactId"] = "\(candidate.contact)"
+        attributes["script"] = campaign.script ?? attributes["script"]
         return attributes
     }
 }

@@ -61,7 +61,7 @@ package struct CampaignRuns: Sendable {
     package func show(_ id: String, pacing: String?, agents: Int, idle: Int) async throws {
         try await services.database.query(
             """
-            UPDATE campaign_runs SET (pacing, agents, idle_agents) = (\(pacing), \(agents), \(idle))
+            UPDATE campaign_runs SET pacing = \(pacing), agents = \(agents), idle_agents = \(idle)
             WHERE campaign = \(id) AND (pacing, agents, idle_agents) IS DISTINCT FROM (\(pacing), \(agents), \(idle))
             """)
     }
