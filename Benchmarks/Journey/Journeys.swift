@@ -18,7 +18,7 @@ struct Journeys: Sendable {
     ]
     private static let media = ["voice", "chat", "email", "message"]
     private static let begin = Instant(microseconds: 1_760_000_000_000_000)
-    private static let length = Span.milliseconds(300)
+    private static let length = TimeSpan.milliseconds(300)
     /// One of so many contacts is that of a regular, and one of so many customers is a regular.
     private static let (round, customersOfRegular) = (21, 50)
 

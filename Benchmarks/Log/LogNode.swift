@@ -48,7 +48,7 @@ struct LogNode {
         }
         let log = try ReplicatedLog(
             .init(node: id, map: map, seed: entropy.next()), recovered: storage.recovered, writer: storage.writer,
-            shelf: storage.shelf, loop: NIOEntityLoop(control.next()), clock: clock)
+            snapshotStorage: storage.snapshotStorage, loop: NIOEntityLoop(control.next()), clock: clock)
         let node = ClusterNode(
             .init(
                 cluster: cluster, node: id, map: map, table: table,

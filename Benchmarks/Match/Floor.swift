@@ -112,6 +112,6 @@ struct Floor {
 
     private mutating func nextContext() -> DecisionContext {
         now = now + .microseconds(1)
-        return DecisionContext(now: now, random: random.split(), shardCount: 64, wordsAreInstant: true)
+        return DecisionContext(now: now, random: random.split(), shardCount: 64, hasInstantDelivery: true)
     }
 }

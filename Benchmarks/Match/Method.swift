@@ -16,7 +16,7 @@ enum Method: String, CaseIterable, ExpressibleByArgument {
     static let reserve = "reserve"
 
     /// - Parameter ringLength: for how long a ring, a rule or a pool is open before the next.
-    func rules(ringLength: Span) -> RoutingRules {
+    func rules(ringLength: TimeSpan) -> RoutingRules {
         var rules = RoutingRules()
         switch self {
         case .allSkills: break

@@ -22,7 +22,7 @@ struct Workload {
 
     private static let skillCount = 200
     /// Between two arrivals while the line grows.
-    private static let spacing = Span.milliseconds(1)
+    private static let spacing = TimeSpan.milliseconds(1)
 
     let kind: Kind
     let method: Method

@@ -30,7 +30,7 @@ BUILT_IN = {
     "String": Encoding("writer.write(@)", "try reader.readString()", conforms=True, is_anchor=True),
     "Instant": Encoding("writer.write(@)", "try reader.readInstant()", conforms=True),
     "[UInt8]": Encoding("writer.write(bytes: @)", "try reader.readBytes()", is_anchor=True),
-    "Span": Encoding("writer.write(@.microseconds)", "Span(microseconds: try reader.read(Int64.self))"),
+    "TimeSpan": Encoding("writer.write(@.microseconds)", "TimeSpan(microseconds: try reader.read(Int64.self))"),
     "ShardID": Encoding("writer.write(@.number)", "ShardID(try reader.read(UInt32.self))"),
     "NodeID": Encoding("writer.write(@.name)", "NodeID(try reader.readString())", is_anchor=True),
 }

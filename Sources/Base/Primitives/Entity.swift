@@ -48,22 +48,22 @@ public struct DecisionContext: Sendable {
     public let planted: PlantedBug?
     /// True where every word arrives before anything else happens, and none is lost: nothing is waited for then, and nothing
     /// is said again. Only the replay of a scenario has it so.
-    public let wordsAreInstant: Bool
+    public let hasInstantDelivery: Bool
     /// For what is put aside and not for everybody's eyes.
     public let sealer: any Sealer
     /// The shard's format. A decision must not log or send an encoding that a later format introduced.
     public let format: FormatVersion
 
     /// False in the replay of a scenario, where events have no subscriber and need not be built.
-    public var publishesEvents: Bool { !wordsAreInstant }
+    public var publishesEvents: Bool { !hasInstantDelivery }
 
     public init(
         now: Instant, random: SeededRandom, shardCount: UInt32, planted: PlantedBug? = nil,
-        wordsAreInstant: Bool = false, sealer: any Sealer = NoSealer(), format: FormatVersion = .newest
+        hasInstantDelivery: Bool = false, sealer: any Sealer = NoSealer(), format: FormatVersion = .newest
     ) {
         self.format = format
         self.sealer = sealer
-        self.wordsAreInstant = wordsAreInstant
+        self.hasInstantDelivery = hasInstantDelivery
         self.now = now
         self.random = random
         self.shardCount = shardCount
@@ -141,13 +141,13 @@ public struct Decision<E: Entity>: Sendable {
     public var notices: [Notice]
     public var archived: [Archived]
     /// The answers that were kept for this entity hold what is to be forgotten: they go, too.
-    public var forgetsAnswers: Bool
+    public var erasesCachedReplies: Bool
 
     @inlinable public init(
         _ reply: E.Command.Reply, events: [E.Event] = [], after: E? = nil, outgoing: [Outgoing] = [],
-        notices: [Notice] = [], archived: [Archived] = [], forgetsAnswers: Bool = false
+        notices: [Notice] = [], archived: [Archived] = [], erasesCachedReplies: Bool = false
     ) {
-        self.forgetsAnswers = forgetsAnswers
+        self.erasesCachedReplies = erasesCachedReplies
         self.archived = archived
         self.reply = reply
         self.events = events
@@ -178,7 +178,7 @@ public protocol Entity: Sendable {
     static var rests: Bool { get }
     /// How long a decision that nobody waits for is kept back, so that others share its record: a record costs as much as the
     /// decisions in it.
-    static var companyTime: Span { get }
+    static var batchDelay: TimeSpan { get }
     /// True where the state is that of a new one again: nobody keeps it.
     var isGone: Bool { get }
     /// The terms under which the shard's index lists this entity.
@@ -243,5 +243,5 @@ extension Entity {
     public var largeState: LargeState? { nil }
     public var lifetime: Lifetime? { nil }
     /// Short enough for the eyes of whoever watches.
-    public static var companyTime: Span { .milliseconds(20) }
+    public static var batchDelay: TimeSpan { .milliseconds(20) }
 }

@@ -17,40 +17,44 @@ public struct Instant: Sendable, Hashable, Comparable {
 
     @inlinable public static func < (left: Instant, right: Instant) -> Bool { left.microseconds < right.microseconds }
 
-    @inlinable public static func + (left: Instant, right: Span) -> Instant {
+    @inlinable public static func + (left: Instant, right: TimeSpan) -> Instant {
         let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
         return Instant(microseconds: overflow ? (right.microseconds > 0 ? .max : .min) : sum)
     }
 
-    @inlinable public static func - (left: Instant, right: Instant) -> Span {
+    @inlinable public static func - (left: Instant, right: Instant) -> TimeSpan {
         let (difference, overflow) = left.microseconds.subtractingReportingOverflow(right.microseconds)
-        return Span(microseconds: overflow ? (left > right ? .max : .min) : difference)
+        return TimeSpan(microseconds: overflow ? (left > right ? .max : .min) : difference)
     }
 }
 
 /// A length of time in whole microseconds.
-public struct Span: Sendable, Hashable, Comparable {
+public struct TimeSpan: Sendable, Hashable, Comparable {
     public let microseconds: Int64
 
     @inlinable public init(microseconds: Int64) { self.microseconds = microseconds }
 
-    public static let zero = Span(microseconds: 0)
-    @inlinable public static func microseconds(_ count: Int64) -> Span { Span(microseconds: count) }
-    @inlinable public static func milliseconds(_ count: Int64) -> Span { Span(microseconds: saturating(count, 1_000)) }
-    @inlinable public static func seconds(_ count: Int64) -> Span { Span(microseconds: saturating(count, 1_000_000)) }
+    public static let zero = TimeSpan(microseconds: 0)
+    @inlinable public static func microseconds(_ count: Int64) -> TimeSpan { TimeSpan(microseconds: count) }
+    @inlinable public static func milliseconds(_ count: Int64) -> TimeSpan {
+        TimeSpan(microseconds: saturating(count, 1_000))
+    }
+    @inlinable public static func seconds(_ count: Int64) -> TimeSpan {
+        TimeSpan(microseconds: saturating(count, 1_000_000))
+    }
 
     @inlinable public var milliseconds: Int64 { microseconds / 1_000 }
     /// Seconds as a fraction, for display and JSON.
     @inlinable public var seconds: Double { Double(microseconds) / 1_000_000 }
 
-    @inlinable public static func < (left: Span, right: Span) -> Bool { left.microseconds < right.microseconds }
-    @inlinable public static func + (left: Span, right: Span) -> Span {
+    @inlinable public static func < (left: TimeSpan, right: TimeSpan) -> Bool { left.microseconds < right.microseconds }
+    @inlinable public static func + (left: TimeSpan, right: TimeSpan) -> TimeSpan {
         let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
-        return Span(microseconds: overflow ? (right.microseconds > 0 ? .max : .min) : sum)
+        return TimeSpan(microseconds: overflow ? (right.microseconds > 0 ? .max : .min) : sum)
     }
-    @inlinable public static func - (left: Span, right: Span) -> Span { left + right * -1 }
-    @inlinable public static func * (left: Span, right: Int64) -> Span {
-        Span(microseconds: saturating(left.microseconds, right))
+    @inlinable public static func - (left: TimeSpan, right: TimeSpan) -> TimeSpan { left + right * -1 }
+    @inlinable public static func * (left: TimeSpan, right: Int64) -> TimeSpan {
+        TimeSpan(microseconds: saturating(left.microseconds, right))
     }
 
     @inlinable static func saturating(_ left: Int64, _ right: Int64) -> Int64 {

@@ -46,7 +46,7 @@ public struct AgentSoft: Sendable, Equatable {
     private var listeners: [QueueID: Instant] = [:]
     private static let listenerLimit = 64
     /// How long a queue that asked is told of every change; it asks again before that.
-    private static let listening = Span.seconds(10)
+    private static let listening = TimeSpan.seconds(10)
     /// The sequence of the last word about this agent; each one is newer than the one before.
     var lastWord = Instant.zero
     /// What follows from the figures, kept so that a word costs no sum; nil until this leader has decided something.
@@ -55,12 +55,13 @@ public struct AgentSoft: Sendable, Equatable {
     private struct Forgotten: Sendable, Equatable {
         let attempt: UInt32
         var lastSaid: Instant
-        var length = Span.zero
+        var length = TimeSpan.zero
     }
 
     /// A queue says that it does not know this work any more.
     /// - Returns: for how long it has kept saying so. Silence hardly counts: what holds its answers up holds its stream up, too.
-    mutating func forgotten(_ ticket: Ticket, attempt: UInt32, besides slots: [AgentSlot], at now: Instant) -> Span {
+    mutating func forgotten(_ ticket: Ticket, attempt: UInt32, besides slots: [AgentSlot], at now: Instant) -> TimeSpan
+    {
         forgotten = forgotten.filter { known in slots.contains { $0.ticket == known.key } }
         var said =
             forgotten[ticket].flatMap { $0.attempt == attempt ? $0 : nil } ?? .init(attempt: attempt, lastSaid: now)
@@ -81,7 +82,7 @@ public struct AgentSoft: Sendable, Equatable {
 
     /// Records a sign of life: an open session, ``AgentCommand/noSession`` for a request, or nil for a heartbeat.
     mutating func hear(_ session: UInt64?, in context: DecisionContext) {
-        let until = context.wordsAreInstant ? .distantFuture : context.now + AgentState.patience
+        let until = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.patience
         if session == AgentCommand.allSessions {
             sessions = sessions.mapValues { _ in until }
             if !sessions.isEmpty { silentFrom = until }
@@ -93,7 +94,7 @@ public struct AgentSoft: Sendable, Equatable {
             // The sessions of a node that has stopped are never closed.
             sessions = sessions.filter { $0.value > context.now && $0.key != session }
             if sessions.count < Self.sessionLimit { sessions[session] = until }
-        } else if !context.wordsAreInstant {
+        } else if !context.hasInstantDelivery {
             heartbeatUntil = until
         }
     }
@@ -116,7 +117,7 @@ public struct AgentSoft: Sendable, Equatable {
     mutating func listen(_ queue: QueueID, in context: DecisionContext) {
         listeners = listeners.filter { $0.value > context.now }
         guard listeners.count < Self.listenerLimit || listeners[queue] != nil else { return }
-        listeners[queue] = context.wordsAreInstant ? .distantFuture : context.now + Self.listening
+        listeners[queue] = context.hasInstantDelivery ? .distantFuture : context.now + Self.listening
     }
 
     func announces(_ state: AgentState) -> Bool {
@@ -149,7 +150,7 @@ public struct AgentSoft: Sendable, Equatable {
 
     /// The queues of these bids, the highest first, are hearing that the agent's room has changed, and will bid anew.
     mutating func expectBids(after bids: [Bid], areAwarded: Bool = false, in context: DecisionContext) {
-        if bids.isEmpty || context.wordsAreInstant { return }
+        if bids.isEmpty || context.hasInstantDelivery { return }
         outdated = outdated.filter { $0.value.until >= context.now }
         for bid in bids.reversed() {
             outdated[bid.queue] = Outdated(bid: bid, isAwarded: areAwarded, until: context.now + AgentState.bidClaim)

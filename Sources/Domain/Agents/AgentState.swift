@@ -16,13 +16,13 @@ public struct AgentState: Entity, Equatable {
     public static func freshSoft() -> AgentSoft { AgentSoft() }
 
     /// How long a bid keeps a lower push away: its window, and the one in which all queues bid anew after an award.
-    public static let bidClaim = Span.milliseconds(40)
+    public static let bidClaim = TimeSpan.milliseconds(40)
     /// How long a queue must keep answering `status?` with `off` before that counts instead of its own word about the end.
-    static let wordTime = Span.seconds(30)
+    static let wordTime = TimeSpan.seconds(30)
     /// How long a wrap-up code is waited for before its conversation is asked, and asked again, whether it is still there.
-    public static let codePatience = Span.seconds(30)
+    public static let codePatience = TimeSpan.seconds(30)
     /// How long an ungranted award is waited for.
-    public static let awardPatience = Span.milliseconds(500)
+    public static let awardPatience = TimeSpan.milliseconds(500)
 
     public let id: AgentID
     private var sharedSettings = Shared(AgentSettings())

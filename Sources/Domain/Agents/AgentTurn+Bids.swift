@@ -55,7 +55,7 @@ extension AgentTurn {
     /// Whether a queue that has bid above `work` has yet to say what it has for the room that the agent has now. It bids
     /// one medium at a time: behind an email, be it awarded or not, may stand a chat (promise 4).
     func expectsHigherBid(than work: OfferedWork, behind higher: HigherBids) -> Bool {
-        if context.wordsAreInstant { return false }
+        if context.hasInstantDelivery { return false }
         // Where those that fit leave no room, the push is refused for their sake.
         let hidesMore = (higher.unfitting + (higher.leaveRoom ? higher.bids : [])).contains { bid in
             !soft.claims(at: context.now).contains { $0.queue == bid.queue && $0.media == work.media }
@@ -213,7 +213,7 @@ extension AgentTurn {
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
         // Where words are instant, no two queues push at once.
-        let isShared = state.settings.queues.count > 1 && !snapshot.room.isZero && !context.wordsAreInstant
+        let isShared = state.settings.queues.count > 1 && !snapshot.room.isZero && !context.hasInstantDelivery
         let sharing = isShared ? Array(state.settings.queues.prefix(ProtocolLimits.sharedQueues)) : []
         for queue in queues {
             snapshot.timeShare = shares[queue]

@@ -64,8 +64,8 @@ extension AgentTurn {
     mutating func askForCodes() {
         let overdue = state.slots.filter { slot in soft.codeQuestionDue(slot).map { $0 <= context.now } ?? false }
         if overdue.isEmpty { return }
-        soft.askForCodesAt = context.wordsAreInstant ? .distantFuture : context.now + AgentState.codePatience
-        for slot in overdue where !context.wordsAreInstant {
+        soft.askForCodesAt = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.codePatience
+        for slot in overdue where !context.hasInstantDelivery {
             outgoing.append(
                 .soft(ConversationCommand.codeAwaited(slot.ticket, by: state.id), to: slot.ticket.conversation.key))
         }

@@ -26,7 +26,7 @@ struct MediumReservation: Sendable, Equatable {
     private static let validity = ProtocolTiming.reannouncement * 3
 
     mutating func hear(_ prospect: Prospect?, of queue: QueueID, in context: DecisionContext) {
-        let until = context.wordsAreInstant ? .distantFuture : context.now + Self.validity
+        let until = context.hasInstantDelivery ? .distantFuture : context.now + Self.validity
         prospects[queue] = prospect.map { Word(prospect: $0, until: until) }
     }
 

@@ -20,9 +20,9 @@ public enum Reach: Sendable, Equatable, WireValue {  // wire: since=23
 
 extension AgentState {
     /// How long an agent counts as there after its last sign of life.
-    static let patience = Span.seconds(30)
+    static let patience = TimeSpan.seconds(30)
     /// How long a lost agent stays on queue.
-    static let offQueueAfter = Span.seconds(20)
+    static let offQueueAfter = TimeSpan.seconds(20)
 
     /// Whether somebody would miss the agent.
     var isWatched: Bool {
@@ -102,7 +102,7 @@ extension AgentTurn {
     /// Reports the loss again for work that is still connected. An accept can cross the loss, and a conversation
     /// ignores a report that arrives before the queue's `connected`.
     mutating func repeatLossReports() {
-        guard state.reach.isGone, !context.wordsAreInstant else { return }
+        guard state.reach.isGone, !context.hasInstantDelivery else { return }
         for case .connected(let work, _) in state.slots.map(\.state) {
             outgoing.append(.soft(lossReport(work), to: work.ticket.conversation.key))
         }

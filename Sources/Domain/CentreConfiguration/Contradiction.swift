@@ -150,7 +150,7 @@ extension CentreState {
                 .memberBeyondRings, "/members/\($0.agent)",
                 "ring \($0.ring) never opens: there are \(rings.count), and one behind them")
         }
-        var opens = Span.zero
+        var opens = TimeSpan.zero
         for (index, ring) in rings.enumerated() {
             let pointer = "/routing/rings/\(index)"
             found += unknown(ring.dropSkills, "\(pointer)/dropSkills")

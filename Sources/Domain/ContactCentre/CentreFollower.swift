@@ -20,7 +20,7 @@ public final class CentreFollower: Sendable {
         var zoneRules: [String: ZoneOffsets] = [:]
     }
 
-    private static let retry = Span.seconds(1)
+    private static let retry = TimeSpan.seconds(1)
 
     public let receptions: ReceptionCache
     let tables = TableCache()
@@ -102,7 +102,7 @@ public final class CentreFollower: Sendable {
             return state.copy.version
         }
         guard let since else { return }
-        let context = CallContext(patience: .seconds(2))
+        let context = CallContext(timeout: .seconds(2))
         node.submit(
             CentreCommand.changes(since: since), to: EntityID(.centre, CentreState.key), context: context
         ) { [weak self] result in self?.answered(result, since: since) }

@@ -12,7 +12,7 @@ final class LineAnnouncer: Sendable {
     }
 
     /// Covers a shard that lost and regained its leadership, and so its soft state, between two calls.
-    private static let repeatInterval = Span.seconds(30)
+    private static let repeatInterval = TimeSpan.seconds(30)
 
     private let node: ClusterNode
     private let receptions: ReceptionCache

@@ -12,7 +12,7 @@ public final class ReceptionCache: Sendable {
     }
 
     private static let lineLimit = 10_000
-    private static let longestValidity = Span.seconds(86_400)
+    private static let longestValidity = TimeSpan.seconds(86_400)
     /// The most consecutive nights and special days that are passed to find the next opening.
     private static let closureLimit = 32
 

@@ -37,7 +37,7 @@ package struct ConversationTurn {
         tellAdded(since: before)
         return Decision(
             reply, events: events, after: state, outgoing: outgoing, notices: notices, archived: archived,
-            forgetsAnswers: events.contains { if case .erased = $0 { true } else { false } })
+            erasesCachedReplies: events.contains { if case .erased = $0 { true } else { false } })
     }
 
     package mutating func take(_ command: ConversationCommand) -> ConversationReply {
@@ -129,7 +129,7 @@ package struct ConversationTurn {
     }
 
     /// Between the clocks of two shards.
-    private static let clockDifference = Span.milliseconds(500)
+    private static let clockDifference = TimeSpan.milliseconds(500)
 
     /// The next ticket: where a withdrawal leads, or else where the last one was.
     ///

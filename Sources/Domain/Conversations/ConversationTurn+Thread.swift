@@ -3,7 +3,7 @@ internal import Primitives
 /// A conversation goes on when its customer writes again (routing-semantics 5).
 extension ConversationTurn {
     /// Creates it; or the open interaction takes what was written; or a new one begins, the last agent first.
-    mutating func follow(_ next: NewConversation, within window: Span) -> ConversationReply {
+    mutating func follow(_ next: NewConversation, within window: TimeSpan) -> ConversationReply {
         guard let before = state.work else { return create(next) }
         let next = withoutIgnoredClaim(next)
         let isInTime = state.ended.map { context.now < $0 + window } ?? true

@@ -11,7 +11,7 @@ public struct CustomerState: Entity, Equatable {
     public static var kind: EntityKind { .customer }
     public static var rests: Bool { true }
     /// What conversations tell is for the next one; whoever asks before has it all the same.
-    public static var companyTime: Span { .milliseconds(500) }
+    public static var batchDelay: TimeSpan { .milliseconds(500) }
     public static var dueCommand: CustomerCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> CustomerCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
@@ -72,7 +72,7 @@ public struct CustomerState: Entity, Equatable {
         case .erase:
             guard created != nil else { return Decision(.unknown) }
             let told = identifiers.map { Outgoing.logged(IdentifierCommand.letGo(id), to: $0.description) }
-            return Decision(.done, events: [.erased], outgoing: told + leaving(), forgetsAnswers: true)
+            return Decision(.done, events: [.erased], outgoing: told + leaving(), erasesCachedReplies: true)
         case .recovered(let shard):
             let lost = history.open.filter { $0.entity.shard(of: context.shardCount) == shard }
             // Those of a lost shard have forgotten whose they are.

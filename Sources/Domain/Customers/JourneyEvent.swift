@@ -167,7 +167,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     /// Events that go with an offer.
     public static let eventCount = 10
     /// How far back contacts count.
-    public static let lookBack = Span.seconds(7 * 86_400)
+    public static let lookBack = TimeSpan.seconds(7 * 86_400)
     private static let contactLimit = 50
 
     struct Contact: Sendable, Equatable, WireValue {

@@ -15,7 +15,7 @@ struct ArrivalRates: Sendable, Equatable {
     /// A further class counts with the nearest priority of the same skills and medium, or not at all.
     private static let classLimit = 32
     /// A short burst after the start would otherwise look like a high rate.
-    private static let shortestWindow = Span.seconds(300)
+    private static let shortestWindow = TimeSpan.seconds(300)
 
     private(set) var classes: [Class] = []
     private var firstArrival: Instant?
@@ -50,7 +50,7 @@ struct ArrivalRates: Sendable, Equatable {
     }
 
     /// Returns the time that the counts cover. Call ``advance(to:)`` first.
-    func window(at now: Instant) -> Span {
+    func window(at now: Instant) -> TimeSpan {
         max(Self.shortestWindow, min(now - (firstArrival ?? now), now - halfHour + HalfHour.length))
     }
 }

@@ -14,7 +14,7 @@ struct NumberClaims: Sendable, Equatable, WireValue {
     private var numbers: [ConversationID: String] = [:]
 
     /// How long a claim waits for its conversation.
-    private static let patience = Span.seconds(60)
+    private static let patience = TimeSpan.seconds(60)
     private static let smallest = 64
 
     init() {}

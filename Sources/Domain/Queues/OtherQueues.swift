@@ -10,9 +10,9 @@ struct OtherQueues: Sendable, Equatable {
     private var words: [QueueID: Word] = [:]
     private var askedAt: [QueueID: Instant] = [:]
 
-    private static let freshness = Span.seconds(1)
+    private static let freshness = TimeSpan.seconds(1)
     /// Who has not answered by then is unknown.
-    static let patience = Span.seconds(2)
+    static let patience = TimeSpan.seconds(2)
 
     mutating func hear(_ metrics: QueueMetrics, of queue: QueueID, at now: Instant) {
         words[queue] = Word(metrics: metrics, heard: now)
@@ -21,7 +21,7 @@ struct OtherQueues: Sendable, Equatable {
 
     /// nil: it has to be asked, or is being asked.
     mutating func metrics(of queue: QueueID, in context: DecisionContext) -> QueueMetrics? {
-        let freshness = context.wordsAreInstant ? Span.zero : Self.freshness
+        let freshness = context.hasInstantDelivery ? TimeSpan.zero : Self.freshness
         if let word = words[queue], word.heard + freshness >= context.now { return word.metrics }
         guard let since = askedAt[queue], since + Self.patience <= context.now else { return nil }
         hear(QueueMetrics(), of: queue, at: context.now)

@@ -19,7 +19,7 @@ extension QueueState {
         turn.askMembersOnce()
         let reply = turn.take(command)
         if !turn.awaited.isEmpty { turn.bidToAwaited() }
-        if context.wordsAreInstant { turn.tellProspects() }
+        if context.hasInstantDelivery { turn.tellProspects() }
         self = turn.state
         soft = turn.view
         context = turn.context

@@ -59,7 +59,7 @@ extension QueueState {
     }
 
     /// How long it has waited in this queue, and whether that is within the service level.
-    private func answer(_ queued: QueuedTicket, at time: Instant) -> (wait: Span, isInTime: Bool) {
+    private func answer(_ queued: QueuedTicket, at time: Instant) -> (wait: TimeSpan, isInTime: Bool) {
         let wait = time - queued.entered
         return (wait, settings.answerTime(of: queued.rankedMedia).map { wait <= $0 } ?? false)
     }

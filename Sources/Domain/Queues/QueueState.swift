@@ -16,9 +16,9 @@ public struct QueueState: Entity, Equatable {
     public static func freshSoft() -> QueueView { QueueView() }
 
     /// How long an agent's answer to `reserve` or `granted` is waited for (offer-protocol section 4).
-    public static let answerTime = Span.seconds(2)
+    public static let answerTime = TimeSpan.seconds(2)
     /// Who is offered so soon counts as one that had not to wait, as far as told waits are held against real ones.
-    private static let hardlyAWait = Span.seconds(1)
+    private static let hardlyAWait = TimeSpan.seconds(1)
     /// Timers handled by one decision; the rest follow at once.
     static let timersPerDecision = 64
     /// Waiting tickets looked at when fresh agents may be pushed to; those behind find theirs by its next word.

@@ -11,7 +11,7 @@ extension QueueTurn {
             let receipt =
                 best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(for: best, takenBy: agent)
             // It may rather have to be kept for another medium, now that this is what its queue has for it.
-            if context.wordsAreInstant { tellProspect(to: agent.agent, again: false) }
+            if context.hasInstantDelivery { tellProspect(to: agent.agent, again: false) }
             warnOtherQueues(of: agent, taking: best)
             tell(agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
         }
@@ -185,7 +185,7 @@ extension QueueTurn {
         let number = queued.lastAttempt + 1
         let nonce = context.random.next()
         // Elsewhere the agent may refuse it a moment later, and would have to be given the best of any medium then.
-        if context.wordsAreInstant { view.give(queued, to: agent) } else { view.drop(agent) }
+        if context.hasInstantDelivery { view.give(queued, to: agent) } else { view.drop(agent) }
         // Somebody was there for it: it is none too many when it comes back.
         if !view.newcomers.isEmpty { view.newcomers.removeAll { $0 == queued.ticket } }
         log(

@@ -30,7 +30,8 @@ extension QueueTurn {
         else { return false }
         // A new leader hears of its members within moments.
         let hearing =
-            context.wordsAreInstant ? nil : view.askedAt.map { $0 + Self.pause }.flatMap { $0 > context.now ? $0 : nil }
+            context.hasInstantDelivery
+            ? nil : view.askedAt.map { $0 + Self.pause }.flatMap { $0 > context.now ? $0 : nil }
         if let hearing { view.retryAt = min(view.retryAt ?? hearing, hearing) }
         if hearing != nil || isAwaited(queued) || queued.aims.contains(where: { !view.hasHeard($0.agent) }) {
             view.newcomers.append(ticket)
@@ -64,7 +65,7 @@ extension QueueTurn {
     }
 
     /// Before the next of more decisions than one may hold.
-    static let pause = Span.milliseconds(50)
+    static let pause = TimeSpan.milliseconds(50)
 
     /// Whether everything is to leave because no member is on queue and responds. Who was not heard of may be.
     private var isDeserted: Bool {

@@ -6,7 +6,9 @@ extension QueueTurn {
     mutating func adopt(_ settings: QueueSettings) {
         var present = settings
         // In a replay no work takes time.
-        if state.tickets.count > view.ticketsPerSlice, !context.wordsAreInstant { present.rank = state.settings.rank }
+        if state.tickets.count > view.ticketsPerSlice, !context.hasInstantDelivery {
+            present.rank = state.settings.rank
+        }
         log(.configured(present))
         let wanted = state.reranking?.value.rules ?? present.rank
         if settings.rank != wanted { log(.rankWanted(settings.rank)) }

@@ -77,7 +77,7 @@ public struct QueueView: Sendable, Equatable {
     /// Takes an agent's word unless a newer one is known.
     /// - Parameter window: for how long other queues may bid to an agent who can take more than it could.
     /// - Returns: whether the agent now stands in the view.
-    mutating func hear(_ snapshot: AgentSnapshot, isMember: Bool, window: Span, at now: Instant) -> Bool {
+    mutating func hear(_ snapshot: AgentSnapshot, isMember: Bool, window: TimeSpan, at now: Instant) -> Bool {
         let known = heard[snapshot.agent]
         if let known, known.sequence >= snapshot.sequence { return false }
         let listing =

@@ -165,7 +165,7 @@ extension QueuedTicket {
     /// The times at which a rule changes something.
     private func ruleTimes(_ rules: RoutingRules, _ roster: Roster) -> [Instant] {
         var times = rules.cascade.map { entered + $0.after }
-        var waits: [Span] = []
+        var waits: [TimeSpan] = []
         switch progress.stage {
         case .lastAgent, .direct: times += [stageEnd(rules)].compactMap(\.self)
         case .preferred: waits = rules.preferred.rules.map(\.wait)

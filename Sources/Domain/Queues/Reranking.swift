@@ -29,7 +29,7 @@ struct Reranking: Sendable, Equatable {
     /// The most tickets of one slice.
     static let sliceLimit = 128
     /// From one slice to the next: the loop has others to serve, on each replica.
-    static let pause = Span.milliseconds(4)
+    static let pause = TimeSpan.milliseconds(4)
 
     private(set) var rules: RankRules
     /// Of the next slice.

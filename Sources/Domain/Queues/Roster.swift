@@ -7,7 +7,7 @@ struct Roster: Sendable, Equatable {
     /// Members, and whoever belongs to a group that a rule may open.
     private(set) var agents: Set<AgentID> = []
     /// The distinct delays of members, ascending; none that is zero.
-    private(set) var delays: [Span] = []
+    private(set) var delays: [TimeSpan] = []
     /// How many members each ring has.
     private var ringSizes: [Int: Int] = [:]
 
@@ -27,7 +27,7 @@ struct Roster: Sendable, Equatable {
     }
 
     /// Whether the queue's own stage is open to this agent for an interaction that has waited so long.
-    func admits(_ agent: AgentID, to openings: Openings, waited: Span) -> Bool {
+    func admits(_ agent: AgentID, to openings: Openings, waited: TimeSpan) -> Bool {
         // What has just come has waited no time, not even none.
         if let member = members[agent], member.ring <= openings.ring, member.delay <= max(waited, .zero) { return true }
         return openings.groups.contains { groups[$0]?.contains(agent) ?? false }
@@ -35,7 +35,7 @@ struct Roster: Sendable, Equatable {
 
     /// The same, as if it had waited for ever.
     func mayAdmit(_ agent: AgentID, to openings: Openings) -> Bool {
-        admits(agent, to: openings, waited: Span(microseconds: .max))
+        admits(agent, to: openings, waited: TimeSpan(microseconds: .max))
     }
 }
 

@@ -39,13 +39,13 @@ extension JSONCodec<Int32> {
     package static var priority: Self { .integer(-25_000_000...25_000_000) }
 }
 
-extension JSONCodec<Span> {
+extension JSONCodec<TimeSpan> {
     /// Seconds, to the millisecond.
-    package static func seconds(_ range: ClosedRange<Double>) -> JSONCodec<Span> {
+    package static func seconds(_ range: ClosedRange<Double>) -> JSONCodec<TimeSpan> {
         Self(.number(range, step: 0.001), read: RuleReading.span) { .number($0.seconds) }
     }
 
-    package static func wholeSeconds(_ range: ClosedRange<Int64>) -> JSONCodec<Span> {
+    package static func wholeSeconds(_ range: ClosedRange<Int64>) -> JSONCodec<TimeSpan> {
         Self(.integer(range), read: RuleReading.span) { .integer($0.microseconds / 1_000_000) }
     }
 }

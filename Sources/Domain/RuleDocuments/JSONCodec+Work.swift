@@ -2,9 +2,9 @@ internal import JSONDocuments
 package import Primitives
 package import Routing
 
-extension JSONCodec<Span> {
+extension JSONCodec<TimeSpan> {
     /// From one second to ten years.
-    package static var workDuration: JSONCodec<Span> { .seconds(1...315_360_000) }
+    package static var workDuration: JSONCodec<TimeSpan> { .seconds(1...315_360_000) }
     /// From zero to ten years.
     package static var workDelay: Self { .seconds(0...315_360_000) }
 }
@@ -20,7 +20,7 @@ extension JSONCodec<Escalation> {
         "Escalation",
         .object([
             .optional("atPercentOfSla", .integer(0...1_000), "Absent: 80, unless afterSeconds is given."),
-            .optional("afterSeconds", JSONCodec<Span>.workDelay.schema, "Business time since creation."),
+            .optional("afterSeconds", JSONCodec<TimeSpan>.workDelay.schema, "Business time since creation."),
             .required("action", .choice(["setPriority", "addPriority", "moveToQueue", "moveToWorkbin", "alert"])),
             .optional("priority", JSONCodec<Int32>.priority.schema, "For setPriority and addPriority."),
             .optional("queue", .identifier, "For moveToQueue."),

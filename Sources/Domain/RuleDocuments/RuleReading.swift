@@ -8,8 +8,8 @@ package enum RuleReading {
     package static func media(_ value: JSONValue?) -> MediaType? { value?.text.flatMap { MediaType(name: $0) } }
 
     /// Seconds, to the microsecond.
-    package static func span(_ value: JSONValue) -> Span? {
-        value.number.map { Span(microseconds: Int64(($0 * 1_000_000).rounded())) }
+    package static func span(_ value: JSONValue) -> TimeSpan? {
+        value.number.map { TimeSpan(microseconds: Int64(($0 * 1_000_000).rounded())) }
     }
 
     /// Proficiency in tenths.

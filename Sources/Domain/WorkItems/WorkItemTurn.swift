@@ -150,6 +150,6 @@ struct WorkItemTurn {
         return Decision(
             after.view.map(reply) ?? .refused(.unknown), events: events, after: after, outgoing: decided.outgoing,
             notices: decided.notices + announcements.map(notice), archived: announcements.compactMap(historyEntry),
-            forgetsAnswers: decided.forgetsAnswers)
+            erasesCachedReplies: decided.erasesCachedReplies)
     }
 }

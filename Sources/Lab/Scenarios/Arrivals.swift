@@ -13,9 +13,9 @@ public struct Arrivals: Sendable {
         }
 
         public var shape: Shape
-        public var mean: Span
+        public var mean: TimeSpan
 
-        public init(_ shape: Shape, mean: Span) {
+        public init(_ shape: Shape, mean: TimeSpan) {
             self.shape = shape
             self.mean = mean
         }
@@ -50,7 +50,7 @@ public struct Arrivals: Sendable {
     /// What came, in its order.
     public func drawn(seed: UInt64) -> [Scenario.Interaction] {
         var dice = SeededRandom(seed: StableHash.combine(seed, StableHash.of(id)))
-        let gap = Length(.exponential, mean: Span(microseconds: Int64(3.6e9 / max(perHour, 1e-3))))
+        let gap = Length(.exponential, mean: TimeSpan(microseconds: Int64(3.6e9 / max(perHour, 1e-3))))
         var interactions: [Scenario.Interaction] = []
         var time = from + gap.drawn(&dice)
         while time < until {
@@ -67,18 +67,18 @@ public struct Arrivals: Sendable {
 }
 
 extension Arrivals.Length {
-    fileprivate func drawn(_ dice: inout SeededRandom) -> Span {
+    fileprivate func drawn(_ dice: inout SeededRandom) -> TimeSpan {
         switch shape {
         case .fixed: return mean
         case .exponential: return part(of: 1, &dice)
-        case .erlang4: return (0..<4).reduce(Span.zero) { sum, _ in sum + part(of: 4, &dice) }
+        case .erlang4: return (0..<4).reduce(TimeSpan.zero) { sum, _ in sum + part(of: 4, &dice) }
         }
     }
 
-    private func part(of count: Double, _ dice: inout SeededRandom) -> Span {
+    private func part(of count: Double, _ dice: inout SeededRandom) -> TimeSpan {
         // From 2^-54 to below 1.
         let chance = (Double(dice.next() >> 11) + 0.5) * 0x1p-53
-        return Span(microseconds: Int64(-Self.logarithm(chance) * Double(mean.microseconds) / count))
+        return TimeSpan(microseconds: Int64(-Self.logarithm(chance) * Double(mean.microseconds) / count))
     }
 
     /// The natural logarithm, the same on every machine: by the exponent, and for the rest by the series of its area tangent.

@@ -26,8 +26,8 @@ public struct Scenario: Sendable {
         public var offers = OfferRules()
         public var callback = CallbackRules()
         public var overflow: Overflow?
-        public var assumedHandle: [MediaType: Span] = [:]
-        public var serviceLevel: [MediaType: Span] = [:]
+        public var assumedHandle: [MediaType: TimeSpan] = [:]
+        public var serviceLevel: [MediaType: TimeSpan] = [:]
         public var members: [Membership] = []
 
         public init(_ id: QueueID) { self.id = id }
@@ -43,7 +43,7 @@ public struct Scenario: Sendable {
         public var idleSince = Instant.zero
         /// Work in hand at the beginning, with its end.
         public var busyUntil: [Busy] = []
-        public var reconnect = Span.seconds(120)
+        public var reconnect = TimeSpan.seconds(120)
 
         public init(_ id: AgentID) { self.id = id }
     }
@@ -55,10 +55,10 @@ public struct Scenario: Sendable {
 
     /// How a callback's attempt went, and how long the dialling took.
     public struct Dial: Sendable, Equatable {
-        public var after: Span
+        public var after: TimeSpan
         public var outcome: DialOutcome
 
-        public init(after: Span, outcome: DialOutcome) {
+        public init(after: TimeSpan, outcome: DialOutcome) {
             self.after = after
             self.outcome = outcome
         }
@@ -80,13 +80,13 @@ public struct Scenario: Sendable {
         /// Begun by this agent, on behalf of the queue.
         public var outboundBy: AgentID?
         /// How long it takes once connected; nil until a control ends it.
-        public var handle: Span?
+        public var handle: TimeSpan?
         /// How long the customer waits; nil for ever.
-        public var patience: Span?
+        public var patience: TimeSpan?
         /// How long the agent takes for the wrap-up code.
-        public var afterContact = Span.zero
+        public var afterContact = TimeSpan.zero
         /// The time that its offers ring, all together, before an agent accepts.
-        public var ring = Span.zero
+        public var ring = TimeSpan.zero
         /// Where the customer can be called.
         public var number: String?
         /// A callback's time.
@@ -94,7 +94,7 @@ public struct Scenario: Sendable {
         /// A callback's attempts in their order; further ones connect at once.
         public var dial: [Dial] = []
         /// The time within which an agent must be connected.
-        public var sla: Span?
+        public var sla: TimeSpan?
         public var escalations: [Escalation] = []
 
         /// Whether it runs as a work item entity.
@@ -119,7 +119,7 @@ public struct Scenario: Sendable {
             }
         }
 
-        public var delay: [Pair: Span] = [:]
+        public var delay: [Pair: TimeSpan] = [:]
         /// How many of the offers are left to ring out.
         public var unanswered: [Pair: Int] = [:]
         /// How many of the offers are declined.
@@ -159,10 +159,11 @@ public struct Scenario: Sendable {
         public var priority: Int32?
         public var skills: [SkillRequest]?
         public var queue: QueueID?
-        public var routingAgeOffset: Span?
+        public var routingAgeOffset: TimeSpan?
 
         public init(
-            priority: Int32? = nil, skills: [SkillRequest]? = nil, queue: QueueID? = nil, routingAgeOffset: Span? = nil
+            priority: Int32? = nil, skills: [SkillRequest]? = nil, queue: QueueID? = nil,
+            routingAgeOffset: TimeSpan? = nil
         ) {
             self.priority = priority
             self.skills = skills
@@ -182,11 +183,11 @@ public struct Scenario: Sendable {
         public var priority: Int32?
         public var skills: [SkillRequest]?
         /// In place of what is left of the first handle time.
-        public var handle: Span?
+        public var handle: TimeSpan?
 
         public init(
             target: Target, keepsAge: Bool = false, priority: Int32? = nil, skills: [SkillRequest]? = nil,
-            handle: Span? = nil
+            handle: TimeSpan? = nil
         ) {
             self.target = target
             self.keepsAge = keepsAge

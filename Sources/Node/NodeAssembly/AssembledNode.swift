@@ -185,7 +185,8 @@ public struct AssembledNode: Sendable {
         }
         let log = try ReplicatedLog(
             settings, recovered: storage.recovered,
-            writer: storage.writer, shelf: storage.shelf, loop: NIOEntityLoop(control.next()), clock: clock)
+            writer: storage.writer, snapshotStorage: storage.snapshotStorage, loop: NIOEntityLoop(control.next()),
+            clock: clock)
         // A log that begins counts as a forced recovery: the time of the start names it.
         let incarnation = UInt64(clamping: clock.now.microseconds)
         var node = ClusterNode.Settings(
@@ -234,7 +235,7 @@ public struct AssembledNode: Sendable {
             node,
             world: NodeWorld(
                 clock: clock, entityClock: entityClock, loops: loops.makeIterator().map { NIOEntityLoop($0) },
-                control: NIOEntityLoop(control.next()), log: log, shelf: storage.shelf,
+                control: NIOEntityLoop(control.next()), log: log, snapshotStorage: storage.snapshotStorage,
                 load: { [load = ProcessorLoad(cores: System.coreCount)] in load.thousandths },
                 disk: { [thread = storage.thread] in thread.counters.figures },
                 certificateEnds: { [credentials] in credentials.links.current.certificateExpiry },

@@ -6,8 +6,10 @@ import Testing
     private let unknown = CallError.outcomeUnknown("the connection was lost")
 
     /// What the caller is told, and after which time, when the tries fail like this and the last failure goes on.
-    private func end(_ failures: [CallError], patience: Span = .seconds(10), mayRepeat: Bool) -> (CallError, Span) {
-        var tries = CallTries(until: .zero + patience, mayRepeat: mayRepeat)
+    private func end(
+        _ failures: [CallError], timeout: TimeSpan = .seconds(10), mayRepeat: Bool
+    ) -> (CallError, TimeSpan) {
+        var tries = CallTries(until: .zero + timeout, mayRepeat: mayRepeat)
         var now = Instant.zero
         for number in 0..<1_000 {
             switch tries.next(after: failures[min(number, failures.count - 1)], at: now) {
@@ -23,7 +25,7 @@ import Testing
         let (error, waited) = end([.notExecuted(.notHere)], mayRepeat: false)
         #expect(error == .notExecuted(.notHere))
         #expect(waited > .milliseconds(700) && waited < .seconds(1))
-        #expect(end([.notExecuted(.notHere)], patience: .milliseconds(100), mayRepeat: true).1 < .milliseconds(100))
+        #expect(end([.notExecuted(.notHere)], timeout: .milliseconds(100), mayRepeat: true).1 < .milliseconds(100))
     }
 
     @Test func `an unknown outcome is repeated only where that is harmless, as long as the caller waits`() {

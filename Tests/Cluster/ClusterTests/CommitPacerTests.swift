@@ -5,7 +5,7 @@ import Testing
 @Suite struct CommitPacerTests {
     private let start = Instant(microseconds: 8_000_000_000)
 
-    private func busyPacer(interval: Span = .milliseconds(8)) -> CommitPacer {
+    private func busyPacer(interval: TimeSpan = .milliseconds(8)) -> CommitPacer {
         var pacer = CommitPacer(interval: interval)
         for _ in 0..<100 { pacer.sent(count: 1, overlaps: true, at: start) }
         return pacer

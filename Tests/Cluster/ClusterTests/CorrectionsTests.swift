@@ -22,7 +22,7 @@ import Testing
     {
         var corrections = Corrections()
         var now = begin
-        var pauses: [Span] = []
+        var pauses: [TimeSpan] = []
         for _ in 0..<6 {
             let noted = corrections.note(one, at: now)
             let end = try #require(noted)
@@ -30,7 +30,7 @@ import Testing
             #expect(corrections.take(at: end).shards == [one])
             now = end + .milliseconds(1)
         }
-        #expect(pauses == [300, 600, 1_200, 2_400, 2_400, 2_400].map(Span.milliseconds))
+        #expect(pauses == [300, 600, 1_200, 2_400, 2_400, 2_400].map(TimeSpan.milliseconds))
         let calm = now + Corrections.longest
         #expect(corrections.note(one, at: calm) == calm + Corrections.shortest)
         #expect(corrections.note(two, at: calm) == nil, "it is told at the same moment")

@@ -51,7 +51,7 @@ struct Counter: Entity, Equatable {
                 "ring", of: entity, audience: .agentSession, at: context.now,
                 [.init("number", .number(Double(number)))])
             return Decision(.done, events: [.took(number)], notices: [secret])
-        case .forget: return Decision(.done, events: [.took(0)], forgetsAnswers: true)
+        case .forget: return Decision(.done, events: [.took(0)], erasesCachedReplies: true)
         case .due: return Decision(.done, events: [.took(0)])
         case .recovered(let shard): return Decision(.done, events: [.sawRecovery(UInt64(shard.number))])
         }

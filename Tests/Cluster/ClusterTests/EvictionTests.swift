@@ -9,19 +9,19 @@ import Testing
 @Suite struct EvictionTests {
     private let n1 = NodeID("n1")
     private let shard = ShardID(0)
-    private let shelf = DiskShelf()
+    private let snapshotStorage = DiskSnapshotStorage()
     private let cluster: TestCluster
     private let ended: EntityID
     private let other: EntityID
 
     init() {
-        cluster = Self.cluster(shelf, format: .newest)
+        cluster = Self.cluster(snapshotStorage, format: .newest)
         (ended, other) = (cluster.counter(on: NodeID("n1")), cluster.counter(on: NodeID("n1"), skip: 1))
         cluster.call(.add(100), ended)
     }
 
-    private static func cluster(_ shelf: DiskShelf, format: FormatVersion) -> TestCluster {
-        TestCluster(nodes: 2, shardCount: 2, format: format, shelf: shelf) { settings in
+    private static func cluster(_ snapshotStorage: DiskSnapshotStorage, format: FormatVersion) -> TestCluster {
+        TestCluster(nodes: 2, shardCount: 2, format: format, snapshotStorage: snapshotStorage) { settings in
             settings.table = MethodTable()
             settings.table.register(EndingCounter.self)
             settings.history.evictAfter = .seconds(2)
@@ -49,7 +49,7 @@ import Testing
     @discardableResult private func evict() throws -> URL {
         pass(seconds: 3)
         try #require(isEvicted(in: cluster))
-        return URL(filePath: "\(shelf.path)/\(try #require(try shelf.flush().last).path(in: 0))")
+        return URL(filePath: "\(snapshotStorage.path)/\(try #require(try snapshotStorage.flush().last).path(in: 0))")
     }
 
     private func numbers(of entity: EntityID) -> [UInt64]? {
@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test func `nothing is evicted at format 23`() {
-        let old = Self.cluster(shelf, format: .v23)
+        let old = Self.cluster(snapshotStorage, format: .v23)
         old.call(.add(100), ended)
         old.settleAfterLosses()
         #expect(!isEvicted(in: old))
@@ -97,9 +97,9 @@ import Testing
     @Test func `a change takes effect once, and its replay needs no file`() throws {
         let file = try evict()
         restartFromSnapshot()
-        shelf.pauseReads()
+        snapshotStorage.pauseReads()
         let answers = (0..<2).map { _ in cluster.call(.add(5), ended, key: RequestKey(scope: "key", body: 1)) }
-        shelf.resumeReads()
+        snapshotStorage.resumeReads()
         cluster.settle()
         #expect(answers.map(\.reply) == [.total(105), .total(105)])
         try FileManager.default.removeItem(at: file)
@@ -139,8 +139,8 @@ import Testing
 
     @Test func `requests wait for a stalled disk in limited number, for a limited time`() throws {
         try evict()
-        shelf.pauseReads()
-        defer { shelf.resumeReads() }
+        snapshotStorage.pauseReads()
+        defer { snapshotStorage.resumeReads() }
         let answers = (0...4_096).map { _ in cluster.call(.view, ended) }
         #expect(answers[0].isOpen && answers[4_096].error == .notExecuted(.overloaded))
         pass(seconds: 4)
@@ -176,11 +176,11 @@ import Testing
         #expect(numbers(of: ended) == [100])
         for _ in 0..<12 {
             pass(seconds: 1)
-            try shelf.flush()
+            try snapshotStorage.flush()
         }
         #expect(numbers(of: ended) == [] && numbers(of: other) == [100])
         #expect(list(IndexQuery(.ended)) == [other.key])
-        #expect(try shelf.flush().map(\.displayedParts) == [1..<2])
+        #expect(try snapshotStorage.flush().map(\.displayedParts) == [1..<2])
         let events = try LoggedEntities.feedNotices(inLog: cluster.log(n1).records(of: shard))
         #expect(events.map(\.name) == ["queue.deleted"] && events.map(\.entity) == [ended])
     }

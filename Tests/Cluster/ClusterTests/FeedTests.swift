@@ -7,14 +7,14 @@ import Testing
 
 /// The event feed on whole nodes. The simulator's `FeedConsumer` adds replication, crashes and shard moves.
 @Suite struct FeedTests {
-    private static let day = Span.seconds(86_400)
+    private static let day = TimeSpan.seconds(86_400)
     private let n1 = NodeID("n1")
     private let n2 = NodeID("n2")
 
     private final class Outcome: Sendable { let result = Mutex<Result<FeedPage, FeedError>?>(nil) }
 
     private func start(
-        _ cluster: TestCluster, after position: FeedPosition?, limit: Int = 100, headsAge: Span = .zero
+        _ cluster: TestCluster, after position: FeedPosition?, limit: Int = 100, headsAge: TimeSpan = .zero
     ) -> Outcome {
         let (node, outcome) = (cluster.node(n1), Outcome())
         let isOfCounter: @Sendable (Notice) -> Bool = { $0.entity.kind == Counter.kind }
@@ -50,7 +50,7 @@ import Testing
         cluster.settle()
     }
 
-    private func pass(_ time: Span, in cluster: TestCluster) {
+    private func pass(_ time: TimeSpan, in cluster: TestCluster) {
         cluster.world.stall(time)
         cluster.world.advance(.seconds(1))
         cluster.settle()
@@ -58,23 +58,25 @@ import Testing
 
     @Test(arguments: [1, 7, 1_000])
     func `pages continue across merged files, unwritten parts and memory`(limit: Int) throws {
-        let shelf = DiskShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { $0.feedPartBytes = 100 }
+        let snapshotStorage = DiskSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) { $0.feedPartBytes = 100 }
         add(1...30, on: n1, in: cluster)
-        #expect(try shelf.flush().map(\.level) == [1, 0, 0])
+        #expect(try snapshotStorage.flush().map(\.level) == [1, 0, 0])
         add(31...40, on: n1, in: cluster)
         #expect(try readAll(cluster, limit: limit) == Array(1...40))
     }
 
     @Test func `pages continue across the blocks of a file, and inside a record`() throws {
-        let shelf = DiskShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { $0.feedPartBytes = 70_000 }
+        let snapshotStorage = DiskSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) {
+            $0.feedPartBytes = 70_000
+        }
         let counter = cluster.counter(on: n1)
         for round: UInt64 in 0..<20 {
             cluster.call(.passOn(to: counter.key, Array(round * 100..<round * 100 + 100)), counter)
             cluster.settle()
         }
-        #expect(try shelf.flush().count == 1)
+        #expect(try snapshotStorage.flush().count == 1)
         #expect(try !read(cluster, limit: 37).next.offsets.isEmpty)
         #expect(try readAll(cluster, limit: 137) == Array(0..<2_000))
     }
@@ -128,23 +130,23 @@ import Testing
     }
 
     @Test func `a damaged file stops its shard instead of leaving a gap`() throws {
-        let shelf = DiskShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { $0.feedPartBytes = 100 }
+        let snapshotStorage = DiskSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) { $0.feedPartBytes = 100 }
         add(1...10, on: n1, in: cluster)
-        let second = try #require(try shelf.flush().dropFirst().first)
-        try Data([1, 2, 3]).write(to: URL(filePath: "\(shelf.path)/\(second.path(in: 0))"))
+        let second = try #require(try snapshotStorage.flush().dropFirst().first)
+        try Data([1, 2, 3]).write(to: URL(filePath: "\(snapshotStorage.path)/\(second.path(in: 0))"))
         let page = try read(cluster)
         #expect(page.numbers == [1, 2, 3] && page.unavailable == [ShardID(0)])
-        #expect(try !shelf.flush().contains(second))
+        #expect(try !snapshotStorage.flush().contains(second))
     }
 
     @Test func `only a position that has missed an expired event is refused`() throws {
-        let shelf = DiskShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { $0.feedPartBytes = 100 }
+        let snapshotStorage = DiskSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) { $0.feedPartBytes = 100 }
         let unread = cluster.node(n1).feedStart
         add(1...4, on: n1, in: cluster)
         let (behind, current) = (try read(cluster, limit: 3).next, try read(cluster).next)
-        #expect(try shelf.flush().count == 1)
+        #expect(try snapshotStorage.flush().count == 1)
 
         pass(Self.day * 7, in: cluster)
         add(5...5, on: n1, in: cluster)
@@ -157,10 +159,10 @@ import Testing
         #expect(try read(cluster, after: current).numbers == [5])
         #expect(try read(cluster).numbers == [5])
         for _ in 0...cluster.map.groupCount {
-            try shelf.flush()
+            try snapshotStorage.flush()
             pass(.zero, in: cluster)
         }
-        #expect(try shelf.flush().isEmpty)
+        #expect(try snapshotStorage.flush().isEmpty)
     }
 
     @Test func `a position of another cluster or recovery epoch is refused`() throws {
@@ -175,12 +177,12 @@ import Testing
     }
 
     @Test func `a disk that falls behind limits the memory of the feed`() throws {
-        let shelf = DiskShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { $0.feedPartBytes = 1 }
+        let snapshotStorage = DiskSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) { $0.feedPartBytes = 1 }
         add(1...64, on: n1, in: cluster)
         let refused = cluster.call(.add(65), cluster.counter(on: n1))
         #expect(throws: CallError.notExecuted(.overloaded)) { try refused.results.first?.get() }
-        try shelf.flush()
+        try snapshotStorage.flush()
         add(65...65, on: n1, in: cluster)
         #expect(try read(cluster).numbers == Array(1...65))
     }

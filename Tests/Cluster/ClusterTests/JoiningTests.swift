@@ -134,7 +134,7 @@ import Testing
 /// When what a lost node kept is put on others without being asked.
 @Suite struct MissingNodesTests {
     private let ids = (1...5).map { NodeID("n\($0)") }
-    private let patience = Span.seconds(900)
+    private let timeout = TimeSpan.seconds(900)
 
     private func at(_ seconds: Int64) -> Instant { Instant(microseconds: seconds * 1_000_000) }
 
@@ -143,7 +143,7 @@ import Testing
         _ missing: inout MissingNodes, _ map: ShardMap, _ present: Set<NodeID>, from: Int64, to: Int64
     ) -> [(Int64, NodeID)] {
         stride(from: from, through: to, by: 2).compactMap { second in
-            missing.look(map, present: present, patience: patience, at: at(second)).map { (second, $0) }
+            missing.look(map, present: present, timeout: timeout, at: at(second)).map { (second, $0) }
         }
     }
 

@@ -32,7 +32,7 @@ final class LogCluster: @unchecked Sendable {
     ///   - away: a node that is cut off from the start.
     init(
         recovered: [String: RecoveredLog] = [:], full: Set<String> = [], away: String? = nil,
-        commitInterval: Span = .zero
+        commitInterval: TimeSpan = .zero
     ) throws {
         for id in map.nodes {
             let member = Member(clock: SetClock(world: world))
@@ -42,7 +42,7 @@ final class LogCluster: @unchecked Sendable {
             settings.commitInterval = commitInterval
             settings.dutyChanged = { member.duties.append($0) }
             let log = try ReplicatedLog(
-                settings, recovered: recovered[id.name] ?? .of([]), writer: member.writer, shelf: nil,
+                settings, recovered: recovered[id.name] ?? .of([]), writer: member.writer, snapshotStorage: nil,
                 loop: TestLoop(world: world),
                 clock: member.clock)
             member.log = log
@@ -68,7 +68,7 @@ final class LogCluster: @unchecked Sendable {
         return true
     }
 
-    func run(_ length: Span) {
+    func run(_ length: TimeSpan) {
         world.drain()
         world.advance(length)
     }
@@ -125,7 +125,7 @@ extension LogCluster.Member {
 /// Proof for `@unchecked Sendable`: used only through a ``LogCluster``, by one synchronous test.
 final class SetClock: NodeClock, @unchecked Sendable {
     private let world: TestWorld
-    var error = Span.zero
+    var error = TimeSpan.zero
 
     init(world: TestWorld) { self.world = world }
     var now: Instant { world.now + error }

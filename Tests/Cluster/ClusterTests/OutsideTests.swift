@@ -17,7 +17,7 @@ import Testing
         let world = TestWorld()
         let log = try ReplicatedLog(
             ReplicatedLog.Settings(node: ids[3], map: map, seed: 1), recovered: .of([]), writer: TestWriter(),
-            shelf: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
+            snapshotStorage: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
         log.open(ShardID(0)) { _ in }
         log.start(send: { _, _ in true }, telling: ShardLogListener())
         world.drain()
@@ -44,7 +44,7 @@ import Testing
         let world = TestWorld()
         let log = try ReplicatedLog(
             ReplicatedLog.Settings(node: ids[0], map: map, seed: 1), recovered: .of([]), writer: TestWriter(),
-            shelf: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
+            snapshotStorage: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
         for _ in 1...2 {
             log.denied(group, by: ids[2], leader: nil)
             world.advance(.milliseconds(900))
@@ -61,7 +61,7 @@ import Testing
         let world = TestWorld()
         let log = try ReplicatedLog(
             ReplicatedLog.Settings(node: nodes[3], map: map, seed: 1), recovered: .of([]), writer: TestWriter(),
-            shelf: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
+            snapshotStorage: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
         let first = try #require(log.leader(of: group))
         for _ in 1...3 { try log.denied(group, by: #require(log.leader(of: group)), leader: nil) }
         #expect(log.leader(of: group) == nodes[4], "none of the three leads it as yet")

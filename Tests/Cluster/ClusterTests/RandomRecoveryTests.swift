@@ -73,9 +73,9 @@ private struct RecoveryRun {
         let source = cluster.counter(on: node)
         // Only a counter that exists is told of recoveries.
         cluster.call(.add(0), source)
-        let view = cluster.call(.view, source, patience: .seconds(600))
+        let view = cluster.call(.view, source, timeout: .seconds(600))
         let command = CounterCommand.passOn(to: cluster.counter(on: target).key, [number])
-        let answer = cluster.call(command, source, patience: .seconds(600))
+        let answer = cluster.call(command, source, timeout: .seconds(600))
         sent[node, default: []].append(Sent(number: number, target: target, view: view, answer: answer))
     }
 

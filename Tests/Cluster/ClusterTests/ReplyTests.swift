@@ -150,7 +150,7 @@ import Testing
 
     @Test func `a reply that comes after its call has ended is passed over`() {
         let cluster = TestCluster(nodes: 2)
-        let answer = cluster.call(.add(4), cluster.counter(on: n2), from: n1, patience: .milliseconds(100))
+        let answer = cluster.call(.add(4), cluster.counter(on: n2), from: n1, timeout: .milliseconds(100))
         let call = cluster.takePosts { $0.frame.type == .call }
         cluster.world.advance(.seconds(1))
         guard case .outcomeUnknown = answer.error else {
@@ -177,7 +177,7 @@ import Testing
     @Test func `a call whose time is over when the loop gets to it is not executed`() {
         let cluster = TestCluster(nodes: 2)
         let counter = cluster.counter(on: n2)
-        let answer = cluster.call(.add(4), counter, from: n1, patience: .milliseconds(50))
+        let answer = cluster.call(.add(4), counter, from: n1, timeout: .milliseconds(50))
         let posts = cluster.takePosts { $0.frame.type == .call }
         #expect(posts.map(\.frame.remainingMilliseconds) == [50])
         cluster.world.isOnLoop = false
@@ -190,7 +190,7 @@ import Testing
 
     @Test func `a call whose time is not over is executed`() {
         let cluster = TestCluster(nodes: 2)
-        let answer = cluster.call(.add(4), cluster.counter(on: n2), from: n1, patience: .milliseconds(50))
+        let answer = cluster.call(.add(4), cluster.counter(on: n2), from: n1, timeout: .milliseconds(50))
         let posts = cluster.takePosts { $0.frame.type == .call }
         cluster.world.isOnLoop = false
         for post in posts { cluster.node(n2).received([post.frame], from: n1, on: .calls) }

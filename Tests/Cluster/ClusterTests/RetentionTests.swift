@@ -5,7 +5,7 @@ import Testing
 
 /// How long a shard keeps what its entities have put aside.
 @Suite struct RetentionTests {
-    private static let day = Span.seconds(86_400)
+    private static let day = TimeSpan.seconds(86_400)
     private let id = NodeID("n1")
     private let cluster = TestCluster(nodes: 1, shardCount: 1) { settings in
         settings.table.register(RegisterState.self)
@@ -19,7 +19,7 @@ import Testing
         cluster.settle()
     }
 
-    private func parts(after time: Span) -> Range<UInt64>? {
+    private func parts(after time: TimeSpan) -> Range<UInt64>? {
         cluster.world.stall(time)
         cluster.world.advance(.seconds(6))
         let found = Mutex<Range<UInt64>?>(nil)

@@ -9,7 +9,7 @@ import Testing
 /// A shard whose archive files are written more slowly than its entities put things aside.
 @Suite struct SlowArchiveTests {
     /// Does its work when the test says so.
-    private final class HeldShelf: SnapshotShelf {
+    private final class HeldSnapshotStorage: SnapshotStorage {
         private let works = Mutex<[@Sendable (inout SnapshotFiles) -> Void]>([])
 
         func run(_ work: @escaping @Sendable (inout SnapshotFiles) -> Void) { works.withLock { $0.append(work) } }
@@ -27,8 +27,8 @@ import Testing
         let path = FileManager.default.temporaryDirectory.appendingPathComponent("tandem-\(UUID())").path
         defer { try? FileManager.default.removeItem(atPath: path) }
         var files = SnapshotFiles(try POSIXDisk(root: path))
-        let shelf = HeldShelf()
-        let cluster = TestCluster(nodes: 1, shardCount: 1, shelf: shelf) { settings in
+        let snapshotStorage = HeldSnapshotStorage()
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: snapshotStorage) { settings in
             settings.table.register(RegisterState.self)
             settings.archivePartBytes = 1
         }
@@ -42,7 +42,7 @@ import Testing
         for _ in 1...16 { _ = try ask(.keep([1])) }
         #expect(throws: CallError.notExecuted(.overloaded)) { try ask(.keep([2])) }
         #expect(try ask(.write([3])) == .written(version: 17))
-        shelf.work(on: &files)
+        snapshotStorage.work(on: &files)
         #expect(try ask(.keep([4])) == .written(version: 18))
     }
 }

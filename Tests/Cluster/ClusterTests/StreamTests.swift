@@ -178,7 +178,7 @@ import Testing
     }
 
     /// Streams are acknowledged with each tick.
-    private static let acknowledging = Span.milliseconds(300)
+    private static let acknowledging = TimeSpan.milliseconds(300)
 
     private func bring(_ commands: [[UInt8]], from first: UInt64, _ to: (TestCluster, EntityID, ShardID)) -> UInt64? {
         let (cluster, target, source) = to

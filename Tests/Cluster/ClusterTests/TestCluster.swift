@@ -35,15 +35,16 @@ final class TestCluster: @unchecked Sendable {
     private var machines: [NodeID: Machine] = [:]
     private let adapt: (inout ClusterNode.Settings) -> Void
     /// Shared by all nodes.
-    private let shelf: (any SnapshotShelf)?
+    private let snapshotStorage: (any SnapshotStorage)?
     private var cut: Set<NodeID> = []
 
     init(
-        nodes: Int, shardCount: UInt32 = 8, format: FormatVersion = .newest, shelf: (any SnapshotShelf)? = nil,
+        nodes: Int, shardCount: UInt32 = 8, format: FormatVersion = .newest,
+        snapshotStorage: (any SnapshotStorage)? = nil,
         adapting adapt: @escaping (inout ClusterNode.Settings) -> Void = { _ in }
     ) {
         self.adapt = adapt
-        self.shelf = shelf
+        self.snapshotStorage = snapshotStorage
         let ids = (1...nodes).map { NodeID("n\($0)") }
         map = ShardMap(shardCount: shardCount, nodes: ids, format: format)
         for id in ids { machines[id] = Machine(log: TestLog(map: map)) }
@@ -78,7 +79,8 @@ final class TestCluster: @unchecked Sendable {
         let node = ClusterNode(
             settings,
             world: NodeWorld(
-                clock: TestClock(world: world), loops: [loop], log: machine.log, shelf: shelf, seed: machine.lives))
+                clock: TestClock(world: world), loops: [loop], log: machine.log, snapshotStorage: snapshotStorage,
+                seed: machine.lives))
         machine.running = (node, loop)
         node.start(transport: TestTransport(cluster: self, from: id))
         for peer in map.nodes where peer != id { connect(id, peer) }
@@ -160,13 +162,13 @@ final class TestCluster: @unchecked Sendable {
     }
 
     /// What nobody waits for is logged by then.
-    private static let companyTime = Span.milliseconds(21)
+    private static let batchDelay = TimeSpan.milliseconds(21)
 
     /// Delivers everything, and what follows from it.
     func settle() {
         for _ in 0..<10_000 {
             world.drain()
-            if posts.isEmpty { world.advance(Self.companyTime) }
+            if posts.isEmpty { world.advance(Self.batchDelay) }
             guard !posts.isEmpty else { return }
             deliver(posts.removeFirst())
         }
@@ -201,10 +203,10 @@ final class TestCluster: @unchecked Sendable {
     @discardableResult
     func call(
         _ command: CounterCommand, _ entity: EntityID, from id: NodeID? = nil, key: RequestKey? = nil,
-        patience: Span = .seconds(5), trace: TraceContext = .none
+        timeout: TimeSpan = .seconds(5), trace: TraceContext = .none
     ) -> Answer {
         let answer = Answer()
-        let context = CallContext(key: key, patience: patience, trace: trace)
+        let context = CallContext(key: key, timeout: timeout, trace: trace)
         node(id ?? home(of: entity)).submit(command, to: entity, context: context) { answer.take($0) }
         world.drain()
         return answer
@@ -213,7 +215,7 @@ final class TestCluster: @unchecked Sendable {
     /// What is committed of a counter.
     func committed(_ entity: EntityID) -> Counter? {
         let found = Found()
-        world.advance(Self.companyTime)
+        world.advance(Self.batchDelay)
         node(home(of: entity)).inspect { inspection in
             if let counter = inspection.entities[entity] as? Counter { found.counter = counter }
         }

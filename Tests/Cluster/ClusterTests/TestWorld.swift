@@ -22,7 +22,7 @@ final class TestWorld: @unchecked Sendable {
 
     func execute(_ work: @escaping @Sendable () -> Void) { ready.append(work) }
 
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         lastOrder += 1
         timers.append(Timer(due: now + delay, order: lastOrder, work: work))
     }
@@ -45,7 +45,7 @@ final class TestWorld: @unchecked Sendable {
     }
 
     /// Time goes on; timers run at their time.
-    func advance(_ length: Span) {
+    func advance(_ length: TimeSpan) {
         let end = now + length
         drain()
         while let next = timers.indices.min(by: {
@@ -63,7 +63,7 @@ final class TestWorld: @unchecked Sendable {
     }
 
     /// Time goes on while the loop is busy with something else: no timer runs.
-    func stall(_ length: Span) { now = now + length }
+    func stall(_ length: TimeSpan) { now = now + length }
 }
 
 struct TestClock: NodeClock {
@@ -82,7 +82,7 @@ final class TestLoop: EntityLoop, Sendable {
     func execute(_ work: @escaping @Sendable () -> Void) {
         world.execute { if self.isAlive.load(ordering: .relaxed) { work() } }
     }
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         world.schedule(after: delay) { if self.isAlive.load(ordering: .relaxed) { work() } }
     }
 }

@@ -54,7 +54,7 @@ import Testing
     @Test func `a call that is not executed is told of as an error`() throws {
         let cluster = TestCluster(nodes: 2)
         let counter = cluster.counter(on: n2)
-        let answer = cluster.call(.add(4), counter, from: n1, patience: .milliseconds(50), trace: trace)
+        let answer = cluster.call(.add(4), counter, from: n1, timeout: .milliseconds(50), trace: trace)
         let posts = cluster.takePosts { $0.frame.type == .call && $0.frame.trace.isTraced }
         cluster.world.isOnLoop = false
         for post in posts { cluster.node(n2).received([post.frame], from: n1, on: .calls) }

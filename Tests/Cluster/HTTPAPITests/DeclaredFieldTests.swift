@@ -11,7 +11,7 @@ import Testing
     struct Desk: WireValue, Equatable {  // wire: since=23
         var name = ""
         var callback = CallbackRules()
-        var hold = Span.seconds(30)  // wire: since=24
+        var hold = TimeSpan.seconds(30)  // wire: since=24
     }
 
     private static let mapping: JSONMapping<Desk> = {

@@ -88,7 +88,7 @@ struct TestServer: Sendable {
     func leads(_ entity: EntityID) -> Bool { node.leader(of: node.map.shard(of: entity)) == node.id }
 
     static func token(
-        _ subject: String, _ roles: [String], divisions: [String] = ["*"], expiresIn: Span = .seconds(3_600)
+        _ subject: String, _ roles: [String], divisions: [String] = ["*"], expiresIn: TimeSpan = .seconds(3_600)
     ) throws -> String {
         guard let key else { throw TestFailure("no token key") }
         return try key.sign(

@@ -24,7 +24,7 @@ enum Grown {
         var name: String
         var retries = 3  // wire: since=24 as=varint
         var version: UInt64
-        var pauses: [Span] = []  // wire: since=24 limit=2
+        var pauses: [TimeSpan] = []  // wire: since=24 limit=2
     }
 
     enum Command: WireValue, Equatable {  // wire: since=23

@@ -26,24 +26,24 @@ import Testing
     }
 
     @Test func `a span from seconds or by a factor saturates`() {
-        #expect(Span.seconds(.max) == .microseconds(.max))
-        #expect(Span.seconds(.min) == .microseconds(.min))
-        #expect(Span.milliseconds(.max) == .microseconds(.max))
-        #expect(Span.seconds(3) * .max == .microseconds(.max))
-        #expect(Span.seconds(-3) * .max == .microseconds(.min))
-        #expect(Span.seconds(3) * 2 == .seconds(6))
+        #expect(TimeSpan.seconds(.max) == .microseconds(.max))
+        #expect(TimeSpan.seconds(.min) == .microseconds(.min))
+        #expect(TimeSpan.milliseconds(.max) == .microseconds(.max))
+        #expect(TimeSpan.seconds(3) * .max == .microseconds(.max))
+        #expect(TimeSpan.seconds(-3) * .max == .microseconds(.min))
+        #expect(TimeSpan.seconds(3) * 2 == .seconds(6))
     }
 
     @Test func `milliseconds and seconds are read off`() {
         #expect(Instant(microseconds: 1_999).milliseconds == 1)
-        #expect(Span.microseconds(2_500).milliseconds == 2)
-        #expect(Span.microseconds(2_500_000).seconds == 2.5)
+        #expect(TimeSpan.microseconds(2_500).milliseconds == 2)
+        #expect(TimeSpan.microseconds(2_500_000).seconds == 2.5)
     }
 
     @Test func `instants and spans are ordered`() {
         #expect(now < now + .microseconds(1))
         #expect(!(now < now))
-        #expect(Span.milliseconds(1) < .milliseconds(2))
+        #expect(TimeSpan.milliseconds(1) < .milliseconds(2))
         #expect(Instant.zero < .distantFuture)
     }
 }

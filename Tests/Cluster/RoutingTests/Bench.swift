@@ -50,7 +50,7 @@ struct Bench<E: Entity & Equatable> where E.Event: Equatable {
         if let replica { #expect(replica.state.stateBytes == bytes) }
     }
 
-    mutating func wait(_ length: Span) { now = now + length }
+    mutating func wait(_ length: TimeSpan) { now = now + length }
 
     /// Time goes on to the next timer, which is decided.
     @discardableResult

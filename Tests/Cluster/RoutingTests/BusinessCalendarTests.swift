@@ -37,11 +37,11 @@ import Testing
             let (hasHours, hasHolidays) = (random.chance(850), random.chance(700))
             let calendar = BusinessCalendar(hours: hasHours ? hours : nil, holidays: hasHolidays ? holidays : nil)
             let start = Instant.zero + .seconds(random.pick(0...300) * Self.step)
-            var (now, passed) = (start, Span.zero)
+            var (now, passed) = (start, TimeSpan.zero)
             var (delays, expected) = ([passed], [now])
             for _ in 0..<random.pick(1...700) {
                 if !hasHours || isOpen(now), !hasHolidays || !isHoliday(now) {
-                    for part in [Span.milliseconds(1), .seconds(Self.step)] {
+                    for part in [TimeSpan.milliseconds(1), .seconds(Self.step)] {
                         delays.append(passed + part)
                         expected.append(now + part)
                     }

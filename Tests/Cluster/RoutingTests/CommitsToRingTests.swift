@@ -70,7 +70,7 @@ private struct CommitTrace {
 
     init() { follow(.agent(.setPresence(.available, onQueue: true))) }
 
-    mutating func wait(_ length: Span) { now = now + length }
+    mutating func wait(_ length: TimeSpan) { now = now + length }
 
     /// Delivers a request and all that follows from it. The end of a bid window follows from the bid that opened it.
     mutating func follow(_ request: Word) {

@@ -35,7 +35,7 @@ import Testing
         let change: @Sendable (inout QueueSettings) -> Void
     }
 
-    private static func member(ring: Int = 1, delay: Span = .zero) -> [Membership] {
+    private static func member(ring: Int = 1, delay: TimeSpan = .zero) -> [Membership] {
         var member = Membership(ben)
         (member.ring, member.delay) = (ring, delay)
         return [Membership(ann), member]

@@ -170,7 +170,7 @@ import Testing
 
     @Test func `an exclusion still holds in the moment in which it ends`() {
         // The command itself comes a microsecond later.
-        for (late, isExcluded) in [(Span.microseconds(-1), true), (.zero, false)] {
+        for (late, isExcluded) in [(TimeSpan.microseconds(-1), true), (.zero, false)] {
             var conversation = Bench.conversation()
             let declined = conversation.attempt(1, .declined)
             conversation.give(.change(toHelp))

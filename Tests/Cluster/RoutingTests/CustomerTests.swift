@@ -99,7 +99,7 @@ import Testing
     @Test func `what is kept for some time leaves the customer at its end`() {
         var bench = Bench<CustomerState>(Samples.zoe.key)
         bench.give(.create(Samples.profile, []))
-        let day = Span.seconds(86_400)
+        let day = TimeSpan.seconds(86_400)
         let events = [2, 64].map { JourneyEvent("visit", at: bench.now, until: bench.now + day * $0) }
         for event in events { #expect(bench.give(.add(event)).archived == [event.archived()]) }
         for left in [[events[1]], []] {

@@ -4,7 +4,7 @@ import Testing
 
 /// The keys of a customer, and what they seal.
 @Suite struct DataKeysTests {
-    private let day = Span.seconds(86_400)
+    private let day = TimeSpan.seconds(86_400)
 
     private func store() -> Bench<DataKeysState> {
         var bench = Bench<DataKeysState>(Samples.zoe.key)

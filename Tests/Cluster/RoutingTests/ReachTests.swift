@@ -7,7 +7,7 @@ import Testing
     private typealias Word = To<QueueCommand>
 
     /// Due commands until `length` has passed.
-    private func pass(_ length: Span, _ agent: inout Bench<AgentState>) -> [Said<AgentState>] {
+    private func pass(_ length: TimeSpan, _ agent: inout Bench<AgentState>) -> [Said<AgentState>] {
         let end = agent.now + length
         var said: [Said<AgentState>] = []
         while let due = agent.state.nextDue(soft: agent.soft), due <= end { said.append(agent.passTime()) }

@@ -15,7 +15,7 @@ import Testing
             let range = told.corrected(ExpectedWait(seconds: 100, low: 10.5, high: 230))
             #expect(range.low <= 100 && range.high >= 100 && range.seconds == 100)
             let wait = -log(Double.random(in: 0.000_001...1, using: &random)) * 100 * factor
-            told.ended(range, after: Span(microseconds: Int64(wait * 1_000_000)))
+            told.ended(range, after: TimeSpan(microseconds: Int64(wait * 1_000_000)))
             if number >= 10_000, range.low <= wait, wait <= range.high { within += 1 }
         }
         #expect((7_700...8_300).contains(within), "\(within) of 10,000")

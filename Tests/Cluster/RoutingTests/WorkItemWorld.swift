@@ -74,7 +74,7 @@ struct WorkItemWorld {
     }
 
     /// Fires the timers of this period in order. Messages stay in flight unless `delivering`.
-    mutating func run(for length: Span, delivering: Bool = true) throws {
+    mutating func run(for length: TimeSpan, delivering: Bool = true) throws {
         let end = item.now + length
         for name in ["ann", "ben"] { try send(AgentCommand.here(session: 1), to: name) }
         for _ in 0..<10_000 {

@@ -4,7 +4,7 @@ import Testing
 
 /// Plans, with all times in hours.
 @Suite struct WorkPlanTests {
-    private func hours(_ count: Int64) -> Span { .seconds(count * 3_600) }
+    private func hours(_ count: Int64) -> TimeSpan { .seconds(count * 3_600) }
     private func at(_ hour: Int64) -> Instant { .zero + hours(hour) }
 
     /// Fires the plan's timers up to an hour, and compares each hour and effect.

@@ -5,7 +5,7 @@ import Scenarios
 
 /// Section 5: what becomes of an interaction, from its arrival to its end.
 extension ReferencePlayer {
-    private static let exclusion = Span.seconds(30)
+    private static let exclusion = TimeSpan.seconds(30)
 
     // MARK: into the line
 
@@ -280,7 +280,9 @@ extension ReferencePlayer {
         agents[agent].works[work].runsSince = nil
         if let item = agents[agent].works[work].item {
             guard agents[agent].works[work].role == .owner else { return }
-            items[item].left = items[item].left.map { Span(microseconds: $0.microseconds - (now - since).microseconds) }
+            items[item].left = items[item].left.map {
+                TimeSpan(microseconds: $0.microseconds - (now - since).microseconds)
+            }
         } else if let until = agents[agent].works[work].busyUntil {
             agents[agent].works[work].busyUntil = now + (until - now)
         }
@@ -342,7 +344,7 @@ extension ReferencePlayer {
             return leave(agent, work)
         }
         let wanted = items[item].plan.afterContact
-        let length: Span
+        let length: TimeSpan
         var isCutOff = false
         switch rules(of: item).offers.afterContactWork {
         case .none, .optional, .agentRequested: length = .zero

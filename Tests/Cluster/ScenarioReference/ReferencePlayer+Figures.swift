@@ -34,9 +34,9 @@ extension ReferencePlayer {
         let recent = ledger.samples.filter {
             $0.agent == agent && served.contains($0.queue) && $0.at.microseconds >= from
         }
-        let total = recent.reduce(Span.zero) { $0 + $1.length }
+        let total = recent.reduce(TimeSpan.zero) { $0 + $1.length }
         guard served.contains(queue), total >= .seconds(300) else { return 1_000 }
-        let here = recent.filter { $0.queue == queue }.reduce(Span.zero) { $0 + $1.length }
+        let here = recent.filter { $0.queue == queue }.reduce(TimeSpan.zero) { $0 + $1.length }
         return max(50, (Double(here.microseconds) * 1_000 / Double(total.microseconds)).rounded())
     }
 
@@ -67,7 +67,7 @@ extension ReferencePlayer {
         struct Sample {
             var queue: QueueID
             var media: MediaType
-            var length: Span
+            var length: TimeSpan
             var agent: Int
             var at: Instant
         }
@@ -89,14 +89,14 @@ extension ReferencePlayer {
         private var entries: [Int: (queue: Scenario.Queue, media: MediaType)] = [:]
         var samples: [Sample] = []
         private var marks: [Mark] = []
-        private var waits: [Span] = []
-        private var answerWaits: [Span] = []
-        private var onQueue = Span.zero
-        private var busy = Span.zero
+        private var waits: [TimeSpan] = []
+        private var answerWaits: [TimeSpan] = []
+        private var onQueue = TimeSpan.zero
+        private var busy = TimeSpan.zero
         /// The same until the last event that was told.
-        private var settled = (onQueue: Span.zero, busy: Span.zero)
+        private var settled = (onQueue: TimeSpan.zero, busy: TimeSpan.zero)
 
-        static let shortAbandon = Span.seconds(5)
+        static let shortAbandon = TimeSpan.seconds(5)
 
         mutating func offered(_ item: Int, _ queue: Scenario.Queue, _ media: MediaType, at now: Instant) {
             counts.offered += 1
@@ -111,7 +111,7 @@ extension ReferencePlayer {
         }
 
         mutating func answered(
-            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: Span, at now: Instant
+            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at now: Instant
         ) {
             counts.answered += 1
             left(item, at: now)
@@ -124,7 +124,7 @@ extension ReferencePlayer {
 
         /// An agent had taken it, and called in vain.
         mutating func notReached(
-            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: Span, at time: Instant
+            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at time: Instant
         ) {
             counts.answered -= 1
             entries[item] = (queue, media)
@@ -137,9 +137,9 @@ extension ReferencePlayer {
         }
 
         /// Somebody had answered, but not for long.
-        mutating func neverJoined(after wait: Span) { if wait > .zero { waits.append(wait) } }
+        mutating func neverJoined(after wait: TimeSpan) { if wait > .zero { waits.append(wait) } }
 
-        mutating func abandoned(_ queue: Scenario.Queue, _ media: MediaType, after wait: Span, at now: Instant) {
+        mutating func abandoned(_ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at now: Instant) {
             counts.abandoned += 1
             waits.append(wait)
             guard wait < Self.shortAbandon else { return }
@@ -147,7 +147,8 @@ extension ReferencePlayer {
             if target(queue, media) != nil { marks.append(Mark(kind: .shortAbandon, queue: queue.id, at: now)) }
         }
 
-        mutating func handled(_ queue: QueueID, _ media: MediaType, _ length: Span, by agent: Int, at now: Instant) {
+        mutating func handled(_ queue: QueueID, _ media: MediaType, _ length: TimeSpan, by agent: Int, at now: Instant)
+        {
             samples.append(Sample(queue: queue, media: media, length: length, agent: agent, at: now))
         }
 
@@ -161,7 +162,7 @@ extension ReferencePlayer {
 
         mutating func settle() { settled = (onQueue, busy) }
 
-        private func target(_ queue: Scenario.Queue, _ media: MediaType) -> Span? {
+        private func target(_ queue: Scenario.Queue, _ media: MediaType) -> TimeSpan? {
             if let target = queue.serviceLevel[media] { return target }
             switch media {
             case .voice, .chat, .message: return .seconds(20)
@@ -187,7 +188,7 @@ extension ReferencePlayer {
             if left > 0 { figures.abandonRate = Double(counts.abandoned) / Double(left) }
             if !answerWaits.isEmpty {
                 figures.averageSpeedOfAnswerSeconds =
-                    answerWaits.reduce(Span.zero) { $0 + $1 }.seconds / Double(answerWaits.count)
+                    answerWaits.reduce(TimeSpan.zero) { $0 + $1 }.seconds / Double(answerWaits.count)
             }
             figures.longestWaitSeconds = waits.max()?.seconds
             figures.serviceLevel = serviceLevel(marks)

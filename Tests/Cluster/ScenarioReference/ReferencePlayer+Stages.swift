@@ -160,7 +160,7 @@ extension ReferencePlayer {
         let rules = rules(of: item)
         let entered = items[item].stageEntered
         var times = [stageEnd(of: item)].compactMap(\.self)
-        var waits: [Span] = []
+        var waits: [TimeSpan] = []
         switch items[item].stages.first {
         case .preferred: waits = rules.routing.preferred.rules.map(\.wait)
         case .own:

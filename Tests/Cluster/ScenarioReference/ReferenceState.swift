@@ -31,7 +31,7 @@ extension ReferencePlayer {
         var basePriority: Int32 = 0
         /// What its rank counts from.
         var since = Instant.zero
-        var ageOffset = Span.zero
+        var ageOffset = TimeSpan.zero
         /// When it came into this queue.
         var entered = Instant.zero
         var sequence = 0
@@ -48,7 +48,7 @@ extension ReferencePlayer {
         var refusals = 0
         var retryAt = Instant(microseconds: .min)
         /// What is left of its handle time.
-        var left: Span?
+        var left: TimeSpan?
         var hasBeenAnswered = false
         var dialled = 0
         /// At which its queue calls it, or has called it.
@@ -102,7 +102,7 @@ extension ReferencePlayer {
         var busyUntil: Instant?
         var answersAt: Instant?
         /// The queue answers for the agent.
-        var alerted = Span.zero
+        var alerted = TimeSpan.zero
         var isAutomatic = false
         /// What was asked for when it was offered; later edits leave the offer alone.
         var asked: [SkillRequest] = []

@@ -111,12 +111,12 @@ package struct ScenarioGenerator {
         elements.filter { _ in random.chance(perThousand) }
     }
 
-    private mutating func span(_ seconds: ClosedRange<Int64>) -> Span {
-        let whole = Span.seconds(random.pick(seconds))
+    private mutating func span(_ seconds: ClosedRange<Int64>) -> TimeSpan {
+        let whole = TimeSpan.seconds(random.pick(seconds))
         return isCoarse ? whole : whole + .milliseconds(random.pick(0...999))
     }
 
-    private mutating func apart(_ seconds: ClosedRange<Int64>) -> Span {
+    private mutating func apart(_ seconds: ClosedRange<Int64>) -> TimeSpan {
         tick += 1
         return span(seconds) + .microseconds(tick)
     }
@@ -238,7 +238,7 @@ package struct ScenarioGenerator {
         }
         if random.chance(isMixed ? 900 : 450) { utilization(&agent.utilization) }
         if random.chance(500) { agent.reconnect = span(5...120) }
-        agent.idleSince = Instant.zero + Span.seconds(-random.pick(0...100))
+        agent.idleSince = Instant.zero + TimeSpan.seconds(-random.pick(0...100))
         if random.chance(150) { agent.presence = .away }
         agent.onQueue = agent.presence == .available && random.chance(900)
         return agent

@@ -158,11 +158,11 @@ import Testing
         #expect(calls.allSatisfy { $0.at >= .zero + .seconds(3_600) && $0.at < .zero + .seconds(39_600) })
         // Within five standard errors: of 10,000 calls 100, of their mean handle time 1 s, of their mean patience 1 s.
         #expect(abs(calls.count - 10_000) < 500)
-        func mean(_ length: (Scenario.Interaction) -> Span?) -> Double {
+        func mean(_ length: (Scenario.Interaction) -> TimeSpan?) -> Double {
             calls.reduce(0) { $0 + (length($1)?.seconds ?? 0) } / Double(calls.count)
         }
         #expect(abs(mean(\.handle) - 200) < 5 && abs(mean(\.patience) - 100) < 5 && mean(\.afterContact) == 3)
-        func share(_ length: Span) -> Double {
+        func share(_ length: TimeSpan) -> Double {
             Double(calls.count { ($0.patience ?? .zero) > length }) / Double(calls.count)
         }
         // Of an exponential length e⁻¹ are longer than the mean, e⁻² longer than two of them.

@@ -107,8 +107,8 @@ import Testing
 
 /// The last seconds of a run have checks of their own, beside those that go on all the time.
 @Suite struct LastSecondsTests {
-    @Test(arguments: [Span.seconds(15), .microseconds(1)])
-    func `a violation shortly before the end is reported`(_ before: Span) async {
+    @Test(arguments: [TimeSpan.seconds(15), .microseconds(1)])
+    func `a violation shortly before the end is reported`(_ before: TimeSpan) async {
         let (sound, broken) = await onThread {
             let settings = SimulationRun.Settings(isFaultFree: true)
             let sound = SimulationRun(seed: 1, settings: settings).run()

@@ -50,7 +50,7 @@ enum Entities {
         var now: Instant
 
         /// Timers that come due on the way are told, as a shard tells them.
-        mutating func pass(_ span: Span) throws(FuzzTarget.Finding) {
+        mutating func pass(_ span: TimeSpan) throws(FuzzTarget.Finding) {
             let end = now + span
             for _ in 0..<8 {
                 guard let due = state.nextDue(soft: soft), due <= end else { break }

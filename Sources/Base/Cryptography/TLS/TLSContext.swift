@@ -132,7 +132,9 @@ public final class TLSContext: @unchecked Sendable {
     }
 
     /// The handler of the accepting side of one connection.
-    public func makeServerHandler(handshakeTimeout: Span = TLSHandler.handshakeTimeout) throws(TLSError) -> TLSHandler {
+    public func makeServerHandler(
+        handshakeTimeout: TimeSpan = TLSHandler.handshakeTimeout
+    ) throws(TLSError) -> TLSHandler {
         let expectation: PeerExpectation
         switch use {
         case .cluster(let cluster): expectation = .node(cluster: cluster, nil)
@@ -145,7 +147,7 @@ public final class TLSContext: @unchecked Sendable {
 
     /// The handler of the connecting side of one connection to a node of this cluster, to this very one if it is given.
     public func makeClientHandler(
-        expecting node: NodeID? = nil, handshakeTimeout: Span = TLSHandler.handshakeTimeout
+        expecting node: NodeID? = nil, handshakeTimeout: TimeSpan = TLSHandler.handshakeTimeout
     ) throws(TLSError) -> TLSHandler {
         guard case .cluster(let cluster) = use else { throw .configuration("only a cluster context dials nodes") }
         let session = try TLSSession(
@@ -156,7 +158,7 @@ public final class TLSContext: @unchecked Sendable {
     /// The handler of the connecting side of one connection to a server.
     /// - Parameter host: the DNS name or IP address that the server's certificate must carry.
     public func makeClientHandler(
-        host: String, handshakeTimeout: Span = TLSHandler.handshakeTimeout
+        host: String, handshakeTimeout: TimeSpan = TLSHandler.handshakeTimeout
     ) throws(TLSError) -> TLSHandler {
         let session = try TLSSession(context: self, side: .connecting, expectation: .host(host))
         return TLSHandler(session: session, handshakeTimeout: handshakeTimeout)

@@ -15,7 +15,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     public typealias OutboundOut = ByteBuffer
 
     /// A handshake that takes longer fails.
-    public static let handshakeTimeout = Span.seconds(10)
+    public static let handshakeTimeout = TimeSpan.seconds(10)
     /// Bytes that may be written before the handshake ends.
     public static let heldBackLimit = 1 << 20
     /// How long a closing side waits for its last bytes to leave, or for the other side to have read an alert.
@@ -40,7 +40,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     }
 
     private let session: TLSSession
-    private let timeout: Span
+    private let timeout: TimeSpan
     /// Called on the channel's loop when the connection fails.
     public var onFailure: (@Sendable (TLSError) -> Void)?
     private var state: State
@@ -55,7 +55,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     private var isOutputClosed = false
     private var isLingering = false
 
-    init(session: TLSSession, handshakeTimeout: Span) {
+    init(session: TLSSession, handshakeTimeout: TimeSpan) {
         self.session = session
         timeout = handshakeTimeout
         state = .idle

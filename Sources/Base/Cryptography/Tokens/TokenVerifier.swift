@@ -28,11 +28,11 @@ public final class TokenVerifier: Sendable {
 
     private let ownKeys: (any KeySource)?
     private let providers: [Provider]
-    private let leeway: Span
+    private let leeway: TimeSpan
     private let known = Mutex(Cache())
 
     /// - Parameter leeway: the tolerance for an issuer's clock. It applies to every `nbf`, and to a provider's `exp`.
-    public init(ownKeys: (any KeySource)?, providers: [Provider] = [], leeway: Span = .zero) {
+    public init(ownKeys: (any KeySource)?, providers: [Provider] = [], leeway: TimeSpan = .zero) {
         (self.ownKeys, self.providers, self.leeway) = (ownKeys, providers, leeway)
     }
 

@@ -80,5 +80,5 @@ package struct DevCredentials: Sendable {
         return details.notBefore <= now && now + Self.days(certificateDays / 2) < details.notAfter
     }
 
-    private static func days(_ count: Int) -> Span { .seconds(Int64(count) * 86_400) }
+    private static func days(_ count: Int) -> TimeSpan { .seconds(Int64(count) * 86_400) }
 }

@@ -37,10 +37,10 @@ extension Worktype {
         self.skills = try reader.readList(limit: RoutingRequest.skillLimit)
         self.distribution = try reader.read()
         self.pullIgnoresCapacity = try reader.readFlag()
-        self.sla = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.sla = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.calendar = try reader.readOptional()
         self.holidays = try reader.readOptional()
-        self.dueSoon = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.dueSoon = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.escalations = try reader.readList(limit: Escalation.limit)
         self.overflow = try reader.readOptional()
         self.reprioritise = try reader.readOptional()
@@ -80,8 +80,8 @@ extension Worktype.Defaults {
         self.queue = try reader.readOptional()
         self.workbin = try reader.readOptional()
         self.priority = try reader.read(Int32.self)
-        self.due = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
-        self.expiration = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.due = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
+        self.expiration = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
     }
 }
 
@@ -111,7 +111,7 @@ extension Worktype.Overflow {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.wait = Span(microseconds: try reader.read(Int64.self))
+        self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
         self.queue = try reader.read()
     }
 }

@@ -15,8 +15,8 @@ public struct RuleDataState: Entity, Equatable {
     public static func freshSoft() -> Soft { Soft() }
 
     private static let version: UInt8 = 1
-    private static let shortestInterval = Span.seconds(600)
-    private static let longestInterval = Span.seconds(86_400)
+    private static let shortestInterval = TimeSpan.seconds(600)
+    private static let longestInterval = TimeSpan.seconds(86_400)
 
     private let key: String
     private var data: RuleData?

@@ -14,7 +14,7 @@ public struct TableUsage: Sendable, Equatable, WireValue {
     public var evaluations: UInt64 { latency.total }
 
     /// - Parameter rows: nil if the evaluation failed.
-    public mutating func count(rows: [Int]?, taking duration: Span, at time: Instant) {
+    public mutating func count(rows: [Int]?, taking duration: TimeSpan, at time: Instant) {
         if rows == nil { failed += 1 } else if rows == [] { noMatch += 1 }
         for row in rows ?? [] { hits[row, default: 0] += 1 }
         latency.add(microseconds: UInt64(clamping: duration.microseconds))

@@ -52,7 +52,7 @@ extension Worktype {
     /// Returns the plan of a new item.
     /// - Parameter sla: replaces the worktype's SLA.
     public func plan(
-        at now: Instant, sla: Span? = nil, due: Instant?, attributes: [Attribute], _ calendar: BusinessCalendar
+        at now: Instant, sla: TimeSpan? = nil, due: Instant?, attributes: [Attribute], _ calendar: BusinessCalendar
     ) throws(BusinessCalendar.Exhausted) -> WorkPlan {
         var escalations = escalations
         if let overflow { escalations.append(Escalation(.after(overflow.wait), .moveToQueue(overflow.queue))) }
@@ -63,7 +63,7 @@ extension Worktype {
     /// Returns the plan of an item that resumes, or whose SLA, due date or attributes change.
     /// The item keeps the escalations that it was created with, and gets the current priority rules.
     public func replan(
-        _ plan: WorkPlan, resumingAt resume: Instant? = nil, sla: Span?, due: Instant?, attributes: [Attribute],
+        _ plan: WorkPlan, resumingAt resume: Instant? = nil, sla: TimeSpan?, due: Instant?, attributes: [Attribute],
         _ calendar: BusinessCalendar
     ) throws(BusinessCalendar.Exhausted) -> WorkPlan {
         var plan = plan

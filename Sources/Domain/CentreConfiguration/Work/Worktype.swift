@@ -21,9 +21,9 @@ public struct Worktype: Sendable, Equatable, WireValue {  // wire: since=24
         public var workbin: String?  // api: .identifier
         public var priority: Int32 = 0  // api: .priority
         /// From creation to the due date, including closed hours.
-        public var due: Span?  // api: .workDuration name=dueSeconds
+        public var due: TimeSpan?  // api: .workDuration name=dueSeconds
         /// From creation to expiry, including closed hours.
-        public var expiration: Span?  // api: .workDuration name=expirationSeconds
+        public var expiration: TimeSpan?  // api: .workDuration name=expirationSeconds
 
         public init() {}
     }
@@ -36,7 +36,7 @@ public struct Worktype: Sendable, Equatable, WireValue {  // wire: since=24
     // api: name=WorktypeOverflow
     public struct Overflow: Sendable, Equatable, WireValue {  // wire: since=24
         /// Business time since creation.
-        public var wait: Span = .zero  // api: .workDuration name=maxWaitSeconds required
+        public var wait: TimeSpan = .zero  // api: .workDuration name=maxWaitSeconds required
         public var queue: QueueID = QueueID("")  // api: .queue required
 
         public init() {}
@@ -76,13 +76,13 @@ public struct Worktype: Sendable, Equatable, WireValue {  // wire: since=24
     /// Lets an agent take or resume an item without free capacity.
     public var pullIgnoresCapacity = false  // api: .flag
     /// The business time within which an agent must take an item.
-    public var sla: Span?  // api: .workDuration name=slaSeconds
+    public var sla: TimeSpan?  // api: .workDuration name=slaSeconds
     /// The schedule whose openings are business time. Absent: always open.
     public var calendar: String?  // api: .identifier
     /// A schedule whose openings are not business time.
     public var holidays: String?  // api: .identifier
     /// How long before the due date workitem.dueSoon is published. Absent: never.
-    public var dueSoon: Span?  // api: .workDuration name=dueSoonSeconds
+    public var dueSoon: TimeSpan?  // api: .workDuration name=dueSoonSeconds
     // api: .escalations
     public var escalations: [Escalation] = []  // wire: limit=Escalation.limit
     /// Moves a waiting item to another queue, as an escalation does.

@@ -26,7 +26,7 @@ public distributed actor Conversation: EntityActor {
     /// Takes a customer's next message in a thread. Replies `created` if the conversation is new, `located` if it is
     /// open or reopens within `window` of its end, and `alreadyEnded` if the thread needs another conversation.
     public distributed func continueThread(
-        with work: NewConversation, within window: Span
+        with work: NewConversation, within window: TimeSpan
     ) async throws -> ConversationReply {
         try await send(.follow(work, within: window))
     }

@@ -9,7 +9,7 @@ public import Routing
 /// Make one resolver for each request: its timeout starts when it is created.
 public struct CustomerResolver {
     /// The limit for all calls together.
-    private static let timeout = Span.seconds(2)
+    private static let timeout = TimeSpan.seconds(2)
 
     private let context: UseCaseContext
     private let deadline: Instant

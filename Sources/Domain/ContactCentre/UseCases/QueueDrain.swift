@@ -42,7 +42,7 @@ public struct QueueDrain: Sendable {
     }
 
     /// No move starts later than this into a pass.
-    private static let timeout = Span.seconds(20)
+    private static let timeout = TimeSpan.seconds(20)
     private static let concurrentMoves = 16
     private static let pageSize: UInt32 = 500
 

@@ -52,7 +52,7 @@ struct Threading {
     ///
     /// A node whose cache lacks the queue must not assume the default: it could reopen a conversation that another node
     /// has just replaced.
-    private func window(for work: NewConversation) async throws -> Span {
+    private func window(for work: NewConversation) async throws -> TimeSpan {
         var queue = context.follower.current.queues[work.queue]
         if queue == nil { queue = try await context.configuration.read().queues[work.queue] }
         return queue?.document.threading(work.media) ?? work.media.defaultThreading ?? .zero

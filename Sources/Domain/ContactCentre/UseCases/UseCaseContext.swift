@@ -7,7 +7,7 @@ internal import Routing
 /// Use cases have no other source of time or randomness and start no unstructured task, so the simulator can run them.
 public struct UseCaseContext: Sendable {
     /// The pauses between polls for a message that is in flight between two entities.
-    public static let pollPauses: [Span] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
+    public static let pollPauses: [TimeSpan] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
 
     public let system: TandemSystem
     let follower: CentreFollower

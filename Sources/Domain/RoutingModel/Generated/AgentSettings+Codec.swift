@@ -29,7 +29,7 @@ extension AgentSettings {
         self.division = try reader.readString()
         self.skills = try reader.readList(limit: 500)
         self.utilization = try reader.read()
-        self.reconnect = Span(microseconds: try reader.read(Int64.self))
+        self.reconnect = TimeSpan(microseconds: try reader.read(Int64.self))
         self.managedBy = try reader.readOptional()
         self.queues = try reader.readList(limit: 100_000)
         self.subject = added.take(0) ? try reader.readOptional() : nil

@@ -35,7 +35,7 @@ extension CallbackRules {
     public init(from reader: inout ByteReader) throws(WireError) {
         self.isEnabled = try reader.readFlag()
         self.priorityBoost = Int32(clamping: try reader.readSigned())
-        self.gap = Span(microseconds: try reader.read(Int64.self))
+        self.gap = TimeSpan(microseconds: try reader.read(Int64.self))
         self.attempts = Int(clamping: try reader.readVariable())
         self.dialMode = try reader.read()
         self.prefixes = try reader.readList(limit: Self.prefixLimit)

@@ -32,7 +32,7 @@ extension Escalation.Threshold {
     public init(from reader: inout ByteReader) throws(WireError) {
         switch try reader.read(UInt8.self) {
         case 1: self = .percentOfSLA(try reader.read(UInt16.self))
-        case 2: self = .after(Span(microseconds: try reader.read(Int64.self)))
+        case 2: self = .after(TimeSpan(microseconds: try reader.read(Int64.self)))
         case let tag: throw .unknownTag("escalation threshold", Int(tag))
         }
     }

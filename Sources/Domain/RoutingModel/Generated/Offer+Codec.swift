@@ -56,7 +56,7 @@ extension OfferedWork {
         self.droppedSkills = try reader.readList(limit: RoutingRequest.skillLimit)
         self.afterContactWork = try reader.read()
         self.defaultWrapUpCode = try reader.readOptional()
-        self.alert = Span(microseconds: try reader.read(Int64.self))
+        self.alert = TimeSpan(microseconds: try reader.read(Int64.self))
         self.declineAction = try reader.read()
         self.onAgentLost = try reader.read()
         self.isPulled = added.take(0) ? try reader.readFlag() : false
@@ -89,11 +89,11 @@ extension AfterContactWork {
         case 2: self = .mandatory
         case 3:
             self = .mandatoryTimed(
-                Span(microseconds: try reader.read(Int64.self)),
+                TimeSpan(microseconds: try reader.read(Int64.self)),
                 isFixed: try reader.readFlag())
         case 4:
             self = .agentRequested(
-                (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil))
+                (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil))
         case let tag: throw .unknownTag("after contact work", Int(tag))
         }
     }

@@ -65,7 +65,7 @@ extension OfferRules {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.alert = try reader.readPerMedia { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) }
+        self.alert = try reader.readPerMedia { (reader) throws(WireError) in TimeSpan(microseconds: try reader.read(Int64.self)) }
         self.autoAnswer = try reader.readFlag()
         self.declineAction = try reader.read()
         self.declineReturn = try reader.read()

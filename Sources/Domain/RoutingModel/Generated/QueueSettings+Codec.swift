@@ -38,8 +38,8 @@ extension QueueSettings {
         self.overflow = try reader.readOptional()
         self.callback = try reader.read()
         self.callableHours = try reader.readOptional()
-        self.assumedHandle = try reader.readPerMedia { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) }
-        self.threading = try reader.readPerMedia { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) }
+        self.assumedHandle = try reader.readPerMedia { (reader) throws(WireError) in TimeSpan(microseconds: try reader.read(Int64.self)) }
+        self.threading = try reader.readPerMedia { (reader) throws(WireError) in TimeSpan(microseconds: try reader.read(Int64.self)) }
         self.members = try reader.readList(limit: Self.memberLimit)
         self.groups = try reader.readList(limit: Self.groupLimit)
     }

@@ -47,7 +47,7 @@ extension Membership {
         self.agent = try reader.read()
         self.ring = Int(clamping: try reader.readVariable32())
         self.queueOrder = Int(clamping: try reader.readSigned())
-        self.delay = Span(microseconds: try reader.read(Int64.self))
+        self.delay = TimeSpan(microseconds: try reader.read(Int64.self))
     }
 }
 

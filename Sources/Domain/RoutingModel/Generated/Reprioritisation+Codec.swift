@@ -11,7 +11,7 @@ extension Reprioritisation {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.interval = Span(microseconds: try reader.read(Int64.self))
+        self.interval = TimeSpan(microseconds: try reader.read(Int64.self))
         self.rules = try reader.readList(limit: Self.ruleLimit)
     }
 }
@@ -45,10 +45,10 @@ extension Reprioritisation.Rule {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.dueWithin = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
-        self.waiting = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.dueWithin = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
+        self.waiting = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.points = try reader.read(Int32.self)
-        self.period = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.period = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.maximum = (try reader.readFlag() ? try reader.read(Int32.self) : nil)
         self.conditions = try reader.readList(limit: 10)
     }

@@ -68,7 +68,7 @@ extension RoutingRules {
         self.candidateWindow = try NilAsZero.read(from: &reader)
         self.idleClock = try reader.read()
         var added = try AddedFields(.beforeField, from: &reader)
-        self.lastAgent = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.lastAgent = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.direct = try reader.read()
         self.preferred = try reader.read()
         self.method = try reader.read()
@@ -85,7 +85,7 @@ extension DirectStage {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.wait = Span(microseconds: try reader.read(Int64.self))
+        self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
         self.backupQueue = try reader.readOptional()
     }
 }
@@ -110,7 +110,7 @@ extension PreferredStage.Rule {
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.minimumScore = Int(clamping: try reader.readVariable())
-        self.wait = Span(microseconds: try reader.read(Int64.self))
+        self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
     }
 }
 
@@ -145,7 +145,7 @@ extension Ring {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.wait = Span(microseconds: try reader.read(Int64.self))
+        self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
         self.dropSkills = try reader.readList(limit: RoutingRules.stepLimit)
         self.addGroups = try reader.readList(limit: RoutingRules.stepLimit)
     }
@@ -167,7 +167,7 @@ extension ConditionalRule {
         self.comparison = try reader.read()
         self.value = try reader.readDouble()
         self.groups = try reader.readList(limit: RoutingRules.stepLimit)
-        self.wait = Span(microseconds: try reader.read(Int64.self))
+        self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
     }
 }
 
@@ -220,7 +220,7 @@ extension CascadeStep {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.after = Span(microseconds: try reader.read(Int64.self))
+        self.after = TimeSpan(microseconds: try reader.read(Int64.self))
         self.dropSupplementary = try reader.readFlag()
         self.dropSkills = try reader.readList(limit: RoutingRules.stepLimit)
         self.lowerMinimumBy = try reader.read(UInt8.self)
@@ -267,7 +267,7 @@ extension Overflow {
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.maxWaiting = (try reader.readFlag() ? Int(clamping: try reader.read(UInt64.self)) : nil)
-        self.maxWait = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.maxWait = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.flowsOutWithoutAgents = try reader.readFlag()
         self.flowsOutAtClosing = try reader.readFlag()
         self.action = try reader.read()

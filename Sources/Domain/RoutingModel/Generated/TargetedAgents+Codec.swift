@@ -36,7 +36,7 @@ extension TargetedAgents {
         var added = try AddedFields(.beforeField, from: &reader)
         self.lastAgent = try reader.readOptional()
         self.direct = try reader.readOptional()
-        self.patience = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.patience = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.assignments = try reader.read(UInt8.self)
         self.preferred = try reader.readList(limit: Self.preferredLimit)
         self.subscriber = added.take(0) ? try reader.readOptional() : nil

@@ -26,7 +26,7 @@ extension WorkPlan {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        self.sla = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.sla = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.slaDeadline = try reader.readOptional()
         self.atRisk = try reader.readOptional()
         self.dueDate = try reader.readOptional()

@@ -10,7 +10,7 @@ public struct LineStatus: Sendable, Equatable, WireValue {  // wire: since=24
     public let until: Instant?
 
     /// Allows for the difference between the clocks of two nodes.
-    package static let clockTolerance = Span.milliseconds(500)
+    package static let clockTolerance = TimeSpan.milliseconds(500)
 
     public init(id: String, version: UInt64, isOpen: Bool, until: Instant?) {
         (self.id, self.version, self.isOpen, self.until) = (id, version, isOpen, until)

@@ -12,7 +12,7 @@ public struct AgentSettings: Sendable, Equatable, WireValue {  // wire: since=23
     /// Over the organization's.
     public var utilization: UtilizationRules  // api: .utilization
     /// How long connected work waits for the agent when its connection is lost.
-    public var reconnect: Span  // api: .wholeSeconds(0...86_400) name=reconnectSeconds
+    public var reconnect: TimeSpan  // api: .wholeSeconds(0...86_400) name=reconnectSeconds
     /// The integration that acts for it: it needs no open event stream.
     public var managedBy: String?  // api: .identifier
     /// The agent's subject in the tokens of an identity provider, if that is not the agent's id.
@@ -22,7 +22,8 @@ public struct AgentSettings: Sendable, Equatable, WireValue {  // wire: since=23
 
     public init(
         version: UInt64 = 0, name: String = "", division: String = "", skills: [HeldSkill] = [],
-        utilization: UtilizationRules = UtilizationRules(), reconnect: Span = .seconds(120), managedBy: String? = nil,
+        utilization: UtilizationRules = UtilizationRules(), reconnect: TimeSpan = .seconds(120),
+        managedBy: String? = nil,
         queues: [QueueID] = []
     ) {
         self.reconnect = reconnect

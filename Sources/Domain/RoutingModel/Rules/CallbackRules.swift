@@ -17,7 +17,7 @@ public struct CallbackRules: Sendable, Equatable, WireValue {  // wire: since=23
     // api: .priority
     public var priorityBoost: Int32 = 0  // wire: as=signed
     /// Between a call in vain and the next.
-    public var gap = Span.seconds(300)  // api: .seconds(1...604_800) name=gapSeconds
+    public var gap = TimeSpan.seconds(300)  // api: .seconds(1...604_800) name=gapSeconds
     /// Calls in vain before it ends as exhausted.
     // api: .integer(1...100)
     public var attempts = 3  // wire: as=varint64

@@ -26,7 +26,7 @@ public enum OnAgentLost: String, Sendable, CaseIterable, WireValue {  // wire: s
 public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
     /// How long an offer rings.
     // api: .perMedia("AlertSeconds", .wholeSeconds(1...900)) name=alertSeconds
-    public var alert: [MediaType: Span] = [:]
+    public var alert: [MediaType: TimeSpan] = [:]
     /// An offer is connected as soon as it rings.
     public var autoAnswer = false  // api: .flag
     public var declineAction = DeclineAction.stayAvailable  // api: .choice
@@ -37,11 +37,11 @@ public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
 
     public init() {}
 
-    public init(alert: [MediaType: Span] = [:], afterContactWork: AfterContactWork) {
+    public init(alert: [MediaType: TimeSpan] = [:], afterContactWork: AfterContactWork) {
         self.alert = alert
         self.afterContactWork = afterContactWork
     }
 
     /// How long an offer of this medium rings.
-    public func alert(_ media: MediaType) -> Span { alert[media] ?? media.defaultAlert }
+    public func alert(_ media: MediaType) -> TimeSpan { alert[media] ?? media.defaultAlert }
 }

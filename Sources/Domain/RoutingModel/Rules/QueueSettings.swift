@@ -27,9 +27,9 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     public var callableHours: CallableHours?
     /// How long one occupies an agent, for expected waits, until five were seen in half an hour.
     // api: .perMedia("AssumedHandleSeconds", .seconds(1...86_400)) name=assumedHandleSeconds omitDefault
-    public var assumedHandle: [MediaType: Span] = [:]
+    public var assumedHandle: [MediaType: TimeSpan] = [:]
     /// How long after its end a conversation with a threadKey goes on when its customer writes again.
-    public var threading: [MediaType: Span] = [:]  // api: .threadingHours name=threadingHours omitDefault
+    public var threading: [MediaType: TimeSpan] = [:]  // api: .threadingHours name=threadingHours omitDefault
     public var members: [Membership]  // wire: limit=Self.memberLimit
     /// Those that the rules name.
     public var groups: [AgentGroup]  // wire: limit=Self.groupLimit
@@ -55,12 +55,12 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     }
 
     /// Within what time interactions of a medium are to be answered; nil where there is no goal.
-    public func answerTime(of media: MediaType) -> Span? {
+    public func answerTime(of media: MediaType) -> TimeSpan? {
         serviceLevel.first { $0.media == media }.map { .seconds($0.seconds) } ?? media.defaultServiceLevel
     }
 
     /// How long after its end a conversation goes on when its customer writes again; nil where nobody writes.
-    public func threading(_ media: MediaType) -> Span? { media.defaultThreading.map { threading[media] ?? $0 } }
+    public func threading(_ media: MediaType) -> TimeSpan? { media.defaultThreading.map { threading[media] ?? $0 } }
 
     /// Whether an interaction of this medium may wait here.
     public func takes(_ media: MediaType) -> Bool {

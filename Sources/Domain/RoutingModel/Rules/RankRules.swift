@@ -34,7 +34,7 @@ public struct Membership: Sendable, Hashable, WireValue {  // wire: since=23
     /// Among the queues of the agent: the lower is served first.
     public var queueOrder = 0  // wire: as=signed
     /// The queue is open to this agent only for what waited so long.
-    public var delay = Span.zero
+    public var delay = TimeSpan.zero
 
     public init(_ agent: AgentID) { self.agent = agent }
 }

@@ -31,7 +31,7 @@ public struct RoutingRules: Sendable, Equatable, WireValue {  // wire: since=23
     // api: .flag omitDefault
     public var spread = true  // wire: since=24
     /// How long the agent of the previous exchange is waited for; nil where the queue has no such stage.
-    public var lastAgent: Span?
+    public var lastAgent: TimeSpan?
     public var direct = DirectStage()
     public var preferred = PreferredStage()
     public var method = RoutingMethod.standard
@@ -46,7 +46,7 @@ public struct RoutingRules: Sendable, Equatable, WireValue {  // wire: since=23
 
 /// One named agent, member or not, and where to go when the wait for it is over.
 public struct DirectStage: Sendable, Equatable, WireValue {  // wire: since=23
-    public var wait = Span.seconds(60)
+    public var wait = TimeSpan.seconds(60)
     /// nil: the queue itself.
     public var backupQueue: QueueID?
 
@@ -59,9 +59,9 @@ public struct PreferredStage: Sendable, Equatable, WireValue {  // wire: since=2
     public struct Rule: Sendable, Equatable, WireValue {  // wire: since=23
         /// 0 admits any.
         public var minimumScore: Int  // wire: as=varint64
-        public var wait: Span
+        public var wait: TimeSpan
 
-        public init(minimumScore: Int = 0, wait: Span = .seconds(5)) {
+        public init(minimumScore: Int = 0, wait: TimeSpan = .seconds(5)) {
             self.minimumScore = minimumScore
             self.wait = wait
         }
@@ -91,11 +91,11 @@ public enum RoutingMethod: Sendable, Equatable, WireValue {  // wire: since=23
 
 /// A ring of a bullseye: what changes when it is left after `wait`.
 public struct Ring: Sendable, Equatable, WireValue {  // wire: since=23
-    public var wait: Span
+    public var wait: TimeSpan
     public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
     public var addGroups: [String]  // wire: limit=RoutingRules.stepLimit
 
-    public init(wait: Span, dropSkills: [String] = [], addGroups: [String] = []) {
+    public init(wait: TimeSpan, dropSkills: [String] = [], addGroups: [String] = []) {
         self.wait = wait
         self.dropSkills = dropSkills
         self.addGroups = addGroups
@@ -126,10 +126,10 @@ public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=
     public var value: Double
     public var groups: [String]  // wire: limit=RoutingRules.stepLimit
     /// Until the next rule becomes current.
-    public var wait: Span
+    public var wait: TimeSpan
 
     public init(
-        metric: Metric, queue: QueueID, comparison: Comparison, value: Double, groups: [String], wait: Span
+        metric: Metric, queue: QueueID, comparison: Comparison, value: Double, groups: [String], wait: TimeSpan
     ) {
         self.metric = metric
         self.queue = queue
@@ -142,13 +142,14 @@ public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=
 
 /// What is asked less of an interaction that has been in the queue for `after`.
 public struct CascadeStep: Sendable, Equatable, WireValue {  // wire: since=23
-    public var after: Span
+    public var after: TimeSpan
     public var dropSupplementary: Bool
     public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
     /// Tenths of a level.
     public var lowerMinimumBy: UInt8
 
-    public init(after: Span, dropSupplementary: Bool = false, dropSkills: [String] = [], lowerMinimumBy: UInt8 = 0) {
+    public init(after: TimeSpan, dropSupplementary: Bool = false, dropSkills: [String] = [], lowerMinimumBy: UInt8 = 0)
+    {
         self.after = after
         self.dropSupplementary = dropSupplementary
         self.dropSkills = dropSkills
@@ -180,7 +181,7 @@ public struct Overflow: Sendable, Equatable, WireValue {  // wire: since=23
     /// An interaction that would make the line longer flows out.
     public var maxWaiting: Int?  // wire: as=UInt64
     /// So does one that has waited so long.
-    public var maxWait: Span?
+    public var maxWait: TimeSpan?
     /// Nobody on queue: true lets everything flow out, false keeps it.
     public var flowsOutWithoutAgents = false
     /// So does what still waits when the service line closes at which it came in.

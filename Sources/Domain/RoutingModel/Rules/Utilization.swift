@@ -16,7 +16,7 @@ public struct Utilization: Sendable, Equatable {
         /// Without a rule as many fit as without weights.
         public var weight: Int
         /// The agent is kept for this medium once its highest-ranked interaction has waited so long; nil never.
-        public var reserveAfter: Span?
+        public var reserveAfter: TimeSpan?
         /// After-contact work keeps every offer away, and not only its own slot.
         public var afterContactWorkBlocksAll: Bool
 

@@ -6,11 +6,11 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
         public var maximum: Int?
         public var mayBeInterruptedBy: MediaSet?
         public var weight: Int?
-        public var reserveAfter: Span?
+        public var reserveAfter: TimeSpan?
         public var afterContactWorkBlocksAll: Bool?
 
         public init(
-            maximum: Int? = nil, mayBeInterruptedBy: MediaSet? = nil, weight: Int? = nil, reserveAfter: Span? = nil,
+            maximum: Int? = nil, mayBeInterruptedBy: MediaSet? = nil, weight: Int? = nil, reserveAfter: TimeSpan? = nil,
             afterContactWorkBlocksAll: Bool? = nil
         ) {
             self.maximum = maximum
@@ -116,7 +116,7 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
             Medium(
                 maximum: try reader.readCountOrNil(), mayBeInterruptedBy: try reader.readOptional(),
                 weight: try reader.readCountOrNil(),
-                reserveAfter: try reader.readCountOrNil().map { Span(microseconds: Int64($0)) },
+                reserveAfter: try reader.readCountOrNil().map { TimeSpan(microseconds: Int64($0)) },
                 afterContactWorkBlocksAll: try reader.readCountOrNil().map { $0 > 0 })
         }
         labels = [:]

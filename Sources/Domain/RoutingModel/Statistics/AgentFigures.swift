@@ -6,9 +6,9 @@ public struct AgentFigures: Sendable, Equatable, WireValue {
         /// By queue: offers, how they ended, and what was handled.
         public package(set) var queues = NamedCounts()
         /// On queue and responding, or at work.
-        public internal(set) var staffed = Span.zero
+        public internal(set) var staffed = TimeSpan.zero
         /// With an interaction or its after-contact work.
-        public internal(set) var occupied = Span.zero
+        public internal(set) var occupied = TimeSpan.zero
 
         public init() {}
 
@@ -20,13 +20,13 @@ public struct AgentFigures: Sendable, Equatable, WireValue {
 
         public init(from reader: inout ByteReader) throws(WireError) {
             queues = try reader.read()
-            staffed = Span(microseconds: try reader.readSigned())
-            occupied = Span(microseconds: try reader.readSigned())
+            staffed = TimeSpan(microseconds: try reader.readSigned())
+            occupied = TimeSpan(microseconds: try reader.readSigned())
         }
     }
 
     /// An offer that rang no longer was accepted promptly: the requirements leave the number open (CE05).
-    public static let promptness = Span.seconds(10)
+    public static let promptness = TimeSpan.seconds(10)
 
     public private(set) var halfHours = HalfHours<Part>()
     /// Up to when time is counted.

@@ -18,9 +18,9 @@ public struct ContactCounts: Sendable, Equatable {
     /// Done with, after-contact work included.
     public var handled: UInt64 = 0
     /// Of those who were answered, all together.
-    public var waited = Span.zero
+    public var waited = TimeSpan.zero
     /// Of those who were answered or gave up.
-    public var longestWait = Span.zero
+    public var longestWait = TimeSpan.zero
     public var times = ContactTimes(talk: .zero)
     /// The difference between ``leftQueue`` and the sum of answered, abandoned and flow-outs. Always 0 in format 23.
     public var otherExits: Int64 = 0
@@ -28,7 +28,7 @@ public struct ContactCounts: Sendable, Equatable {
     public init() {}
 
     /// The counts of one interaction that was offered and answered.
-    package init(answeredAfter wait: Span, target: Span?) {
+    package init(answeredAfter wait: TimeSpan, target: TimeSpan?) {
         (offered, answered, waited, longestWait) = (1, 1, wait, wait)
         if let target, wait <= target { answeredInTime = 1 }
     }
@@ -45,8 +45,8 @@ public struct ContactCounts: Sendable, Equatable {
     /// The share abandoned, of the entries that left the queue. Nil if there were none.
     public var abandonRate: Double? { leftQueue > 0 ? Double(abandoned) / Double(leftQueue) : nil }
 
-    package var meanWait: Span {
-        answered > 0 ? Span(microseconds: waited.microseconds / Int64(clamping: answered)) : .zero
+    package var meanWait: TimeSpan {
+        answered > 0 ? TimeSpan(microseconds: waited.microseconds / Int64(clamping: answered)) : .zero
     }
 
     package mutating func handled(_ times: ContactTimes) {
@@ -84,8 +84,8 @@ extension ContactCounts: WireValue {
         self.init()
         let hasOtherExits = try reader.readAddedField(of: "contact counts")
         for number in Self.numbers { self[keyPath: number] = try reader.readVariable() }
-        waited = Span(microseconds: try reader.readSigned())
-        longestWait = Span(microseconds: try reader.readSigned())
+        waited = TimeSpan(microseconds: try reader.readSigned())
+        longestWait = TimeSpan(microseconds: try reader.readSigned())
         times = try reader.read()
         if hasOtherExits { otherExits = try reader.readSigned() }
     }

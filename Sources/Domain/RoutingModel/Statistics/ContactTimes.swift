@@ -2,18 +2,18 @@ public import Primitives
 
 /// How long an agent was occupied with one interaction, part by part (routing-semantics 10).
 public struct ContactTimes: Sendable, Equatable, WireValue {
-    public var talk: Span
+    public var talk: TimeSpan
     /// Held or parked by the agent.
-    public var hold: Span
-    public var afterContactWork: Span
+    public var hold: TimeSpan
+    public var afterContactWork: TimeSpan
 
-    public init(talk: Span, hold: Span = .zero, afterContactWork: Span = .zero) {
+    public init(talk: TimeSpan, hold: TimeSpan = .zero, afterContactWork: TimeSpan = .zero) {
         self.talk = talk
         self.hold = hold
         self.afterContactWork = afterContactWork
     }
 
-    public var total: Span { talk + hold + afterContactWork }
+    public var total: TimeSpan { talk + hold + afterContactWork }
 
     static func + (left: Self, right: Self) -> Self {
         Self(
@@ -28,7 +28,7 @@ public struct ContactTimes: Sendable, Equatable, WireValue {
     }
 
     static func / (times: Self, count: UInt64) -> Self {
-        func part(_ span: Span) -> Span { Span(microseconds: span.microseconds / Int64(clamping: count)) }
+        func part(_ span: TimeSpan) -> TimeSpan { TimeSpan(microseconds: span.microseconds / Int64(clamping: count)) }
         return Self(talk: part(times.talk), hold: part(times.hold), afterContactWork: part(times.afterContactWork))
     }
 
@@ -39,8 +39,8 @@ public struct ContactTimes: Sendable, Equatable, WireValue {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        talk = Span(microseconds: try reader.readSigned())
-        hold = Span(microseconds: try reader.readSigned())
-        afterContactWork = Span(microseconds: try reader.readSigned())
+        talk = TimeSpan(microseconds: try reader.readSigned())
+        hold = TimeSpan(microseconds: try reader.readSigned())
+        afterContactWork = TimeSpan(microseconds: try reader.readSigned())
     }
 }

@@ -79,7 +79,7 @@ public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValu
 
 /// The grid on which figures lie.
 public enum HalfHour {
-    public static let length = Span.seconds(1_800)
+    public static let length = TimeSpan.seconds(1_800)
     /// A day, and the half-hour that runs.
     package static let limit = 49
 

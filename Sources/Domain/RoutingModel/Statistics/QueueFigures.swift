@@ -22,7 +22,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
     /// How good they were.
     public private(set) var told: [MediaType: ToldWaits] = [:]
 
-    public static let shortAbandon = Span.seconds(5)
+    public static let shortAbandon = TimeSpan.seconds(5)
 
     public init() {}
 
@@ -44,7 +44,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
         handling[work.media, default: RecentHandling()].add(work.times.total, at: time)
     }
 
-    package mutating func ended(_ told: ExpectedWait, _ media: MediaType, after wait: Span) {
+    package mutating func ended(_ told: ExpectedWait, _ media: MediaType, after wait: TimeSpan) {
         self.told[media, default: ToldWaits()].ended(told, after: wait)
     }
 

@@ -5,7 +5,7 @@ package struct RecentHandling: Sendable, Equatable, WireValue {
     private struct Minute: Sendable, Equatable, WireValue {
         let number: Int64
         var count: UInt64 = 0
-        var sum = Span.zero
+        var sum = TimeSpan.zero
         /// In seconds.
         var squares = 0.0
 
@@ -21,7 +21,7 @@ package struct RecentHandling: Sendable, Equatable, WireValue {
         init(from reader: inout ByteReader) throws(WireError) {
             number = try reader.readSigned()
             count = try reader.readVariable()
-            sum = Span(microseconds: try reader.readSigned())
+            sum = TimeSpan(microseconds: try reader.readSigned())
             squares = try reader.readDouble()
         }
     }
@@ -40,7 +40,7 @@ package struct RecentHandling: Sendable, Equatable, WireValue {
 
     private static func number(of time: Instant) -> Int64 { time.milliseconds / 60_000 }
 
-    mutating func add(_ length: Span, at time: Instant) {
+    mutating func add(_ length: TimeSpan, at time: Instant) {
         let number = Self.number(of: time)
         if minutes.last.map({ $0.number < number }) ?? true {
             minutes.removeAll { $0.number < number - Self.length }

@@ -9,7 +9,7 @@ package struct TimeShares: Sendable, Equatable {
     /// Who has lately done nothing for a queue will still take its work: a quiet queue tells no endless wait.
     package static let least = 50
     /// Less handling than this is no history.
-    private static let history = Span.seconds(300)
+    private static let history = TimeSpan.seconds(300)
 
     private var shares: [QueueID: Int] = [:]
 

@@ -12,7 +12,7 @@ public struct ToldWaits: Sendable, Equatable, WireValue {
     /// Those that ended within the range told.
     public private(set) var within: UInt64 = 0
     /// Between what was told and what was, all together.
-    private var errors = Span.zero
+    private var errors = TimeSpan.zero
     /// By what the bounds of theory are multiplied.
     private var (low, high) = (1.0, 1.0)
 
@@ -31,12 +31,12 @@ public struct ToldWaits: Sendable, Equatable, WireValue {
             seconds: wait.seconds, low: min(wait.low * low, wait.seconds), high: max(wait.high * high, wait.seconds))
     }
 
-    package mutating func ended(_ told: ExpectedWait, after wait: Span) {
+    package mutating func ended(_ told: ExpectedWait, after wait: TimeSpan) {
         let seconds = wait.seconds
         let (isEarly, isLate) = (seconds < told.low, seconds > told.high)
         count += 1
         within += isEarly || isLate ? 0 : 1
-        errors = errors + Span(microseconds: Int64(abs(seconds - told.seconds) * 1_000_000))
+        errors = errors + TimeSpan(microseconds: Int64(abs(seconds - told.seconds) * 1_000_000))
         // A bound that stands at what was told has come as far inwards as it may.
         if isEarly || told.low < told.seconds { low = Self.limited(low / (isEarly ? Self.outwards : Self.inwards)) }
         if isLate || told.high > told.seconds { high = Self.limited(high * (isLate ? Self.outwards : Self.inwards)) }
@@ -57,7 +57,7 @@ public struct ToldWaits: Sendable, Equatable, WireValue {
     public init(from reader: inout ByteReader) throws(WireError) {
         count = try reader.readVariable()
         within = try reader.readVariable()
-        errors = Span(microseconds: try reader.readSigned())
+        errors = TimeSpan(microseconds: try reader.readSigned())
         low = try reader.readDouble()
         high = try reader.readDouble()
     }

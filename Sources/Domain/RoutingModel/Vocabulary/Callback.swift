@@ -31,7 +31,7 @@ public struct Callback: Sendable, Equatable, WireValue {  // wire: since=23
 
     package static let attemptLimit = 100
     /// How far ahead a callback may be agreed.
-    public static let horizon = Span.seconds(30 * 86_400)
+    public static let horizon = TimeSpan.seconds(30 * 86_400)
 
     public init(number: String, due: Instant? = nil) {
         self.number = number

@@ -10,10 +10,10 @@ public struct Exclusions: Sendable, Equatable, WireValue {
     public private(set) var retryAt: Instant?
 
     /// How long an agent who declined or gave away is not asked again.
-    public static let length = Span.seconds(30)
+    public static let length = TimeSpan.seconds(30)
     /// Refusals after which supervisors are told, and the gap until the next offer doubles with each.
     package static let patience: UInt32 = 5
-    private static let longestGap = Span.seconds(300)
+    private static let longestGap = TimeSpan.seconds(300)
     private static let agentLimit = 10_000
 
     public init(never agents: [AgentID] = []) {

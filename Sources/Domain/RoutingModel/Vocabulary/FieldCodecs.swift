@@ -25,9 +25,9 @@ enum SignedInt32 {
 
 /// A duration as a signed varint of microseconds.
 enum SignedSpan {
-    static func write(_ value: Span, into writer: inout ByteWriter) { writer.write(signed: value.microseconds) }
+    static func write(_ value: TimeSpan, into writer: inout ByteWriter) { writer.write(signed: value.microseconds) }
 
-    static func read(from reader: inout ByteReader) throws(WireError) -> Span {
-        Span(microseconds: try reader.readSigned())
+    static func read(from reader: inout ByteReader) throws(WireError) -> TimeSpan {
+        TimeSpan(microseconds: try reader.readSigned())
     }
 }

@@ -41,7 +41,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
     }
 
     /// How long an offer rings when its queue says nothing (routing-semantics 5).
-    public var defaultAlert: Span {
+    public var defaultAlert: TimeSpan {
         switch self {
         case .voice, .callback: .seconds(15)
         case .chat, .message, .social: .seconds(30)
@@ -50,7 +50,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
     }
 
     /// Within what time this is to be answered when its queue says nothing (routing-semantics 10); nil: no target.
-    public var defaultServiceLevel: Span? {
+    public var defaultServiceLevel: TimeSpan? {
         switch self {
         case .voice, .chat, .message: .seconds(20)
         case .email: .seconds(86_400)
@@ -60,7 +60,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
 
     /// How long after its end a conversation goes on when its customer writes again, where the queue says nothing (CE16, CE29,
     /// CE34); nil: nobody writes in it.
-    public var defaultThreading: Span? {
+    public var defaultThreading: TimeSpan? {
         switch self {
         case .chat, .message, .social: .seconds(72 * 3_600)
         case .email: .seconds(7 * 86_400)

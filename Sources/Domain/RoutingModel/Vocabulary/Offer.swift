@@ -25,7 +25,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     /// What is set when the time for the code runs out.
     public var defaultWrapUpCode: String?
     /// How long it will ring, for the agent's screen.
-    public var alert: Span
+    public var alert: TimeSpan
     public var declineAction: DeclineAction
     /// What becomes of the customer should the agent be lost.
     public var onAgentLost: OnAgentLost
@@ -41,7 +41,7 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
         skills: [SkillRequest] = [],
         droppedSkills: [String] = [],
         afterContactWork: AfterContactWork,
-        defaultWrapUpCode: String? = nil, alert: Span,
+        defaultWrapUpCode: String? = nil, alert: TimeSpan,
         declineAction: DeclineAction = .stayAvailable, onAgentLost: OnAgentLost = .requeue
     ) {
         self.customer = customer
@@ -118,9 +118,9 @@ public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
     /// The slot stays until a code is given.
     case mandatory  // wire: tag=2
     /// The same, at most so long; then the queue's default code is set. Fixed: the slot stays so long, code or not.
-    case mandatoryTimed(Span, isFixed: Bool = false)  // wire: tag=3
+    case mandatoryTimed(TimeSpan, isFixed: Bool = false)  // wire: tag=3
     /// None, unless the agent asks for it during the contact; then the slot stays until a code is given, at most so long.
-    case agentRequested(Span?)  // wire: tag=4
+    case agentRequested(TimeSpan?)  // wire: tag=4
 
     public var owesCode: Bool {
         switch self {
@@ -139,7 +139,7 @@ public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
     }
 
     /// How long the slot stays whatever the agent does.
-    package var fixedTime: Span? { if case .mandatoryTimed(let length, true) = self { length } else { nil } }
+    package var fixedTime: TimeSpan? { if case .mandatoryTimed(let length, true) = self { length } else { nil } }
 }
 
 /// Why a slot is freed.

@@ -18,7 +18,7 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
     public private(set) var queueOrder: Int32 = 0
 
     public init(
-        waitingSince: Instant, priority: Int32, ageOffset: Span = .zero, media: MediaType, rules: RankRules,
+        waitingSince: Instant, priority: Int32, ageOffset: TimeSpan = .zero, media: MediaType, rules: RankRules,
         queue: QueueID, sequence: UInt64
     ) {
         let aged = waitingSince + ageOffset * -1

@@ -5,7 +5,7 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
     public var priority: Int32  // wire: codec=SignedInt32
     public var skills: [SkillRequest]  // wire: limit=Self.skillLimit
     /// So much longer its rank says that it has waited. The reported wait does not change.
-    public var ageOffset: Span  // wire: codec=SignedSpan
+    public var ageOffset: TimeSpan  // wire: codec=SignedSpan
     /// Whom it aims at before its queue's own method.
     public var targets: TargetedAgents
     /// When the service line closes at which it came in; nil: never, or it came in elsewhere.
@@ -36,7 +36,7 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
     package static let skillLimit = 100
 
     public init(
-        priority: Int32 = 0, skills: [SkillRequest] = [], ageOffset: Span = .zero,
+        priority: Int32 = 0, skills: [SkillRequest] = [], ageOffset: TimeSpan = .zero,
         targets: TargetedAgents = TargetedAgents(), closing: Instant? = nil, customer: CustomerID? = nil
     ) {
         self.priority = priority

@@ -19,7 +19,7 @@ public struct TargetedAgents: Sendable, Equatable, WireValue {  // wire: since=2
     /// One named agent, member or not.
     public var direct: AgentID?
     /// So long ``direct`` is waited for, there or not; nil: as its queue says, and only while there.
-    public var patience: Span?
+    public var patience: TimeSpan?
     /// How often somebody said who is to have it: a new word counts, though it names the same agent.
     public var assignments: UInt8 = 0
     /// At most ``preferredLimit``.
@@ -29,10 +29,10 @@ public struct TargetedAgents: Sendable, Equatable, WireValue {  // wire: since=2
     public var subscriber: AgentID?  // wire: since=24
 
     /// How long a busy subscriber is waited for, unless the queue has a last-agent stage.
-    public static let subscriberWait = Span.seconds(30)
+    public static let subscriberWait = TimeSpan.seconds(30)
     public static let preferredLimit = 100
     /// The longest that the owner of a callback is waited for.
-    public static let longestPatience = Span.seconds(168 * 3_600)
+    public static let longestPatience = TimeSpan.seconds(168 * 3_600)
 
     public init(lastAgent: AgentID? = nil, direct: AgentID? = nil, preferred: [PreferredAgent] = []) {
         self.lastAgent = lastAgent

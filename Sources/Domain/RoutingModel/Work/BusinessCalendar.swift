@@ -12,7 +12,7 @@ public struct BusinessCalendar: Sendable {
     public typealias Hours = (schedule: OpeningHours, offsets: ZoneOffsets)
 
     public static let alwaysOpen = BusinessCalendar(hours: nil, holidays: nil)
-    private static let horizon = Span.seconds(5 * 366 * CivilTime.dayLength)
+    private static let horizon = TimeSpan.seconds(5 * 366 * CivilTime.dayLength)
 
     private let hours: Hours?
     private let holidays: Hours?
@@ -21,17 +21,17 @@ public struct BusinessCalendar: Sendable {
     public init(hours: Hours?, holidays: Hours?) { (self.hours, self.holidays) = (hours, holidays) }
 
     /// Returns the business time between two moments, up to the horizon.
-    public func openTime(from start: Instant, to end: Instant) -> Span {
+    public func openTime(from start: Instant, to end: Instant) -> TimeSpan {
         guard start < end else { return .zero }
         return openRanges(in: start..<min(end, start + Self.horizon)).reduce(.zero) { $0 + $1.length }
     }
 
     /// Returns, for each delay, the first moment at which that much business time has passed since `start`.
-    public func times(after delays: [Span], from start: Instant) throws(Exhausted) -> [Instant] {
+    public func times(after delays: [TimeSpan], from start: Instant) throws(Exhausted) -> [Instant] {
         if hours == nil, holidays == nil { return delays.map { start + max($0, .zero) } }
         let (longest, limit) = (delays.max() ?? .zero, start + Self.horizon)
         var times = delays.map { _ in start }
-        var (cursor, passed, window) = (start, Span.zero, Span.seconds(4 * CivilTime.dayLength))
+        var (cursor, passed, window) = (start, TimeSpan.zero, TimeSpan.seconds(4 * CivilTime.dayLength))
         while passed < longest {
             guard cursor < limit else { throw Exhausted() }
             let end = min(cursor + window, limit)
@@ -65,5 +65,5 @@ public struct BusinessCalendar: Sendable {
 }
 
 extension Range<Instant> {
-    fileprivate var length: Span { upperBound - lowerBound }
+    fileprivate var length: TimeSpan { upperBound - lowerBound }
 }

@@ -4,7 +4,7 @@ public import Primitives
 public struct Escalation: Sendable, Equatable, WireValue {  // wire: since=24
     public enum Threshold: Sendable, Equatable, WireValue {  // wire: since=24
         case percentOfSLA(UInt16)  // wire: tag=1
-        case after(Span)  // wire: tag=2
+        case after(TimeSpan)  // wire: tag=2
     }
 
     /// The most escalations of a worktype, without its overflow.
@@ -18,7 +18,7 @@ public struct Escalation: Sendable, Equatable, WireValue {  // wire: since=24
     }
 
     /// Returns the business time after which it fires, or nil for a percentage without an SLA.
-    func delay(sla: Span?) -> Span? {
+    func delay(sla: TimeSpan?) -> TimeSpan? {
         switch threshold {
         case .after(let delay): delay
         case .percentOfSLA(let percent): sla.map { .microseconds(($0 * Int64(percent)).microseconds / 100) }

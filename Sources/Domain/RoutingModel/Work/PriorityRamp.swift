@@ -3,7 +3,7 @@ internal import Primitives
 /// A re-prioritisation rule in absolute times: adds `points` at `start` and after each `period`, up to `maximum`.
 struct PriorityRamp: Sendable, Equatable, WireValue {  // wire: since=24
     var start: Instant
-    var period: Span  // wire: codec=SignedSpan
+    var period: TimeSpan  // wire: codec=SignedSpan
     var points: Int32  // wire: as=signed
     var maximum: Int32  // wire: as=signed
 }
@@ -12,7 +12,7 @@ extension PriorityRamp {
     /// The ramp of a worktype without rules: 20 steps of 5 points, over the last day or the item's whole life.
     init(from origin: Instant, toward due: Instant) {
         let length = max(.zero, min(due - origin, .seconds(86_400)))
-        let period = Span.microseconds(length.microseconds / 20)
+        let period = TimeSpan.microseconds(length.microseconds / 20)
         self.init(start: due + period * -19, period: period, points: 5, maximum: 100)
     }
 

@@ -16,12 +16,12 @@ public struct Reprioritisation: Sendable, Equatable, WireValue {  // wire: since
     // api: name=PriorityRule validated
     public struct Rule: Sendable, Equatable, WireValue {  // wire: since=24
         /// The rule starts this long before the due date, or before the SLA deadline of an item without one.
-        public var dueWithin: Span?  // api: .workDelay name=dueWithinSeconds
+        public var dueWithin: TimeSpan?  // api: .workDelay name=dueWithinSeconds
         /// The rule starts when the item is this old, not counting pauses.
-        public var waiting: Span?  // api: .workDelay name=waitingSeconds
+        public var waiting: TimeSpan?  // api: .workDelay name=waitingSeconds
         public var points: Int32 = 1  // api: .integer(1...25_000_000) name=addPriority required
         /// Repeats the rule until it has added the maximum.
-        public var period: Span?  // api: .workDuration name=everySeconds
+        public var period: TimeSpan?  // api: .workDuration name=everySeconds
         /// The most that a repeating rule adds in total.
         public var maximum: Int32?  // api: .integer(1...25_000_000)
         /// All conditions must hold.
@@ -34,7 +34,7 @@ public struct Reprioritisation: Sendable, Equatable, WireValue {  // wire: since
     public static let ruleLimit = 10
 
     /// The shortest time between two raises of one item.
-    public var interval: Span = .seconds(60)  // api: .workDuration name=intervalSeconds
+    public var interval: TimeSpan = .seconds(60)  // api: .workDuration name=intervalSeconds
     /// The points of all rules add up. Without rules, an item gains 100 points during the last day before it is due.
     // api: .list(.object(Rule.json), 0...ruleLimit)
     public var rules: [Rule] = []  // wire: limit=Self.ruleLimit

@@ -13,7 +13,7 @@ public struct WorkPlan: Sendable, Equatable, WireValue {  // wire: since=24
         var time: Instant?
     }
 
-    public internal(set) var sla: Span?
+    public internal(set) var sla: TimeSpan?
     /// Moves when a paused item resumes, unless it had passed before the pause.
     public internal(set) var slaDeadline: Instant?
     /// When 80% of the SLA is used.
@@ -27,13 +27,13 @@ public struct WorkPlan: Sendable, Equatable, WireValue {  // wire: since=24
     /// The creation or the last resume.
     var clockStart: Instant
     /// The business time that had passed at `clockStart`.
-    var elapsed: Span = .zero  // wire: codec=SignedSpan
+    var elapsed: TimeSpan = .zero  // wire: codec=SignedSpan
     /// The creation, moved by the length of all pauses.
     var origin: Instant
     /// In the order in which they fire.
     var steps: [Step] = []  // wire: limit=32
     var ramps: [PriorityRamp] = []  // wire: limit=Reprioritisation.ruleLimit
-    var interval: Span = .zero  // wire: codec=SignedSpan
+    var interval: TimeSpan = .zero  // wire: codec=SignedSpan
     /// The points that ramps have added so far.
     var raised: Int32 = 0  // wire: as=signed
     var raisedAt: Instant?
@@ -42,7 +42,7 @@ public struct WorkPlan: Sendable, Equatable, WireValue {  // wire: since=24
     public init(at now: Instant) { (clockStart, origin) = (now, now) }
 
     public init(
-        at now: Instant, sla: Span?, escalations: [Escalation], _ calendar: BusinessCalendar = .alwaysOpen
+        at now: Instant, sla: TimeSpan?, escalations: [Escalation], _ calendar: BusinessCalendar = .alwaysOpen
     ) throws(BusinessCalendar.Exhausted) {
         self.init(at: now)
         self.sla = sla
@@ -117,7 +117,7 @@ extension WorkPlan {
     }
 
     /// Replaces the SLA. The time that has already passed counts toward the new one.
-    public mutating func setSLA(_ sla: Span?, _ calendar: BusinessCalendar) throws(BusinessCalendar.Exhausted) {
+    public mutating func setSLA(_ sla: TimeSpan?, _ calendar: BusinessCalendar) throws(BusinessCalendar.Exhausted) {
         guard sla != self.sla else { return }
         self.sla = sla
         try computeTimes(calendar)
@@ -126,7 +126,7 @@ extension WorkPlan {
     /// Sets the due date and everything that depends on it.
     /// - Parameter holds: evaluates a rule's condition for the item.
     public mutating func schedule(
-        due: Instant?, dueSoon lead: Span?, _ reprioritisation: Reprioritisation?,
+        due: Instant?, dueSoon lead: TimeSpan?, _ reprioritisation: Reprioritisation?,
         holds: (Reprioritisation.Condition) -> Bool = { _ in true }
     ) {
         dueDate = due
@@ -143,8 +143,8 @@ extension WorkPlan {
     }
 
     private mutating func computeTimes(_ calendar: BusinessCalendar) throws(BusinessCalendar.Exhausted) {
-        let risk = sla.map { Span.microseconds($0.microseconds / 5 * 4) }
-        let delays: [Span?] = steps.map { $0.escalation.delay(sla: sla) } + [risk, sla]
+        let risk = sla.map { TimeSpan.microseconds($0.microseconds / 5 * 4) }
+        let delays: [TimeSpan?] = steps.map { $0.escalation.delay(sla: sla) } + [risk, sla]
         let times = try calendar.times(after: delays.map { ($0 ?? .zero) - elapsed }, from: clockStart)
         for index in steps.indices { steps[index].time = delays[index] == nil ? nil : times[index] }
         atRisk = sla == nil ? nil : times[steps.count]

@@ -9,7 +9,7 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     case connected(Ticket, attempt: UInt32)  // wire: tag=4
     case free(Ticket, attempt: UInt32, FreeReason)  // wire: tag=5
     /// The agent took part in a contact and is now its owner. `alerted` is the time for which the offer rang.
-    case tookOver(QueueID, MediaType, alerted: Span)  // wire: tag=26 since=24
+    case tookOver(QueueID, MediaType, alerted: TimeSpan)  // wire: tag=26 since=24
     // From the conversation, logged.
     case over(Ticket)  // wire: tag=6
     case wrappedUp(Ticket, attempt: UInt32, code: String)  // wire: tag=7

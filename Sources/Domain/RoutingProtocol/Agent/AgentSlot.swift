@@ -47,7 +47,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         package var began = Instant.zero
         package var ended: Instant?
         var heldSince: Instant?
-        package var held = Span.zero
+        package var held = TimeSpan.zero
     }
 
     package mutating func connect(_ work: OfferedWork, at time: Instant) {
@@ -180,14 +180,14 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
             handling = try reader.read()
             interruptedBy = try reader.readList(limit: ProtocolLimits.slots)
             contact.heldSince = try reader.readOptional()
-            contact.held = Span(microseconds: try reader.read(Int64.self))
+            contact.held = TimeSpan(microseconds: try reader.read(Int64.self))
         case 3:
             let work = try reader.read(OfferedWork.self)
             self.init(reserved: work, since: .zero)
             state = .wrapUp(work, until: try reader.readOptional())
             contact.began = try reader.readInstant()
             contact.ended = try reader.readOptional()
-            contact.held = Span(microseconds: try reader.read(Int64.self))
+            contact.held = TimeSpan(microseconds: try reader.read(Int64.self))
         case let tag: throw .unknownTag("slot state", Int(tag))
         }
     }

@@ -5,7 +5,7 @@ public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since
     /// Of one conversation, one after the other.
     public static let limit = 20
     /// How long its creation may be under way.
-    private static let patience = Span.seconds(300)
+    private static let patience = TimeSpan.seconds(300)
 
     public let id: ConversationID
     package let time: Instant

@@ -4,7 +4,7 @@ public import Primitives
 public struct ConversationChange: Sendable, Equatable, WireValue {
     public var priority: Int32?
     public var skills: [SkillRequest]?
-    public var ageOffset: Span?
+    public var ageOffset: TimeSpan?
     /// All of them, in place of those before.
     public var attributes: [Attribute]?
     /// Where it waits from now on, at its age.
@@ -17,7 +17,8 @@ public struct ConversationChange: Sendable, Equatable, WireValue {
     public var agent: AgentID?
 
     public init(
-        priority: Int32? = nil, skills: [SkillRequest]? = nil, ageOffset: Span? = nil, attributes: [Attribute]? = nil,
+        priority: Int32? = nil, skills: [SkillRequest]? = nil, ageOffset: TimeSpan? = nil,
+        attributes: [Attribute]? = nil,
         queue: QueueID? = nil, number: String? = nil, due: Instant? = nil, agent: AgentID? = nil
     ) {
         self.agent = agent
@@ -82,7 +83,7 @@ public struct ConversationChange: Sendable, Equatable, WireValue {
         let parts = Parts(rawValue: try reader.read(UInt8.self))
         if parts.contains(.priority) { priority = try reader.read(Int32.self) }
         if parts.contains(.skills) { skills = try reader.readList(limit: RoutingRequest.skillLimit) }
-        if parts.contains(.ageOffset) { ageOffset = Span(microseconds: try reader.read(Int64.self)) }
+        if parts.contains(.ageOffset) { ageOffset = TimeSpan(microseconds: try reader.read(Int64.self)) }
         if parts.contains(.attributes) { attributes = try reader.readList(limit: NewConversation.attributeLimit) }
         if parts.contains(.queue) { queue = try reader.read(QueueID.self) }
         if parts.contains(.number) { number = try reader.readString() }

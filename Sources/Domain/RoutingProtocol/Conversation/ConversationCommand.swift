@@ -22,7 +22,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     /// The customer of a thread has written. Creates it where it is not there yet; within this time of its end a new interaction
     /// begins. Then, and while it is open, it says where its ticket stands: a whole view would be kept for each message. Later, and
     /// for another customer, ``ConversationReply/alreadyEnded``.
-    indirect case follow(NewConversation, within: Span)  // wire: tag=30
+    indirect case follow(NewConversation, within: TimeSpan)  // wire: tag=30
     /// Changes nothing: makes this id's shard keep the key that the request carries, with the hash of its body.
     case claimKey  // wire: tag=13
     /// Links an anonymous conversation, or confirms its link to this customer. Replies with the view.

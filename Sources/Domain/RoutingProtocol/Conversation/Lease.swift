@@ -17,7 +17,7 @@ public struct Lease: Sendable, Equatable, WireValue {  // wire: since=24
     /// The subject of the holder's token.
     public let holder: String
     /// The time from the grant, or from a renewal that names no other time, to the expiry.
-    public let duration: Span
+    public let duration: TimeSpan
     /// The fencing token: a later lease on the same conversation has a higher number.
     public package(set) var number: UInt32 = 0  // wire: as=varint
     /// The expiry of an active lease, or the time when the lease was released.
@@ -25,7 +25,7 @@ public struct Lease: Sendable, Equatable, WireValue {  // wire: since=24
     public package(set) var state: Lease.State = .active
 
     /// Creates the request for a lease. The conversation sets its number and expiry.
-    public init(holder: String, duration: Span) { (self.holder, self.duration) = (holder, duration) }
+    public init(holder: String, duration: TimeSpan) { (self.holder, self.duration) = (holder, duration) }
 
     public var claim: LeaseClaim { LeaseClaim(holder: holder, number: number) }
 }
@@ -41,7 +41,7 @@ public struct LeaseClaim: Sendable, Equatable, WireValue {  // wire: since=24
 /// A command that only the holder of the active lease may give.
 public enum LeaseAction: Sendable, Equatable, WireValue {  // wire: since=24
     /// The change applies to the fallback.
-    case renew(Span?, ConversationChange)  // wire: tag=0
+    case renew(TimeSpan?, ConversationChange)  // wire: tag=0
     /// `division` is that of the target queue.
     case transfer(ConversationChange, division: String, decision: TableDecision? = nil)  // wire: tag=1
     case end(ConversationChange)  // wire: tag=2

@@ -113,7 +113,7 @@ extension AgentCommand {
             self = .tookOver(
                 try reader.read(),
                 try reader.read(),
-                alerted: Span(microseconds: try reader.read(Int64.self)))
+                alerted: TimeSpan(microseconds: try reader.read(Int64.self)))
         case 6: self = .over(try reader.read())
         case 7:
             self = .wrappedUp(

@@ -182,7 +182,8 @@ extension ConversationCommand {
             self = .agentLost(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 39: self = .codeAwaited(try reader.read(), by: try reader.read())
         case 5: self = .create(try reader.read())
-        case 30: self = .follow(try reader.read(), within: Span(microseconds: try reader.read(Int64.self)))
+        case 30:
+            self = .follow(try reader.read(), within: TimeSpan(microseconds: try reader.read(Int64.self)))
         case 13: self = .claimKey
         case 28: self = .identify(try reader.read())
         case 42: self = .claim(try reader.read())

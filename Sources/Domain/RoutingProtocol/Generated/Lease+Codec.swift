@@ -15,7 +15,7 @@ extension Lease {
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.holder = try reader.readString()
-        self.duration = Span(microseconds: try reader.read(Int64.self))
+        self.duration = TimeSpan(microseconds: try reader.read(Int64.self))
         self.number = try reader.readVariable32()
         self.until = try reader.readInstant()
         self.state = try reader.read()
@@ -84,7 +84,7 @@ extension LeaseAction {
         switch try reader.read(UInt8.self) {
         case 0:
             self = .renew(
-                (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil),
+                (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil),
                 try reader.read())
         case 1:
             self = .transfer(

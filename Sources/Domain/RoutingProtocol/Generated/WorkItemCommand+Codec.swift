@@ -105,7 +105,7 @@ extension WorkItemChange {
         self.status = try reader.readOptional()
         self.priority = (try reader.readFlag() ? try reader.read(Int32.self) : nil)
         self.skills = (try reader.readFlag() ? try reader.readList(limit: RoutingRequest.skillLimit) : nil)
-        self.ageOffset = (try reader.readFlag() ? Span(microseconds: try reader.read(Int64.self)) : nil)
+        self.ageOffset = (try reader.readFlag() ? TimeSpan(microseconds: try reader.read(Int64.self)) : nil)
         self.isPaused = (try reader.readFlag() ? try reader.readFlag() : nil)
         self.plan = try reader.readOptional()
         self.place = try reader.readOptional()

@@ -74,7 +74,7 @@ public struct WorkItemChange: Sendable, Equatable, WireValue {  // wire: since=2
     public var status: WorkItemStatus?
     public var priority: Int32?
     public var skills: [SkillRequest]?  // wire: limit=RoutingRequest.skillLimit
-    public var ageOffset: Span?
+    public var ageOffset: TimeSpan?
     public var isPaused: Bool?
     /// Derived from the item's plan. A resume without one continues on the wall clock.
     public var plan: WorkPlan?

@@ -15,7 +15,7 @@ package struct QueueResults: Sendable {
     }
 
     /// A queue retains one day, so a longer replay collects twice a day.
-    private static let collectionGap = Span.seconds(43_200)
+    private static let collectionGap = TimeSpan.seconds(43_200)
 
     private(set) var nextCollection = Replay.origin + collectionGap
     /// By queue, and by the second at which the half-hour starts.

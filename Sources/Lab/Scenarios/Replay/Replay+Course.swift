@@ -6,9 +6,9 @@ extension Replay {
         /// Among the scenario's interactions; below 0 for what is none of them.
         let place: Int
         /// What is left to be handled while the clock does not run.
-        var handle: Span?
+        var handle: TimeSpan?
         /// The time that earlier offers rang without being accepted.
-        var rung = Span.zero
+        var rung = TimeSpan.zero
         var ringingSince: Instant?
         /// When its handling will be over.
         var end: Agenda.Moment?
@@ -23,10 +23,10 @@ extension Replay {
     }
 
     /// Starts an offer's ring, and returns the part of the interaction's ring time that is left.
-    mutating func startRinging(_ id: String, _ course: Course) -> Span {
+    mutating func startRinging(_ id: String, _ course: Course) -> TimeSpan {
         guard let ring = plan(of: course)?.ring, ring > course.rung else { return .zero }
         courses[id]?.ringingSince = now
-        return Span(microseconds: ring.microseconds - course.rung.microseconds)
+        return TimeSpan(microseconds: ring.microseconds - course.rung.microseconds)
     }
 
     mutating func stopRinging(_ id: String, _ course: Course) {

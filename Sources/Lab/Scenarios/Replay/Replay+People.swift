@@ -14,7 +14,7 @@ extension Replay {
     /// Configures the centre and lets the agents begin, each at its own time before 0.
     mutating func begin() {
         let earliest = scenario.agents.map(\.idleSince).min() ?? .zero
-        now = time(min(earliest, .zero)) + Span.seconds(-1)
+        now = time(min(earliest, .zero)) + TimeSpan.seconds(-1)
         for queue in scenario.queues { _ = give(queue.id, .configure(settings(queue))) }
         for agent in scenario.agents {
             for place in agent.busyUntil.indices {

@@ -278,7 +278,7 @@ public struct Replay {
     }
 
     private var context: DecisionContext {
-        DecisionContext(now: now, random: random, shardCount: Self.shardCount, wordsAreInstant: true)
+        DecisionContext(now: now, random: random, shardCount: Self.shardCount, hasInstantDelivery: true)
     }
 
     /// Decides without applying the events, so that the caller can observe the state after each.

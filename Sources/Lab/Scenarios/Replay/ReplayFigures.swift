@@ -18,8 +18,8 @@ struct ReplayFigures: Sendable {
     private struct Hours {
         var since: Instant
         var status: ScenarioResult.Status
-        var onQueue = Span.zero
-        var busy = Span.zero
+        var onQueue = TimeSpan.zero
+        var busy = TimeSpan.zero
 
         mutating func pass(to now: Instant) {
             let length = now - since
@@ -49,7 +49,7 @@ struct ReplayFigures: Sendable {
     /// - Parameter end: the time of the last event that the result tells.
     func statistics(of counts: QueueResults.Counts, at end: Instant) -> ScenarioResult.Statistics {
         var figures = ScenarioResult.Statistics(counts)
-        var (onQueue, busy) = (Span.zero, Span.zero)
+        var (onQueue, busy) = (TimeSpan.zero, TimeSpan.zero)
         for var hours in hours.values {
             hours.pass(to: end)
             (onQueue, busy) = (onQueue + hours.onQueue, busy + hours.busy)

@@ -36,7 +36,7 @@ final class ClientCalls: @unchecked Sendable {
         guard node.format == .newest || command.requiredFormat <= node.format else { return done(.notExecuted) }
         calls += 1
         let context = CallContext(
-            key: key.map { RequestKey(scope: $0, body: StableHash.of(command.encoded)) }, patience: .seconds(2))
+            key: key.map { RequestKey(scope: $0, body: StableHash.of(command.encoded)) }, timeout: .seconds(2))
         let once = Once()
         // A node that crashes answers nothing: the client gives up on it.
         world.after(.seconds(3)) { if once.take() { done(.unknown) } }

@@ -189,7 +189,7 @@ final class Customer: @unchecked Sendable {
         write(within: .milliseconds(world.random { $0.pick(0...20_000) }))
     }
 
-    private func write(within window: Span) {
+    private func write(within window: TimeSpan) {
         isWriting = true
         let command = ConversationCommand.follow(work, within: window)
         centre.calls.call(command, on: id.entity, key: "write \(interactions) \(id)") { [self] reply in

@@ -12,7 +12,7 @@ final class SimulatedCentre: @unchecked Sendable {
         var conversations = 40
         var workItems = 0
         /// Arrivals spread over this time.
-        var arrivals = Span.seconds(60)
+        var arrivals = TimeSpan.seconds(60)
         /// Whether agents and customers do anything but accept and finish.
         var isUnruly = true
         /// Whether desktops wait to be told what to do.
@@ -62,7 +62,7 @@ final class SimulatedCentre: @unchecked Sendable {
             var utilization = UtilizationRules(media: [.chat: .init(maximum: chats)])
             // Now and then a call or a chat may come into an email.
             if world.chance(300) { utilization.media[.email] = .init(mayBeInterruptedBy: [.voice, .chat]) }
-            let reconnect = Span.seconds(world.random { $0.pick(1...60) })
+            let reconnect = TimeSpan.seconds(world.random { $0.pick(1...60) })
             documents.append(
                 .agent(
                     agent,
@@ -185,7 +185,7 @@ final class SimulatedCentre: @unchecked Sendable {
     /// place is kept from everybody until a time that its queue has written down (routing-semantics 5), and no longer.
     ///
     /// An offer that a desktop has ignored by now is waited for as well: after a wipe a queue lets it ring for the usual minutes.
-    func runToEnd(within patience: Span, unless isStopped: () -> Bool) {
+    func runToEnd(within patience: TimeSpan, unless isStopped: () -> Bool) {
         let begin = world.now
         var end = begin + patience
         while !isStopped(), !isOver, world.now < end {
@@ -196,7 +196,7 @@ final class SimulatedCentre: @unchecked Sendable {
     }
 
     /// Shorter than the shortest rest, so that none is missed.
-    private static let lookAtRests = Span.seconds(20)
+    private static let lookAtRests = TimeSpan.seconds(20)
 
     var isOver: Bool {
         customers.count == settings.conversations && customers.allSatisfy(\.isOver)

@@ -9,7 +9,9 @@ struct SimulatedRules {
 
     init(seed: UInt64) { dice = SeededRandom(seed: StableHash.combine(seed, StableHash.of("rules"))) }
 
-    private mutating func span(_ milliseconds: ClosedRange<Int64>) -> Span { .milliseconds(dice.pick(milliseconds)) }
+    private mutating func span(_ milliseconds: ClosedRange<Int64>) -> TimeSpan {
+        .milliseconds(dice.pick(milliseconds))
+    }
 
     /// How the queue of this number finds agents. Its backup has a lower number, so that it is there before.
     mutating func routing(ofQueue number: Int) -> RoutingRules {

@@ -19,7 +19,7 @@ final class ArchiveChecker: @unchecked Sendable {
     private init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
     /// Until each replica has all of it, or the time is over.
-    static func firstViolation(in cluster: SimulatedCluster, by judges: [Judge], within patience: Span) -> String? {
+    static func firstViolation(in cluster: SimulatedCluster, by judges: [Judge], within patience: TimeSpan) -> String? {
         let world = cluster.world
         let end = world.now + patience
         while true {

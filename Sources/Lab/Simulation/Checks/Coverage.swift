@@ -107,7 +107,7 @@ struct Counted<E: Entity>: Entity {
     static var isLogged: Bool { E.isLogged }
     static var rests: Bool { E.rests }
     static var hasPacedTimers: Bool { E.hasPacedTimers }
-    static var companyTime: Span { E.companyTime }
+    static var batchDelay: TimeSpan { E.batchDelay }
     static var dueCommand: Command { E.dueCommand }
     static func recoveredCommand(_ shard: ShardID) -> Command { E.recoveredCommand(shard) }
     static func freshSoft() -> Soft { E.freshSoft() }
@@ -140,6 +140,6 @@ struct Counted<E: Entity>: Entity {
         return Decision(
             decision.reply, events: decision.events, after: decision.after.map { Self(key, $0) },
             outgoing: decision.outgoing, notices: decision.notices, archived: decision.archived,
-            forgetsAnswers: decision.forgetsAnswers)
+            erasesCachedReplies: decision.erasesCachedReplies)
     }
 }

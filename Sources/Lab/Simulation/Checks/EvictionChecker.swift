@@ -10,7 +10,7 @@ final class EvictionChecker: @unchecked Sendable {
     private var finding: String?
 
     /// Repeats the check until it passes, since replicas may still be catching up or repairing files.
-    static func firstViolation(in cluster: SimulatedCluster, within patience: Span) -> String? {
+    static func firstViolation(in cluster: SimulatedCluster, within patience: TimeSpan) -> String? {
         let world = cluster.world
         let end = world.now + patience
         while true {

@@ -7,7 +7,7 @@ internal import Primitives
 /// Proof for `@unchecked Sendable`: used only on the simulator's one thread.
 final class FeedConsumer: @unchecked Sendable {
     /// A read is abandoned after this long, because a node that crashes never completes it.
-    private static let timeout = Span.seconds(10)
+    private static let timeout = TimeSpan.seconds(10)
 
     private let cluster: SimulatedCluster
     private var random: SeededRandom
@@ -36,14 +36,14 @@ final class FeedConsumer: @unchecked Sendable {
     }
 
     /// Reads the rest of the feed after the faults, then all of it again as a new consumer would.
-    func firstViolation(within patience: Span) -> String? {
+    func firstViolation(within patience: TimeSpan) -> String? {
         guard cluster.alive.contains(where: { $0.format >= .v24 }) else { return nil }
         if let found = catchUp(within: patience) { return found }
         (position, received, readingSince) = (nil, [:], nil)
         return catchUp(within: patience)
     }
 
-    private func catchUp(within patience: Span) -> String? {
+    private func catchUp(within patience: TimeSpan) -> String? {
         let end = world.now + patience
         while true {
             read(limit: 1_000)

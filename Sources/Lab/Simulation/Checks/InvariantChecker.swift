@@ -7,12 +7,12 @@ struct InvariantChecker {
     let snapshot: ClusterSnapshot
     let now: Instant
     /// Largest difference of a node's clock from virtual time.
-    let clockError: Span
+    let clockError: TimeSpan
     /// What agents have parked and taken up again, which asks for no room (routing-semantics 6).
     var unparked: Set<ConversationID> = []
 
     /// How late a timer may be noticed by this check.
-    private static let timerSlack = Span.seconds(4)
+    private static let timerSlack = TimeSpan.seconds(4)
 
     private var contents: ClusterSnapshot.Contents { snapshot.contents }
 

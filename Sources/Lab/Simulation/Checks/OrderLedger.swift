@@ -24,7 +24,7 @@ struct OrderLedger {
     }
 
     /// An interaction that waits no longer than this may still be passed (`orderWindow`).
-    static let orderWindow = Span.milliseconds(100)
+    static let orderWindow = TimeSpan.milliseconds(100)
 
     /// The clock of the run; nil between runs.
     var now: (@Sendable () -> Instant)?

@@ -5,13 +5,13 @@ internal import Routing
 /// Checks that each escalation, breach and expiry of a work item fires once and on time, and that no priority falls.
 struct WorkItemChecker {
     /// How late a timer may be, besides clock error. It counts from the shard's last disruption, if that is later.
-    private static let bound = Span.seconds(4)
+    private static let bound = TimeSpan.seconds(4)
 
     let centre: SimulatedCentre
     private var ledger: CommitLedger { centre.cluster.ledger }
 
     /// Looks for something overdue in the committed state. It does not rely on the item's own timer.
-    func firstLateTimer(in snapshot: ClusterSnapshot, clockError: Span) -> String? {
+    func firstLateTimer(in snapshot: ClusterSnapshot, clockError: TimeSpan) -> String? {
         let limit = centre.cluster.world.now + (Self.bound + clockError) * -1
         for id in centre.workItems.filter({ !$0.isOver }).map(\.id) {
             guard let state = snapshot.workItem(id), let (name, time) = Self.pending(in: state).min(by: { $0.1 < $1.1 })

@@ -58,7 +58,7 @@ final class Nemesis: @unchecked Sendable {
     /// Nothing goes wrong any more.
     var isCalm = false
     /// The furthest that it has put a clock off.
-    private(set) var clockError = Span.zero
+    private(set) var clockError = TimeSpan.zero
     /// No path is blocked beyond it.
     private var end = Instant.zero
 

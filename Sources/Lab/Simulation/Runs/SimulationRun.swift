@@ -7,9 +7,9 @@ internal import Routing
 public struct SimulationRun {
     public struct Settings: Sendable {
         /// Virtual time with faults.
-        public var faults = Span.seconds(90)
+        public var faults = TimeSpan.seconds(90)
         /// Virtual time for everything to end once faults stop and nothing that was refused too often rests.
-        public var patience = Span.seconds(240)
+        public var patience = TimeSpan.seconds(240)
         public var isFaultFree = false
         /// Full, failing and decaying disks in this run whatever the seed draws; otherwise every other seed has them.
         public var alwaysDiskFaults = false
@@ -37,7 +37,7 @@ public struct SimulationRun {
         public let traceHash: UInt64
         public let commands: UInt64
         public let frames: UInt64
-        public let virtualTime: Span
+        public let virtualTime: TimeSpan
         public let faults: [String: UInt64]
         /// What the nemesis did, in order; its numbers are those of ``Settings/strikes``.
         public let strikes: [String]
@@ -152,7 +152,7 @@ public struct SimulationRun {
     }
 
     /// Has a check of decisions find this, so long after the run's beginning: for tests that it is not overlooked.
-    package func plant(_ violation: String, after delay: Span) {
+    package func plant(_ violation: String, after delay: TimeSpan) {
         world.after(delay) { OrderLedger.record { $0.report(violation) } }
     }
 

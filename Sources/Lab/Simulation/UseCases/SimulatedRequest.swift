@@ -16,7 +16,7 @@ final class SimulatedRequest: CallPort, @unchecked Sendable {
 
     private typealias Completion = @Sendable (Result<CallAnswer, CallError>) -> Void
 
-    private static let crashPoll = Span.milliseconds(200)
+    private static let crashPoll = TimeSpan.milliseconds(200)
 
     private let node: ClusterNode
     private let life: NodeLife
@@ -64,7 +64,7 @@ final class SimulatedRequest: CallPort, @unchecked Sendable {
         }
     }
 
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         guard let index = suspend(onAbort: work) else { return }
         world.after(delay, in: life) { [self] in if resume(index) { work() } }
     }

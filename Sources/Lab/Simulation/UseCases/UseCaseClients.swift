@@ -13,7 +13,7 @@ final class UseCaseClients: @unchecked Sendable {
     }
 
     /// The time after which a client gives up on an attempt.
-    private static let timeout = Span.seconds(60)
+    private static let timeout = TimeSpan.seconds(60)
     private static let roundCount = 3
 
     private let cluster: SimulatedCluster
@@ -67,8 +67,8 @@ final class UseCaseClients: @unchecked Sendable {
     func chance(_ perThousand: Int) -> Bool { random.chance(perThousand) }
 
     /// Sleeps for a random virtual time.
-    func pause(upTo limit: Span) async {
-        let length = Span.microseconds(random.pick(0...limit.microseconds))
+    func pause(upTo limit: TimeSpan) async {
+        let length = TimeSpan.microseconds(random.pick(0...limit.microseconds))
         await withUnsafeContinuation { continuation in world.after(length) { continuation.resume() } }
     }
 

@@ -60,7 +60,9 @@ extension UseCaseScenario {
         try await end([id])
     }
 
-    private func start(_ key: String, lasting duration: Span) async throws -> (id: ConversationID, claim: LeaseClaim) {
+    private func start(
+        _ key: String, lasting duration: TimeSpan
+    ) async throws -> (id: ConversationID, claim: LeaseClaim) {
         let view = try await create(request(key: key), lease: Lease(holder: name, duration: duration))
         guard let lease = view.work.lease else {
             throw UseCaseClients.Violation(description: "\(view.id) has no lease")

@@ -153,7 +153,7 @@ struct UseCaseScenario: Sendable {
 
     // MARK: Requests
 
-    func configure(_ id: QueueID, threading: Span? = nil) async throws {
+    func configure(_ id: QueueID, threading: TimeSpan? = nil) async throws {
         var settings = QueueSettings(name: id.key)
         settings.threading[.chat] = threading
         let reply = try await clients.request {

@@ -8,13 +8,13 @@ internal import Primitives
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedClock: NodeClock, @unchecked Sendable {
     private let world: SimulatedWorld
-    private var offset: Span
+    private var offset: TimeSpan
     /// Parts per million.
     private let drift: Int64
     /// While it runs at another rate, and what it gains in each microsecond then.
-    private var spell: (since: Instant, length: Span, gain: Int64)?
+    private var spell: (since: Instant, length: TimeSpan, gain: Int64)?
 
-    init(world: SimulatedWorld, offset: Span, drift: Int64) {
+    init(world: SimulatedWorld, offset: TimeSpan, drift: Int64) {
         (self.world, self.offset, self.drift) = (world, offset, drift)
     }
 
@@ -24,18 +24,18 @@ final class SimulatedClock: NodeClock, @unchecked Sendable {
     }
 
     /// How far it will be from virtual time, its drift aside.
-    var finalError: Span { .microseconds(abs(error(at: .distantFuture).microseconds)) }
+    var finalError: TimeSpan { .microseconds(abs(error(at: .distantFuture).microseconds)) }
 
-    private func error(at time: Instant) -> Span {
+    private func error(at time: Instant) -> TimeSpan {
         offset + (spell.map { min(time - $0.since, $0.length) * $0.gain } ?? .zero)
     }
 
     /// - Parameter rate: 0 stands still, 2 runs twice as fast.
-    func run(at rate: Int64, for length: Span) {
+    func run(at rate: Int64, for length: TimeSpan) {
         offset = error(at: world.now)
         spell = (world.now, length, rate - 1)
     }
 
     /// While its node is down.
-    func set(off error: Span) { (offset, spell) = (error, nil) }
+    func set(off error: TimeSpan) { (offset, spell) = (error, nil) }
 }

@@ -26,7 +26,7 @@ extension SimulatedCluster {
         var format = FormatVersion.oldest
         var running: (node: ClusterNode, follower: CentreFollower)?
         var log: ReplicatedLog?
-        var shelf: SimulatedShelf?
+        var snapshotStorage: SimulatedSnapshotStorage?
         var started = Instant.zero
         /// Its disk has gone bad at least once.
         var isDamaged = false
@@ -65,7 +65,7 @@ extension SimulatedCluster {
     func joinSome() -> String {
         guard joiners.count < Self.joinersLimit else { return "nothing" }
         let number = UInt64(settings.nodes + joiners.count + 1)
-        let offset = world.random { Span.microseconds($0.pick(-settings.clockOffset...settings.clockOffset)) }
+        let offset = world.random { TimeSpan.microseconds($0.pick(-settings.clockOffset...settings.clockOffset)) }
         let drift = world.random { $0.pick(-settings.clockDrift...settings.clockDrift) }
         let machine = Machine(
             id: NodeID("n\(number)"), clock: SimulatedClock(world: world, offset: offset, drift: drift),

@@ -24,11 +24,11 @@ extension SimulatedCluster {
     }
 
     /// Upgrades the first node, rolls it back, upgrades all nodes in turn and raises the floor, in the first half of `time`.
-    func upgrade(within time: Span) {
+    func upgrade(within time: TimeSpan) {
         let first = founding.nodes[0]
         let steps: [(NodeID, FormatVersion)] =
             [(first, .newest), (first, .oldest)] + founding.nodes.map { ($0, .newest) }
-        var delay = Span.zero
+        var delay = TimeSpan.zero
         for (node, release) in steps {
             delay = delay + world.span(1...max(1, time.microseconds / Int64(2 * steps.count)))
             world.after(delay) { [self] in install(release, on: node) }

@@ -16,7 +16,7 @@ final class SimulatedCluster: @unchecked Sendable {
         /// Copies of each shard; with one, a wiped disk is a forced recovery.
         var replicationFactor = 3
         /// Longest time for a record to become durable.
-        var longestCommit = Span.milliseconds(3)
+        var longestCommit = TimeSpan.milliseconds(3)
         /// Small, so that a run takes snapshots, and followers need them.
         var snapshotBytes = 16 << 10
         var trailingEntries: UInt64 = 64
@@ -45,7 +45,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Those whose node runs, in the order of ``nodeIDs``.
     private var active: [Machine] = []
     /// Those of all lives, to be emptied when the run ends.
-    private var shelves: [SimulatedShelf] = []
+    private var snapshotStorages: [SimulatedSnapshotStorage] = []
     /// Those that came or are to come while the cluster runs.
     var joiners: [NodeID] = []
     let ledger: CommitLedger
@@ -76,7 +76,7 @@ final class SimulatedCluster: @unchecked Sendable {
         parts = Array(repeating: nil, count: founding.groupCount)
         for id in ids {
             let life = NodeLife()
-            let offset = world.random { Span.microseconds($0.pick(-settings.clockOffset...settings.clockOffset)) }
+            let offset = world.random { TimeSpan.microseconds($0.pick(-settings.clockOffset...settings.clockOffset)) }
             let drift = world.random { $0.pick(-settings.clockDrift...settings.clockDrift) }
             machines[id] = Machine(
                 id: id, clock: SimulatedClock(world: world, offset: offset, drift: drift), life: life, incarnation: 1)
@@ -143,7 +143,7 @@ final class SimulatedCluster: @unchecked Sendable {
             nodeSettings,
             world: NodeWorld(
                 clock: machine.clock, loops: [SimulatedLoop(world: world, life: machine.life)],
-                log: CheckedLog(log, node: id, ledger: ledger), shelf: machine.shelf,
+                log: CheckedLog(log, node: id, ledger: ledger), snapshotStorage: machine.snapshotStorage,
                 sealer: SimulatedSealer(world: world),
                 seed: world.random { $0.next() }))
         let follower = CentreFollower(node: node, zones: { _ in nil })
@@ -168,7 +168,7 @@ final class SimulatedCluster: @unchecked Sendable {
                     segmentBytes: Self.segmentBytes, voteReserveBytes: Self.segmentBytes / 16,
                     fault: settings.planted == .skipFsync ? .skipFsync : .none))
             let loop = SimulatedLoop(world: world, life: machine.life)
-            let shelf = SimulatedShelf(world: world, life: machine.life, disk: machine.disk)
+            let snapshotStorage = SimulatedSnapshotStorage(world: world, life: machine.life, disk: machine.disk)
             if opened.recovered.report.hasDamage { world.note("\(machine.id): \(opened.recovered.report)") }
             var raft = ReplicatedLog.defaultSettings
             raft.trailingEntries = settings.trailingEntries
@@ -189,10 +189,10 @@ final class SimulatedCluster: @unchecked Sendable {
                     longest: settings.longestCommit,
                     slowPerThousand: settings.slowSyncs,
                     die: { [weak self] error in self?.diskFailed(id, error) }),
-                shelf: shelf, loop: loop, clock: machine.clock)
+                snapshotStorage: snapshotStorage, loop: loop, clock: machine.clock)
             machine.log = log
-            machine.shelf = shelf
-            shelves.append(shelf)
+            machine.snapshotStorage = snapshotStorage
+            snapshotStorages.append(snapshotStorage)
             return log
         } catch {
             world.note("\(machine.id) refuses its disk: \(error)")
@@ -255,7 +255,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     /// The process stands still for a while (SIGSTOP).
-    func pause(_ id: NodeID, for span: Span) {
+    func pause(_ id: NodeID, for span: TimeSpan) {
         guard let machine = machines[id], machine.running != nil else { return }
         world.note("pause \(id) for \(span.milliseconds) ms")
         machine.life.stand(until: world.now + span)
@@ -280,7 +280,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     /// The disk of a node is full for a while.
-    func fillDisk(of id: NodeID, for pause: Span) {
+    func fillDisk(of id: NodeID, for pause: TimeSpan) {
         guard let machine = machines[id] else { return }
         world.note("\(id)'s disk is full")
         machine.disk.isFull = true
@@ -347,8 +347,8 @@ final class SimulatedCluster: @unchecked Sendable {
         }
         machines = [:]
         active = []
-        for shelf in shelves { shelf.end() }
-        shelves = []
+        for snapshotStorage in snapshotStorages { snapshotStorage.end() }
+        snapshotStorages = []
         onStart = { _ in }
         onCrash = { _ in }
         network.end()
@@ -396,5 +396,5 @@ final class SimulatedCluster: @unchecked Sendable {
     /// When something last happened that may change what shards hold or who speaks for them.
     private var stirred: Instant { max(lastLife, ledger.lastEvent, network.lastMessage) }
     /// What an event sets off inside a node is over by then: with its next tick a shard acknowledges what another one there has sent.
-    private static let settling = Span.milliseconds(300)
+    private static let settling = TimeSpan.milliseconds(300)
 }

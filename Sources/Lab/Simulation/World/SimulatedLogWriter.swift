@@ -11,7 +11,7 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
     private let log: WriteAheadLog
     private let disk: SimulatedDisk
     /// Longest time of one sync; zero answers at once.
-    private let longest: Span
+    private let longest: TimeSpan
     /// A sync that takes much longer now and then, in thousandths.
     private let slowPerThousand: Int
     private let die: (LogError) -> Void
@@ -23,7 +23,7 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
 
     /// - Parameter die: the process ends, since nobody knows what the disk holds.
     init(
-        world: SimulatedWorld, life: NodeLife, log: WriteAheadLog, disk: SimulatedDisk, longest: Span,
+        world: SimulatedWorld, life: NodeLife, log: WriteAheadLog, disk: SimulatedDisk, longest: TimeSpan,
         slowPerThousand: Int, die: @escaping (LogError) -> Void
     ) {
         self.world = world

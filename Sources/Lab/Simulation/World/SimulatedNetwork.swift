@@ -92,7 +92,7 @@ final class SimulatedNetwork: @unchecked Sendable {
     }
 
     /// After so much silence nodes give their links up (`TLSTransport.Configuration.deadPeerTimeout`).
-    private static let silence = Span.seconds(5)
+    private static let silence = TimeSpan.seconds(5)
     private static let replayed: [FrameType] = [.raft, .soft, .stream, .streamMark, .gossip]
 
     private let world: SimulatedWorld
@@ -243,7 +243,7 @@ final class SimulatedNetwork: @unchecked Sendable {
     }
 
     /// Cuts a link; what is under way on it is lost.
-    func cut(_ name: LinkName, reconnect: Bool, after pause: Span = .zero) {
+    func cut(_ name: LinkName, reconnect: Bool, after pause: TimeSpan = .zero) {
         guard let link = links[name], link.isUp else { return }
         link.isUp = false
         cuts += 1

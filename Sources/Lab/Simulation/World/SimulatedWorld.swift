@@ -38,14 +38,14 @@ final class SimulatedWorld: @unchecked Sendable {
 
     func random<Result>(_ draw: (inout SeededRandom) -> Result) -> Result { checked { draw(&generator) } }
     func chance(_ perThousand: Int) -> Bool { random { $0.chance(perThousand) } }
-    func span(_ range: ClosedRange<Int64>) -> Span { random { .microseconds($0.pick(range)) } }
+    func span(_ range: ClosedRange<Int64>) -> TimeSpan { random { .microseconds($0.pick(range)) } }
 
     func shuffled<Element>(_ all: [Element]) -> [Element] {
         all.map { one in (random { $0.next() }, one) }.sorted { $0.0 < $1.0 }.map(\.1)
     }
 
     /// - Parameter life: of the node that does it: not after its end, and if it stands still, when it goes on.
-    func after(_ delay: Span, in life: NodeLife? = nil, _ run: @escaping () -> Void) {
+    func after(_ delay: TimeSpan, in life: NodeLife? = nil, _ run: @escaping () -> Void) {
         checked { queue.schedule(at: time + max(.zero, delay), EventQueue.Work(life: life, run: run)) }
     }
 
@@ -117,7 +117,7 @@ final class SimulatedLoop: EntityLoop, Sendable {
 
     func execute(_ work: @escaping @Sendable () -> Void) { schedule(after: .microseconds(1), work) }
 
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         world.after(delay, in: life, work)
     }
 }

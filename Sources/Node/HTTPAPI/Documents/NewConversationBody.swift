@@ -110,7 +110,7 @@ struct NewConversationBody {
         if let owner = asked.agent(body["owner"], "/owner") {
             targets.direct = owner
             let hours = body["ownerWaitHours"]?.number ?? TargetedAgents.longestPatience.seconds / 3_600
-            targets.patience = Span(microseconds: Int64(hours * 3.6e9))
+            targets.patience = TimeSpan(microseconds: Int64(hours * 3.6e9))
         }
         return targets
     }

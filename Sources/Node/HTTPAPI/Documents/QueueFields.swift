@@ -63,10 +63,11 @@ extension JSONCodec<Overflow> {
     }
 }
 
-extension JSONCodec<[MediaType: Span]> {
+extension JSONCodec<[MediaType: TimeSpan]> {
     static var threadingHours: Self {
-        let hours = JSONCodec<Span>(
-            .number(0...72, step: nil), read: { $0.number.map { Span(microseconds: Int64(($0 * 3.6e9).rounded())) } },
+        let hours = JSONCodec<TimeSpan>(
+            .number(0...72, step: nil),
+            read: { $0.number.map { TimeSpan(microseconds: Int64(($0 * 3.6e9).rounded())) } },
             write: { .number($0.seconds / 3_600) })
         let fields = ["chat", "message", "social"].map { Schema.Field.optional($0, hours.schema, standard: 72) }
         let email = Schema.Field.optional("email", .number(0...720, step: nil), standard: 168)

@@ -73,5 +73,5 @@ enum RoutingBody {
         ]
     }
 
-    private static func seconds(_ span: Span) -> JSONValue { .number(Double(span.microseconds) / 1_000_000) }
+    private static func seconds(_ span: TimeSpan) -> JSONValue { .number(Double(span.microseconds) / 1_000_000) }
 }

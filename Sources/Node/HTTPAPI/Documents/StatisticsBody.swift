@@ -33,8 +33,8 @@ enum StatisticsBody {
         /// Now, in the line of a queue.
         var waiting: UInt64?
         /// Of an agent, the time on queue, and of it that with work in hand.
-        var staffed = Span.zero
-        var occupied = Span.zero
+        var staffed = TimeSpan.zero
+        var occupied = TimeSpan.zero
 
         /// Agents do not hear of everything that happens to a customer, and a code belongs to what was handled.
         private func isCounted(_ name: String) -> Bool {

@@ -6,7 +6,7 @@ import Primitives
 /// Fills a gap in an event stream from the durable feed, as fast as the client reads.
 struct EventReplay: Sendable {
     /// A stream that has missed an older event gets a reset instead.
-    private static let window = Span.seconds(86_400)
+    private static let window = TimeSpan.seconds(86_400)
 
     let services: APIServices
     let feed: EventFeed

@@ -8,7 +8,7 @@ enum FeedRoute {
     /// How often a waiting request looks for events that did not reach this node's ``EventHub``.
     private static let pollInterval = Duration.seconds(1)
     /// Waiting requests share the feed heads for this long.
-    private static let headsAge = Span.milliseconds(900)
+    private static let headsAge = TimeSpan.milliseconds(900)
     private static let position = Schema.text(1...FeedPosition.textLimit, EventRoutes.idPattern)
 
     static let route = Route(

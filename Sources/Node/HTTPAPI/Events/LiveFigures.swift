@@ -9,7 +9,7 @@ import Routing
 /// They are read beside the stream, so that a queue that does not answer holds nothing else up.
 actor LiveFigures {
     private static let pause = Duration.seconds(1)
-    private static let patience = Span.seconds(2)
+    private static let patience = TimeSpan.seconds(2)
 
     private let sight: EventSight
     private let feed: EventFeed
@@ -60,7 +60,7 @@ actor LiveFigures {
             sight.principal.sees(division: settings.division)
         else { return }
         var report = StatisticsReport(ofQueuesFrom: services.now, to: services.now)
-        report = try await CallContext.$current.withValue(CallContext(patience: Self.patience)) { [report] in
+        report = try await CallContext.$current.withValue(CallContext(timeout: Self.patience)) { [report] in
             var report = report
             try await report.ask([id: settings], services)
             return report

@@ -7,9 +7,9 @@ import Routing
 /// Reads the customer and the work item that an offer carries, so that the agent's screen needs no further request.
 struct OfferContext {
     /// All offers that are told together do not wait longer for it (routing-semantics 11).
-    private static let patience = Span.seconds(2)
+    private static let patience = TimeSpan.seconds(2)
     /// For one that has waited in vain before it was routed: the shard may be back by now.
-    private static let secondPatience = Span.milliseconds(50)
+    private static let secondPatience = TimeSpan.milliseconds(50)
 
     private let services: APIServices
     private let principal: Principal
@@ -35,7 +35,7 @@ struct OfferContext {
         var filter = JourneyFilter(of: group.members, access, handling: ConversationID(conversation))
         var (events, isDegraded): ([JourneyEvent], Bool) = ([], opened == nil)
         for event in (opened ?? group.whole).history.events {
-            let timeout = CallContext(patience: max(.milliseconds(1), end - services.realNow))
+            let timeout = CallContext(timeout: max(.milliseconds(1), end - services.realNow))
             let isShown = try? await CallContext.$current.withValue(timeout) { try await filter.shows(event) }
             if isShown == true { events.append(event) }
             if isShown == nil { isDegraded = true }

@@ -10,7 +10,7 @@ import Primitives
 enum StreamTicket {
     static let parameter = "ticket"
     static let schema = Schema.text(1...65_536)
-    private static let lifetime = Span.seconds(300)
+    private static let lifetime = TimeSpan.seconds(300)
 
     static let route = Route(
         method: "POST", template: "\(Route.base)/events/tickets", summary: "Get a ticket for an event stream",

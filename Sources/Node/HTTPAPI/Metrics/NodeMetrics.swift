@@ -19,7 +19,7 @@ package enum NodeMetrics {
         return text.text
     }
 
-    private static func node(_ figures: NodeFigures, _ uptime: Span, into text: inout PrometheusText) {
+    private static func node(_ figures: NodeFigures, _ uptime: TimeSpan, into text: inout PrometheusText) {
         text.family("tandem_node_info", .gauge, "The node and its program; always 1.")
         text.sample(
             "tandem_node_info", ["node": figures.node.name, "version": figures.version, "zone": figures.zone], 1)

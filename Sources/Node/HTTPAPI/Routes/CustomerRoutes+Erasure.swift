@@ -12,7 +12,7 @@ extension CustomerRoutes {
     private static let reportedMessages = TranscriptReader.Room(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
     /// How long an answer waits for entities to forget; the driver looks for work once a second.
-    private static let erasingPatience = Span.seconds(3)
+    private static let erasingPatience = TimeSpan.seconds(3)
     private static let erasingPause = Duration.milliseconds(100)
 
     static let rights: [Route] = [

@@ -71,7 +71,7 @@ enum LeaseRoutes {
         let division: String? = queue.flatMap { centre.queues[$0]?.document.division }
         let action: LeaseAction =
             switch verb {
-            case .renew: .renew(request.body["seconds"]?.integer.map { Span.seconds($0) }, change)
+            case .renew: .renew(request.body["seconds"]?.integer.map { TimeSpan.seconds($0) }, change)
             case .transfer:
                 .transfer(
                     change, division: division ?? view.work.division,

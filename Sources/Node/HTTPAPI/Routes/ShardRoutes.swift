@@ -26,7 +26,7 @@ enum ShardRoutes {
     ]
 
     /// How long, and after which pause, the new leader is looked for.
-    private static let patience = Span.seconds(2)
+    private static let patience = TimeSpan.seconds(2)
     private static let pause = Duration.milliseconds(20)
 
     // MARK: list

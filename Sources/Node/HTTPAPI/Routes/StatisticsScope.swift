@@ -10,7 +10,7 @@ struct StatisticsScope {
     let services: APIServices
 
     /// The time for which a deleted queue or agent is reported: a day and the half-hours at both ends.
-    private static let retention = Span.seconds(25 * 3_600)
+    private static let retention = TimeSpan.seconds(25 * 3_600)
 
     /// Returns the queue that the request names, or all that the caller may see.
     func queues() async throws -> [QueueID: QueueSettings] {

@@ -31,14 +31,14 @@ public struct APIServer: Service {
         /// From the first byte of a request to that of its answer; then the connection is closed.
         public var requestLimit = TimeAmount.seconds(60)
         /// The age up to which journeys are certain to be whole.
-        public var journeyAge: Span
+        public var journeyAge: TimeSpan
         private(set) var policy = APIPolicy()
         /// Logs every request whose `traceparent` is sampled, not only those that ask for it in `tracestate`.
         private(set) var logsSampledTraces = false
 
         public init(
             host: String, port: Int, tls: (any TLSAcceptor)? = nil, connectionLimit: Int = .max, version: String,
-            journeyAge: Span = .seconds(36_500 * 86_400), zones: @escaping @Sendable (String) -> ZoneOffsets?
+            journeyAge: TimeSpan = .seconds(36_500 * 86_400), zones: @escaping @Sendable (String) -> ZoneOffsets?
         ) {
             self.journeyAge = journeyAge
             self.zones = zones

@@ -17,7 +17,7 @@ struct APIServices: Sendable {
     /// What is known of a time zone by its IANA name.
     let zones: @Sendable (String) -> ZoneOffsets?
     /// The age up to which journeys are certain to be whole.
-    let journeyAge: Span
+    let journeyAge: TimeSpan
     let agentSubjects = AgentSubjects()
     let accesses = AccessLog()
     let positions = WritePositions()

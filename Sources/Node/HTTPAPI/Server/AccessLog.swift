@@ -18,7 +18,7 @@ final class AccessLog: Sendable {
     }
 
     /// The same reading again within this time is no news: screens are refreshed.
-    private static let quiet = Span.seconds(600)
+    private static let quiet = TimeSpan.seconds(600)
     private static let limit = 10_000
 
     private let noted = Mutex<[Note: Instant]>([:])

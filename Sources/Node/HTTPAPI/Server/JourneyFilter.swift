@@ -12,7 +12,7 @@ struct JourneyFilter {
     /// The most conversations that `divisions(including:)` reads.
     private static let sampleLimit = 20
     /// A conversation that creates its customer begins within this time of the record.
-    private static let creationWindow = Span.seconds(5)
+    private static let creationWindow = TimeSpan.seconds(5)
 
     /// The facts about conversations that the journey retains after their deletion.
     private struct Scan {

@@ -144,9 +144,11 @@ struct WorkItemInput {
 
     private func check() throws { if !problems.isEmpty { throw Problem.invalid(problems) } }
 
-    private var sla: Span? { span("slaSeconds") }
+    private var sla: TimeSpan? { span("slaSeconds") }
 
-    private func span(_ name: String) -> Span? { body[name]?.number.map { Span(microseconds: Int64($0 * 1e6)) } }
+    private func span(_ name: String) -> TimeSpan? {
+        body[name]?.number.map { TimeSpan(microseconds: Int64($0 * 1e6)) }
+    }
 
     private mutating func time(_ name: String) -> Instant? {
         guard let text = body[name]?.text else { return nil }

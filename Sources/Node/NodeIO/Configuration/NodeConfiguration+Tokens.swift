@@ -9,7 +9,7 @@ extension NodeConfiguration {
         /// PEM file of a private key: the node then prints development tokens at its start. `nil` in production.
         public var developmentKey: String?
         /// The tolerance for an issuer's clock.
-        public var leeway: Span
+        public var leeway: TimeSpan
         public var providers: [IdentityProvider]
     }
 

@@ -113,7 +113,7 @@ extension NodeConfiguration {
         let interval =
             section.field("commitIntervalMilliseconds") == nil
             ? 8 : section.number("commitIntervalMilliseconds", in: 0...10, "milliseconds for which a busy node batches")
-        var conversationAge: Span?
+        var conversationAge: TimeSpan?
         if section.field("conversationDays") != nil {
             let meaning = "days for which ended conversations are kept"
             guard let days = section.number("conversationDays", in: 1...36_500, meaning) else { return nil }

@@ -49,19 +49,19 @@ public struct NodeConfiguration: Sendable, Equatable {
         /// means a faster restart and a shorter log, more means less work. `snapshotKiB` in the file, default 1 MiB.
         public var snapshotBytes: Int
         /// So long what happened with customers is kept; equal on all nodes. `journeyDays` in the file, default 36,500.
-        public var journeyAge = Span.seconds(36_500 * 86_400)
+        public var journeyAge = TimeSpan.seconds(36_500 * 86_400)
         /// So much of it a shard keeps, before compression; equal on all nodes. `journeyMiB`, default: no limit.
         public var journeyBytes = Int.max
         /// The age up to which journeys are certain to be whole. `journeyMiB`, at most a TiB, can cut them at any age.
-        public var wholeJourneyAge: Span { journeyBytes > 1 << 40 ? journeyAge : .zero }
+        public var wholeJourneyAge: TimeSpan { journeyBytes > 1 << 40 ? journeyAge : .zero }
         /// How long the event feed retains events. `feedDays` in the file, default 7.
-        public var feedAge = Span.seconds(7 * 86_400)
+        public var feedAge = TimeSpan.seconds(7 * 86_400)
         /// How long an ended conversation stays in memory. `evictAfterSeconds` in the file, default 600.
-        public var evictAfter: Span
+        public var evictAfter: TimeSpan
         /// How long an ended conversation is kept. `conversationDays` in the file; by default, for ever.
-        public var conversationAge: Span?
+        public var conversationAge: TimeSpan?
         /// How long a busy node collects writes for one round of replication. `commitIntervalMilliseconds`, default 8.
-        public var commitInterval: Span
+        public var commitInterval: TimeSpan
     }
 
     /// The least severe messages that are written.
@@ -102,7 +102,7 @@ public struct NodeConfiguration: Sendable, Equatable {
     /// Default `info`.
     public var logLevel: LogLevel
     /// What a node keeps that has been away for so long is put on others; zero: never. Default 15 minutes.
-    public var replaceAfter: Span
+    public var replaceAfter: TimeSpan
     /// Equal on all nodes, best. Default `usual`.
     public var detection: Detection
     package var api = API()

@@ -20,7 +20,7 @@ public struct NodeStorage: Sendable {
     private let directory: String
     public let writer: LogThreadWriter
     public let thread: LogThread
-    public let shelf: SnapshotThread
+    public let snapshotStorage: SnapshotThread
 
     /// Opens the directory, which is made when it does not exist, and starts the thread.
     /// - Parameter die: ends the process after a failed sync or write: nothing may be assumed about the disk then, and
@@ -47,7 +47,7 @@ public struct NodeStorage: Sendable {
         self.recovered = recovered
         life = try LifeFile.next(try POSIXDisk(root: directory), now: now)
         map = try SnapshotFiles.keptMap(on: try POSIXDisk(root: directory))
-        shelf = SnapshotThread(try POSIXDisk(root: directory), reading: try POSIXDisk(root: directory))
+        snapshotStorage = SnapshotThread(try POSIXDisk(root: directory), reading: try POSIXDisk(root: directory))
         thread = LogThread(log: log, die: die)
         thread.start()
         writer = LogThreadWriter(thread)

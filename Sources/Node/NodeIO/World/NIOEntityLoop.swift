@@ -12,7 +12,7 @@ public final class NIOEntityLoop: EntityLoop {
 
     public func execute(_ work: @escaping @Sendable () -> Void) { eventLoop.execute(work) }
 
-    public func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    public func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         // Refused only by a loop that has shut down, where no work runs any more.
         _ = try? eventLoop.scheduleCallback(in: .microseconds(max(0, delay.microseconds)), handler: Alarm(work: work))
     }

@@ -5,7 +5,7 @@ import Synchronization
 
 /// The threads that read and write the snapshots and archives of a node, beside that of its log: a large file holds up no
 /// commit, and no page.
-public final class SnapshotThread: SnapshotShelf {
+public final class SnapshotThread: SnapshotStorage {
     private let files: Mutex<SnapshotFiles>
     private let reader: Mutex<ArchiveReader>
     private let queue = DispatchQueue(label: "tandem.snapshots", qos: .utility)

@@ -13,9 +13,9 @@ public struct SystemClock: NodeClock {
     public var now: Instant { boot + Self.read(CLOCK_BOOTTIME) }
 
     /// How far the machine's wall clock is ahead of this clock.
-    public var wallClockOffset: Span { SystemClock().boot - boot }
+    public var wallClockOffset: TimeSpan { SystemClock().boot - boot }
 
-    private static func read(_ clock: clockid_t) -> Span {
+    private static func read(_ clock: clockid_t) -> TimeSpan {
         var time = timespec()
         clock_gettime(clock, &time)
         return .microseconds(Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)

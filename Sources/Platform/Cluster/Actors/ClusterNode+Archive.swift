@@ -154,10 +154,10 @@ extension ClusterNode {
         guard let shard = shard(source) else { return give(Self.answer(nil)) }
         shard.enter { [world] shard in
             guard let newest = shard.archived(page) else { return give(Self.answer(nil)) }
-            guard !newest.parts.isEmpty, let shelf = world.shelf else {
+            guard !newest.parts.isEmpty, let snapshotStorage = world.snapshotStorage else {
                 return give(Self.answer(page.cut(newest.entries)))
             }
-            shelf.read { reader in
+            snapshotStorage.read { reader in
                 do throws(ArchiveError) {
                     let older = try reader.newest(
                         page.count, of: ShardArchive.owner(page.entity), before: page.before, group: source.number,
@@ -167,7 +167,7 @@ extension ClusterNode {
                     // Another replica has it; this one looks for what it lacks, and fetches that.
                     give(Self.answer(nil))
                     guard case .damaged(let name) = error else { return }
-                    shelf.run { $0.distrust(name, group: source.number) }
+                    snapshotStorage.run { $0.distrust(name, group: source.number) }
                 }
             }
         }
@@ -208,18 +208,18 @@ extension ClusterNode {
     /// Writes a part that has ended, and merges files where there are enough.
     func keep(_ part: ArchivePart, of shard: ShardID) {
         if settings.planted == .forgetParts { return }
-        guard let shelf = world.shelf else { return }
+        guard let snapshotStorage = world.snapshotStorage else { return }
         let entered = self.shard(shard)
         entered?.enter { $0.leaves(part) }
-        shelf.run { files in
+        snapshotStorage.run { files in
             if files.store(part, group: shard.number) { entered?.enter { $0.isWritten(part.number) } }
             files.tidy(after: part)
         }
     }
 
     func read(_ shard: ShardID, _ part: UInt64, _ offset: UInt64, _ give: @escaping @Sendable ([UInt8]) -> Void) {
-        guard let shelf = world.shelf else { return give([0]) }
-        shelf.run { files in
+        guard let snapshotStorage = world.snapshotStorage else { return give([0]) }
+        snapshotStorage.run { files in
             var writer = ByteWriter()
             writer.write(files.archivePiece(holding: part, group: shard.number, at: offset))
             give(writer.bytes)
@@ -234,7 +234,7 @@ extension ClusterNode {
     /// Reads all files of a shard, with other work between two of them; what is not whole is fetched soon.
     /// - Parameter whole: called only if nothing is missing or damaged, and nobody else is reading them just now.
     func proveArchive(of id: ShardID, whole: @escaping @Sendable () -> Void) {
-        guard let shelf = world.shelf else { return whole() }
+        guard let snapshotStorage = world.snapshotStorage else { return whole() }
         guard let shard = shard(id), mending.proving.withLock({ $0.insert(id).inserted }) else { return }
         @Sendable func end(isWhole: Bool) {
             mending.proving.withLock { _ = $0.remove(id) }
@@ -242,7 +242,7 @@ extension ClusterNode {
         }
         @Sendable func prove(_ ranges: [Range<UInt64>]) {
             guard let first = ranges.joined().first else { return end(isWhole: true) }
-            shelf.run { files in
+            snapshotStorage.run { files in
                 guard let next = files.prove(first, group: id.number) else { return end(isWhole: false) }
                 prove(ranges.map { $0.clamped(to: next..<UInt64.max) })
             }
@@ -251,10 +251,10 @@ extension ClusterNode {
     }
 
     private func mend(_ shard: Shard, from first: UInt64 = 0) {
-        guard let shelf = world.shelf else { return mending.end() }
+        guard let snapshotStorage = world.snapshotStorage else { return mending.end() }
         shard.enter { [weak self] entered in
             let (id, ranges) = (entered.id, entered.archiveParts)
-            shelf.run { [weak self] files in
+            snapshotStorage.run { [weak self] files in
                 guard let self else { return }
                 mending.hurry(exchange(&files.lacking, with: []))
                 files.tidy()
@@ -274,10 +274,10 @@ extension ClusterNode {
 
     /// Takes the file that holds a part from the first of these nodes that has it.
     private func fetch(_ part: UInt64, of shard: Shard, at offset: UInt64, from peers: ArraySlice<NodeID>) {
-        guard let shelf = world.shelf else { return mending.end() }
+        guard let snapshotStorage = world.snapshotStorage else { return mending.end() }
         guard let peer = peers.first else {
             // What nobody gives does not keep later gaps open.
-            return shelf.run { [weak self] files in
+            return snapshotStorage.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
                 let series = ArchiveSeries.allCases.first { $0.firstPart > part }
                 let next = [later?.first, series?.firstPart].compactMap(\.self).min()
@@ -290,7 +290,7 @@ extension ClusterNode {
             else {
                 return fetch(part, of: shard, at: 0, from: peers.dropFirst())
             }
-            shelf.run { files in
+            snapshotStorage.run { files in
                 switch files.take(piece, at: offset, group: shard.id.number) {
                 case .next(let next): self.fetch(part, of: shard, at: next, from: peers)
                 case .complete: self.mend(shard, from: part + 1)

@@ -31,7 +31,7 @@ final class RegistryAsking: Sendable {
 /// Following the registry: which shards are where, and what that means for this node.
 extension ClusterNode {
     /// How often the registry is asked without a reason.
-    static let askAgain = Span.seconds(2)
+    static let askAgain = TimeSpan.seconds(2)
     static let registryEntity = EntityID(.cluster, ClusterState.key)
 
     /// Where shards are, as far as this node has heard.
@@ -39,10 +39,10 @@ extension ClusterNode {
 
     /// Asks the registry of the cluster, which answers wherever it is.
     public func ask(
-        _ command: ClusterCommand, patience: Span = .seconds(2),
+        _ command: ClusterCommand, timeout: TimeSpan = .seconds(2),
         complete: @escaping @Sendable (Result<ClusterReply, CallError>) -> Void
     ) {
-        submit(command, to: Self.registryEntity, context: CallContext(patience: patience)) { result in
+        submit(command, to: Self.registryEntity, context: CallContext(timeout: timeout)) { result in
             complete(
                 result.flatMap { answer in
                     switch answer {
@@ -82,7 +82,7 @@ extension ClusterNode {
         let map = map
         let present = Set(membership.members.filter(\.status.takesPart).map(\.id) + connected)
         let lost = missing.withLock {
-            $0.look(map, present: present, patience: settings.replaceAfter, at: world.clock.now)
+            $0.look(map, present: present, timeout: settings.replaceAfter, at: world.clock.now)
         }
         guard let lost, leader(of: map.meta) == id else { return }
         ask(ClusterCommand.replace(lost).attributed(to: id.asAuthor, in: map, at: format)) { [settings] result in
@@ -206,7 +206,7 @@ extension ClusterNode {
                 id: group, map: settings.map, table: settings.table, newEpoch: settings.incarnation,
                 planted: settings.planted, archivePartBytes: settings.archivePartBytes,
                 retention: settings.retention, feedPartBytes: settings.feedPartBytes,
-                feedRetention: settings.feedRetention, history: world.shelf == nil ? nil : settings.history,
+                feedRetention: settings.feedRetention, history: world.snapshotStorage == nil ? nil : settings.history,
                 checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts)
             let log = world.log
             let seed = StableHash.combine(world.seed, UInt64(group.number))

@@ -3,7 +3,7 @@ public import Primitives
 /// What one node asks of another for operators.
 extension ClusterNode {
     /// How long a node may take to answer.
-    private static let patience = Span.seconds(1)
+    private static let timeout = TimeSpan.seconds(1)
 
     /// What a node knows of its replicas.
     /// - Throws: ``CallError`` when there is no connection, or no answer in time.
@@ -55,7 +55,7 @@ extension ClusterNode {
         complete: @escaping @Sendable (Result<[UInt8], CallError>) -> Void
     ) {
         if peer == id { return answer(question) { complete(.success($0)) } }
-        let call = PendingCalls.Call(peer: peer, deadline: world.clock.now + Self.patience) { result in
+        let call = PendingCalls.Call(peer: peer, deadline: world.clock.now + Self.timeout) { result in
             complete(
                 result.flatMap { answer in
                     guard case .bytes(let bytes) = answer else {

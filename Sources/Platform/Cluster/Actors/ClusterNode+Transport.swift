@@ -109,10 +109,10 @@ extension ClusterNode: TransportDelegate {
             let input = CommandInput.bytes(method: frame.method, payload.command)
             let slot = slot(for: frame, input, to: payload.entity, from: peer)
             let arrived = world.clock.now
-            let patience = Span.milliseconds(Int64(frame.remainingMilliseconds))
+            let timeout = TimeSpan.milliseconds(Int64(frame.remainingMilliseconds))
             shard.enter { [clock = world.clock] shard in
                 shard.input { core, now in
-                    if frame.remainingMilliseconds > 0, clock.now - arrived > patience {
+                    if frame.remainingMilliseconds > 0, clock.now - arrived > timeout {
                         return core.refuse(slot, .notExecuted(.expired))
                     }
                     if frame.method == KeyList.question {

@@ -31,7 +31,7 @@ public final class ClusterNode: Sendable {
         /// Told when another node joins, is suspected, dies or leaves, as far as this one has heard.
         public var memberChanged: @Sendable (MemberChange) -> Void = { _ in }
         /// What a node keeps that has been away for so long is put on others; zero: never.
-        public var replaceAfter = Span.zero
+        public var replaceAfter = TimeSpan.zero
         /// Told when this node asks for that.
         public var replacing: @Sendable (NodeID) -> Void = { _ in }
         /// Told each time when the registry does not take what this node says of itself.
@@ -44,7 +44,7 @@ public final class ClusterNode: Sendable {
         /// The size at which a part of a shard's event feed is complete. It must be the same on all nodes.
         public var feedPartBytes = 256 << 10
         /// How long the shards that this node leads retain their feed events.
-        public var feedRetention = Span.seconds(7 * 86_400)
+        public var feedRetention = TimeSpan.seconds(7 * 86_400)
         public var history = HistorySettings()
         /// Told when a replica of this node holds something else than its leader does: one of the two is wrong. It does
         /// not lead then while another can.
@@ -70,7 +70,7 @@ public final class ClusterNode: Sendable {
     }
 
     /// How often deadlines and stalled streams are looked at.
-    static let tick = Span.milliseconds(250)
+    static let tick = TimeSpan.milliseconds(250)
 
     public let settings: Settings
     public let world: NodeWorld
@@ -244,7 +244,7 @@ extension ClusterNode {
             let traced = traced(context.trace, .typed(command), to: entity, on: shardID, complete)
             let complete = isCurrent ? shard.executor.callers.counted(traced) : traced
             // A call that waits for its loop may come too late; one that is taken up at once cannot.
-            let deadline = isCurrent ? nil : world.clock.now + context.patience
+            let deadline = isCurrent ? nil : world.clock.now + context.timeout
             return shard.enter { [clock = world.clock] shard in
                 shard.input { core, now in
                     if let deadline, clock.now > deadline {
@@ -255,14 +255,14 @@ extension ClusterNode {
             }
         }
         guard leader != id else { return complete(.failure(.notExecuted(.notHere))) }
-        let deadline = world.clock.now + context.patience
+        let deadline = world.clock.now + context.timeout
         guard let request = calls.begin(.init(peer: leader, deadline: deadline, complete: complete)) else {
             return complete(.failure(.notExecuted(.overloaded)))
         }
         let key = command.isRead ? nil : context.key
         let frame = Frame(
             .call, method: type(of: command).method, request: request, shard: shardID,
-            remainingMilliseconds: UInt32(clamping: max(1, context.patience.milliseconds)), trace: context.trace,
+            remainingMilliseconds: UInt32(clamping: max(1, context.timeout.milliseconds)), trace: context.trace,
             payload: CallPayload.encode(entity: entity, key: key, command: command))
         if !send(frame, to: leader, on: .calls) {
             world.log.denied(shardID, by: leader, leader: nil)

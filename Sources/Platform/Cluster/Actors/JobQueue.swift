@@ -12,7 +12,7 @@ protocol JobRunning: AnyObject, Sendable {
 final class JobQueue: Sendable {
     /// Jobs run before the loop gets to its sockets again.
     private static let drainLimit = 256
-    static let yield = Span.microseconds(20)
+    static let yield = TimeSpan.microseconds(20)
 
     private struct Jobs {
         var waiting: [UnownedJob] = []

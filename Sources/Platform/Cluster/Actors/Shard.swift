@@ -14,7 +14,7 @@ actor Shard {
     /// When the loop will wake it, the last first: after a near time a later one is not asked for again.
     private var wakes: [Instant] = []
     /// A clock that is set anew makes no timer later than this.
-    private static let longestSleep = Span.seconds(10)
+    private static let longestSleep = TimeSpan.seconds(10)
     /// Batches of timers that ``resumeTimers()`` fires at once; the loop fires the rest.
     private static let catchUpRounds = 1_000
     private var isPerforming = false

@@ -15,7 +15,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     public typealias ResultHandler = ReplyHandler
 
     /// How long a call that was not executed is held and tried again.
-    public static let holdTime = Span.seconds(1)
+    public static let holdTime = TimeSpan.seconds(1)
 
     /// Passes the id to ``assignID(_:)``, which Swift calls with the actor's type only.
     @TaskLocal private static var activating: EntityID?
@@ -85,7 +85,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     ) async throws -> Res {
         try FormatUnavailable.check(command, in: node.format)
         var context = CallContext.current
-        let end = node.world.clock.now + context.patience
+        let end = node.world.clock.now + context.timeout
         var tries: CallTries?
         while true {
             do { return try decode(try await once(command, entity, context)) } catch let error as CallError {
@@ -95,7 +95,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
                 switch next {
                 case .again(let pause):
                     await wait(pause)
-                    context.patience = max(.milliseconds(1), end - node.world.clock.now)
+                    context.timeout = max(.milliseconds(1), end - node.world.clock.now)
                 case .fail(let error): throw error
                 }
             }
@@ -139,7 +139,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
 
     /// Sleeps on the node's clock.
     /// - Throws: `CancellationError` after the sleep, if the task was cancelled.
-    public func sleep(for length: Span) async throws {
+    public func sleep(for length: TimeSpan) async throws {
         await wait(length)
         try Task.checkCancellation()
     }
@@ -150,10 +150,10 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
     {
         guard let left = deadline.map({ $0 - node.world.clock.now }) else { return try await call() }
         guard left > .zero else { throw CallError.notExecuted(.expired) }
-        return try await CallContext.$current.withValue(CallContext(patience: left)) { try await call() }
+        return try await CallContext.$current.withValue(CallContext(timeout: left)) { try await call() }
     }
 
-    private func wait(_ length: Span) async {
+    private func wait(_ length: TimeSpan) async {
         await withUnsafeContinuation { continuation in
             port.schedule(after: length) { continuation.resume() }
         }

@@ -70,12 +70,12 @@ public struct RequestKey: Sendable, Hashable, WireValue {
 public struct CallContext: Sendable {
     public var key: RequestKey?
     /// How long the caller waits, retries included.
-    public var patience: Span
+    public var timeout: TimeSpan
     public var trace: TraceContext
 
-    public init(key: RequestKey? = nil, patience: Span = .seconds(5), trace: TraceContext = .none) {
+    public init(key: RequestKey? = nil, timeout: TimeSpan = .seconds(5), trace: TraceContext = .none) {
         self.key = key
-        self.patience = patience
+        self.timeout = timeout
         self.trace = trace
     }
 

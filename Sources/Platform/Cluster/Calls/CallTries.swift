@@ -7,12 +7,12 @@ package import Primitives
 /// call, whatever becomes of later tries, until one of them has a reply.
 package struct CallTries: Sendable {
     package enum Next: Sendable, Equatable {
-        case again(after: Span)
+        case again(after: TimeSpan)
         case fail(CallError)
     }
 
-    private static let firstPause = Span.milliseconds(20)
-    private static let longestPause = Span.milliseconds(200)
+    private static let firstPause = TimeSpan.milliseconds(20)
+    private static let longestPause = TimeSpan.milliseconds(200)
 
     /// Until when the caller waits, whatever the tries have taken.
     private let end: Instant

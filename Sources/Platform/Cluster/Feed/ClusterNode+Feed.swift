@@ -11,13 +11,13 @@ extension ClusterNode {
 
     /// Returns the end of each shard's feed, at the cost of one query to each node. An unreachable shard is absent.
     /// - Parameter maximumAge: the previous result is reused if it is younger than this.
-    public func feedHeads(maximumAge: Span = .zero) async -> EventPosition {
+    public func feedHeads(maximumAge: TimeSpan = .zero) async -> EventPosition {
         await withCheckedContinuation { continuation in
             feedHeads(maximumAge: maximumAge) { continuation.resume(returning: $0) }
         }
     }
 
-    package func feedHeads(maximumAge: Span, _ complete: @escaping @Sendable (EventPosition) -> Void) {
+    package func feedHeads(maximumAge: TimeSpan, _ complete: @escaping @Sendable (EventPosition) -> Void) {
         let now = world.clock.now
         let cached = cachedFeedHeads.withLock { cache -> EventPosition? in
             if let cache, cache.time <= now, now - cache.time < maximumAge { return cache.heads }

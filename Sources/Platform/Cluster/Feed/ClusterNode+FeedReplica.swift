@@ -22,15 +22,17 @@ extension ClusterNode {
             case .reply(let reply): complete(reply)
             case .file(let part, let epoch, let index):
                 // A node without a disk retains only the open part.
-                guard let shelf = world.shelf else { return complete(.expired) }
-                shelf.read { reader in
+                guard let snapshotStorage = world.snapshotStorage else { return complete(.expired) }
+                snapshotStorage.read { reader in
                     do throws(ArchiveError) {
                         let entries = try reader.block(after: index, part: part, group: query.shard)
                         complete(query.reply(epoch: epoch, entries.lazy.map { FeedRecord($0) }))
                     } catch {
                         complete(.unavailable)
                         // Archive repair then fetches the file from another replica.
-                        if case .damaged(let name) = error { shelf.run { $0.distrust(name, group: query.shard) } }
+                        if case .damaged(let name) = error {
+                            snapshotStorage.run { $0.distrust(name, group: query.shard) }
+                        }
                     }
                 }
             }

@@ -10,9 +10,9 @@ extension ShardCore {
     }
 
     /// Events outlive the retention period by this much, so that a consumer that starts at the oldest one can read it.
-    static let feedGrace = Span.seconds(3_600)
+    static let feedGrace = TimeSpan.seconds(3_600)
     /// The shortest time between two expiry records of a shard.
-    private static let feedExpiryInterval = Span.seconds(600)
+    private static let feedExpiryInterval = TimeSpan.seconds(600)
     /// Feed parts that may wait for the disk before requests that publish events are refused as overloaded.
     static let unwrittenFeedLimit = 64
 

@@ -20,7 +20,7 @@ extension HostFigures {
         self.httpsCertificateExpiry = try reader.readOptional()
         self.authorityExpiry = try reader.readOptional()
         self.reloadFailures = try reader.readList(limit: 64)
-        self.wallClockOffset = Span(microseconds: try reader.read(Int64.self))
+        self.wallClockOffset = TimeSpan(microseconds: try reader.read(Int64.self))
         self.openFiles = Int(clamping: try reader.readVariable32())
         self.openFileLimit = Int(clamping: try reader.readVariable32())
         self.connectionLimit = Int(clamping: try reader.readVariable32())

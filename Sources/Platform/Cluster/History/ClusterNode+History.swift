@@ -43,20 +43,24 @@ extension ClusterNode {
 
     /// Completes with the sealed state of an archive entry, or with no bytes if this replica cannot read it.
     func readHistory(_ entry: UInt32, of source: ShardID, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
-        guard entry > 0, let shard = shard(source), let shelf = world.shelf else { return complete([]) }
+        guard entry > 0, let shard = shard(source), let snapshotStorage = world.snapshotStorage else {
+            return complete([])
+        }
         @Sendable func pick(from entries: [ArchivedEntry]) {
             complete(entries.first { $0.place.number == UInt64(entry) }?.content ?? [])
         }
         shard.enter { shard in
             guard let part = shard.history.part(of: entry) else { return pick(from: shard.history.currentEntries) }
             if let unwritten = shard.unwrittenPart(part) { return pick(from: unwritten.entries) }
-            shelf.read { reader in
+            snapshotStorage.read { reader in
                 do throws(ArchiveError) {
                     pick(from: try reader.block(after: UInt64(entry - 1), part: part, group: source.number))
                 } catch {
                     complete([])
                     // Archive repair then fetches the file from another replica.
-                    if case .damaged(let name) = error { shelf.run { $0.distrust(name, group: source.number) } }
+                    if case .damaged(let name) = error {
+                        snapshotStorage.run { $0.distrust(name, group: source.number) }
+                    }
                 }
             }
         }

@@ -3,9 +3,9 @@ public import Primitives
 /// When ended entities move to disk, and when they are deleted. The times of a shard's leader apply.
 public struct HistorySettings: Sendable, Equatable {
     /// How long an entity stays in memory after it has ended.
-    public var evictAfter = Span.seconds(600)
+    public var evictAfter = TimeSpan.seconds(600)
     /// How long after its end an entity is deleted. Nil keeps it for ever.
-    public var retention: Span?
+    public var retention: TimeSpan?
     /// The size at which an archive part is complete. It must be the same on all nodes.
     public var partBytes = 32 << 10
 

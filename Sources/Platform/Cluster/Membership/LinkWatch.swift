@@ -5,9 +5,9 @@ package import Primitives
 /// Nothing but gossip is relayed, so shards that are led at the two ends would not hear of each other (decision 0036).
 package struct LinkWatch: Sendable {
     /// So long a living peer may be without a link: twice the longest pause before it is dialled again.
-    private static let patience = Span.seconds(10)
+    private static let timeout = TimeSpan.seconds(10)
     /// So long a link still counts as missing: it may go again, and a peer that is suspected may refute.
-    private static let probation = Span.seconds(10)
+    private static let probation = TimeSpan.seconds(10)
 
     /// A peer whose link is missing; nil when none is.
     package private(set) var missing: NodeID?
@@ -26,7 +26,7 @@ package struct LinkWatch: Sendable {
         let before = missing
         unlinkedSince = Dictionary(
             uniqueKeysWithValues: unlinked.intersection(keepers).map { ($0, unlinkedSince[$0] ?? now) })
-        let overdue = unlinkedSince.filter { $0.key == before || now - $0.value >= Self.patience }
+        let overdue = unlinkedSince.filter { $0.key == before || now - $0.value >= Self.timeout }
         if let peer = overdue.keys.min() {
             missing = peer
             missedAt = now

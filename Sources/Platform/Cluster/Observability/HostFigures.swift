@@ -7,7 +7,7 @@ public struct HostFigures: Sendable, Equatable, WireValue {  // wire: since=24
     /// The reason for each certificate or key set whose last load failed.
     public var reloadFailures: [String] = []  // wire: limit=64
     /// The machine's wall clock minus the node's clock.
-    public var wallClockOffset: Span = .zero
+    public var wallClockOffset: TimeSpan = .zero
     public var openFiles: Int = 0  // wire: as=varint
     public var openFileLimit: Int = 0  // wire: as=varint
     public var connectionLimit: Int = 0  // wire: as=varint

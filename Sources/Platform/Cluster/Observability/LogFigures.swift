@@ -11,9 +11,9 @@ public struct LogFigures: Sendable, Equatable, WireValue {
     /// By how much ticks came late.
     public var tickLateness = LatencyBuckets()
     /// The latest of all ticks.
-    public var latestTick = Span.zero
+    public var latestTick = TimeSpan.zero
     /// How far the median of the cluster's clocks is ahead of this node's, when that was last judged.
-    public var clockDistance = Span.zero
+    public var clockDistance = TimeSpan.zero
     public var duty = LeaderDuty.leads
     /// Whether the disk refuses entries, or did a moment ago.
     public var isDiskFull = false
@@ -36,8 +36,8 @@ public struct LogFigures: Sendable, Equatable, WireValue {
         changes = try LeaderChanges(from: &reader)
         commitTime = try LatencyBuckets(from: &reader)
         tickLateness = try LatencyBuckets(from: &reader)
-        latestTick = Span(microseconds: try reader.read(Int64.self))
-        clockDistance = Span(microseconds: try reader.read(Int64.self))
+        latestTick = TimeSpan(microseconds: try reader.read(Int64.self))
+        clockDistance = TimeSpan(microseconds: try reader.read(Int64.self))
         duty = try LeaderDuty(from: &reader)
         isDiskFull = try reader.readFlag()
     }
@@ -68,7 +68,7 @@ extension LeaderDuty: WireValue {
     public init(from reader: inout ByteReader) throws(WireError) {
         switch try reader.read(UInt8.self) {
         case 1: self = .leads
-        case 2: self = .clockIsOff(by: Span(microseconds: try reader.read(Int64.self)))
+        case 2: self = .clockIsOff(by: TimeSpan(microseconds: try reader.read(Int64.self)))
         case 3: self = .diskIsFull
         case 4: self = .drains
         case 5: self = .linkIsMissing(to: NodeID(try NodeFigures.text(&reader)))

@@ -39,7 +39,7 @@ public struct NodeFigures: Sendable, Equatable, WireValue {
     public func daysLeft(until expiry: Instant?) -> Int64? {
         expiry.map { ends in
             let left = (ends - time).microseconds
-            let day = Span.seconds(86_400).microseconds
+            let day = TimeSpan.seconds(86_400).microseconds
             return left >= 0 ? left / day : (left + 1) / day - 1
         }
     }

@@ -14,7 +14,7 @@ public struct TracedCall: Sendable, Equatable {
     public let shard: ShardID
     public var command = ""
     /// From the arrival at the node to the answer, the wait for the commit included.
-    public var taken = Span.zero
+    public var taken = TimeSpan.zero
     /// Nil when there is a reply, be it a refusal.
     public var error: CallError?
     /// Lines that were left out since the one before.

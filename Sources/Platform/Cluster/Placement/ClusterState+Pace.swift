@@ -7,7 +7,7 @@ extension ClusterState {
     /// Who calls a shard while it changes its leader waits a moment longer. A customer has to do with three shards; with one of
     /// 64 that moves half a second of every two, about one in a hundred meets it. Emptying or replacing a node, and copies
     /// that a shard lacks, are urgent: they go first, wait for no rest, and nothing rests after them.
-    package static let rest = Span.milliseconds(1_500)
+    package static let rest = TimeSpan.milliseconds(1_500)
     /// Moves of which the rest counts: no operation has more places.
     fileprivate static let restsCounted = 16
 

@@ -3,7 +3,7 @@ package import Primitives
 /// Chooses the format of a new cluster: the newest that all founders support.
 package struct FoundingFormat: Sendable {
     /// How long to wait for founders that have not connected. One that comes later must support the chosen format.
-    package static let gracePeriod = Span.seconds(2)
+    package static let gracePeriod = TimeSpan.seconds(2)
 
     private var format: FormatVersion
     private var awaited: Set<NodeID>

@@ -5,9 +5,9 @@ package import Primitives
 /// Being away is gossip. It only asks: the registry decides, and what it decides needs a majority of each group.
 package struct MissingNodes {
     /// Before the same node is asked for again.
-    static let askAgain = Span.seconds(60)
+    static let askAgain = TimeSpan.seconds(60)
     /// A look that comes later than this means that this node stood still, and has seen nothing.
-    static let longestLook = Span.seconds(10)
+    static let longestLook = TimeSpan.seconds(10)
 
     private var since: [NodeID: Instant] = [:]
     private var askedAt: [NodeID: Instant] = [:]
@@ -19,7 +19,7 @@ package struct MissingNodes {
     ///   - present: who answers, this node among them.
     ///   - patience: how long a node may be away.
     /// - Returns: the node whose replicas should go elsewhere now, if there is one.
-    package mutating func look(_ map: ShardMap, present: Set<NodeID>, patience: Span, at now: Instant) -> NodeID? {
+    package mutating func look(_ map: ShardMap, present: Set<NodeID>, timeout: TimeSpan, at now: Instant) -> NodeID? {
         if let last = lastLook, now - last > Self.longestLook {
             let blind = now - last
             since = since.mapValues { $0 + blind }
@@ -32,7 +32,7 @@ package struct MissingNodes {
         // Where most are away, it is this node that is cut off.
         guard missing.count * 2 < map.members.count else { return nil }
         let lost = missing.first { node in
-            guard let start = since[node], now - start >= patience, !map.groups(on: node).isEmpty else { return false }
+            guard let start = since[node], now - start >= timeout, !map.groups(on: node).isEmpty else { return false }
             return askedAt[node].map { now - $0 >= Self.askAgain } ?? true
         }
         if let lost { askedAt[lost] = now }

@@ -14,11 +14,11 @@ package protocol CallPort: Sendable {
     )
 
     /// Runs `work` after at least `delay`.
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void)
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void)
 }
 
 extension ClusterNode: CallPort {
-    package func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void) {
+    package func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void) {
         world.loops[0].schedule(after: delay, work)
     }
 }

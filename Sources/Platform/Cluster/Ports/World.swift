@@ -12,7 +12,7 @@ public protocol EntityLoop: AnyObject, Sendable {
     /// Runs `work` on the loop, after what is queued already.
     func execute(_ work: @escaping @Sendable () -> Void)
     /// Runs `work` on the loop after at least `delay`.
-    func schedule(after delay: Span, _ work: @escaping @Sendable () -> Void)
+    func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void)
 }
 
 /// Everything that a node needs of the world, so that the simulator can be one.
@@ -27,7 +27,7 @@ public struct NodeWorld: Sendable {
     public let control: any EntityLoop
     public let log: any ShardLog
     /// Keeps what entities put aside; the same as the log's. Without one, the older part of that is lost.
-    public let shelf: (any SnapshotShelf)?
+    public let snapshotStorage: (any SnapshotStorage)?
     /// How busy this node is, in thousandths.
     public let load: @Sendable () -> UInt16
     /// What the log's disk has taken.
@@ -47,7 +47,7 @@ public struct NodeWorld: Sendable {
     public init(
         clock: any NodeClock, entityClock: (any NodeClock)? = nil, loops: [any EntityLoop],
         control: (any EntityLoop)? = nil, log: any ShardLog,
-        shelf: (any SnapshotShelf)? = nil,
+        snapshotStorage: (any SnapshotStorage)? = nil,
         load: @escaping @Sendable () -> UInt16 = { 0 }, disk: @escaping @Sendable () -> DiskFigures = { DiskFigures() },
         certificateEnds: @escaping @Sendable () -> Instant? = { nil },
         host: @escaping @Sendable () -> HostFigures? = { nil }, sealer: any Sealer = NoSealer(), seed: UInt64
@@ -63,7 +63,7 @@ public struct NodeWorld: Sendable {
         self.certificateEnds = certificateEnds
         self.host = host
         self.log = log
-        self.shelf = shelf
+        self.snapshotStorage = snapshotStorage
         self.seed = seed
     }
 }

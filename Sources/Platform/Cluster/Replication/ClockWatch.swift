@@ -6,22 +6,22 @@ package import Primitives
 /// the nearest to the truth. A clock that was set back shows after that while.
 package struct ClockWatch {
     /// A node further from the median gives leadership up.
-    static let limit = Span.milliseconds(500)
+    static let limit = TimeSpan.milliseconds(500)
     /// It takes leadership again when it is nearer than this, so that one at the limit does not come and go.
-    static let returnLimit = Span.milliseconds(400)
+    static let returnLimit = TimeSpan.milliseconds(400)
     /// Samples count for one to two of these.
-    static let window = Span.seconds(5)
+    static let window = TimeSpan.seconds(5)
 
     private struct Samples {
-        var newest: Span
-        var before: Span?
+        var newest: TimeSpan
+        var before: TimeSpan?
         var began: Instant
     }
 
     private var peers: [NodeID: Samples] = [:]
     package private(set) var isOff = false
     /// How far the median of all clocks is ahead of this one, when it was last judged.
-    private(set) var distance = Span.zero
+    private(set) var distance = TimeSpan.zero
 
     package init() {}
 
@@ -52,7 +52,7 @@ package struct ClockWatch {
 
     /// Of an even number of values the middle one that is nearer to this node's own clock: it takes more than one other
     /// to say that this one is wrong.
-    private static func median(_ values: [Span]) -> Span {
+    private static func median(_ values: [TimeSpan]) -> TimeSpan {
         let sorted = values.sorted()
         let upper = sorted[sorted.count / 2]
         guard sorted.count % 2 == 0 else { return upper }

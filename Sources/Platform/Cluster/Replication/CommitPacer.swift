@@ -8,7 +8,7 @@ package import Primitives
 package struct CommitPacer {
     package enum Action: Equatable {
         case sendNow
-        case sendAfter(Span)
+        case sendAfter(TimeSpan)
         /// The proposal joins a batch that is due already.
         case none
     }
@@ -19,12 +19,12 @@ package struct CommitPacer {
     private static let burst: Int64 = 16
 
     /// Zero turns pacing off.
-    private let interval: Span
+    private let interval: TimeSpan
     /// A leaky bucket: each concurrent proposal adds half an interval, and it empties with the clock.
     private var emptyAt = Instant.zero
     private var isHolding = false
 
-    package init(interval: Span) { self.interval = interval }
+    package init(interval: TimeSpan) { self.interval = interval }
 
     /// - Parameter count: the size of the open batch, with the proposal that has just arrived.
     package mutating func added(count: Int, at now: @autoclosure () -> Instant) -> Action {
@@ -40,7 +40,7 @@ package struct CommitPacer {
     /// - Parameter overlaps: whether an earlier proposal was still uncommitted.
     package mutating func sent(count: Int, overlaps: Bool, at now: Instant) {
         guard overlaps || count > 1 else { return }
-        let added = Span.microseconds(interval.microseconds * Int64(count) / 2)
+        let added = TimeSpan.microseconds(interval.microseconds * Int64(count) / 2)
         emptyAt = min(max(emptyAt, now) + added, now + interval * (2 * Self.burst))
     }
 }

@@ -5,11 +5,11 @@ package import Primitives
 /// A guess that fails soon after the one before waits twice as long: while nobody leads, one guess follows the other, and each time
 /// every shard of the node says again what it has for all those shards.
 package struct Corrections: Sendable {
-    package static let shortest = Span.milliseconds(300)
-    package static let longest = Span.milliseconds(2_400)
+    package static let shortest = TimeSpan.milliseconds(300)
+    package static let longest = TimeSpan.milliseconds(2_400)
 
     private struct Pause {
-        var length: Span
+        var length: TimeSpan
         var end: Instant
     }
 

@@ -5,7 +5,7 @@ internal import Primitives
 struct LeaderTable: Sendable {
     /// So long a node is guessed that keeps no replica. One that stands still denies nothing, and would keep this node from
     /// replicas that are long back.
-    static let strayTime = Span.seconds(1)
+    static let strayTime = TimeSpan.seconds(1)
 
     private let node: NodeID
     private var heard: [NodeID?]

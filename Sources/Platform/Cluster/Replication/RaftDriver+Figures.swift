@@ -7,10 +7,10 @@ struct RaftCounts {
     var changes = LeaderChanges()
     var commitTime = LatencyBuckets()
     var tickLateness = LatencyBuckets()
-    var latestTick = Span.zero
+    var latestTick = TimeSpan.zero
 
     /// A tick came so much later than it was due.
-    mutating func note(late: Span) {
+    mutating func note(late: TimeSpan) {
         tickLateness.add(microseconds: UInt64(clamping: late.microseconds))
         latestTick = max(latestTick, late)
     }

@@ -10,7 +10,7 @@ extension RaftDriver {
         let now = clock.now
         let elapsed = max(0, (now - lastTick).microseconds)
         let count = max(1, Int(elapsed / max(1, settings.tick.microseconds)))
-        counts.note(late: Span(microseconds: max(0, elapsed - settings.tick.microseconds)))
+        counts.note(late: TimeSpan(microseconds: max(0, elapsed - settings.tick.microseconds)))
         lastTick = now
         ticks += 1
         owed += count

@@ -24,13 +24,13 @@ extension RaftDriver {
         }
         let isFirst = awaitedMap == nil
         awaitedMap = next
-        guard let shelf else { return kept(next) }
-        if isFirst { keep(next, on: shelf) }
+        guard let snapshotStorage else { return kept(next) }
+        if isFirst { keep(next, on: snapshotStorage) }
     }
 
-    private func keep(_ next: ShardMap, on shelf: any SnapshotShelf) {
+    private func keep(_ next: ShardMap, on snapshotStorage: any SnapshotStorage) {
         let give = give
-        shelf.run { files in
+        snapshotStorage.run { files in
             // On a full disk it is tried again when the registry is next asked.
             do {
                 try files.keep(next)
@@ -87,7 +87,7 @@ extension RaftDriver {
             if let old = groups[Int(shard.number)]?.raft.id { forget(shard, old) }
             groups[Int(shard.number)] = nil
             retiring.remove(shard)
-            shelf?.run { files in files.forget(group: shard.number) }
+            snapshotStorage?.run { files in files.forget(group: shard.number) }
             closed.append(shard)
         }
         for shard in map.groups(on: settings.node) where groups[Int(shard.number)] == nil {

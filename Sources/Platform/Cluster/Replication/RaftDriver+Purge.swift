@@ -44,7 +44,7 @@ struct Purge {
 /// of the log's. Until then everything is as safe as ever; afterwards there is one snapshot of each group where there were two.
 extension RaftDriver {
     func purge(_ order: PurgeOrder, _ answer: (Bool) -> Void) {
-        guard shelf != nil else { return answer(true) }
+        guard snapshotStorage != nil else { return answer(true) }
         if purge.map({ $0.order.number < order.number }) ?? true { purge = Purge(order: order) }
         // A later one removes more.
         answer(purge.map { $0.order.number >= order.number && $0.isDone } ?? false)
@@ -92,7 +92,7 @@ extension RaftDriver {
         }
         guard group.snapshots.isIdle, purge?.tidying.insert(group.shard).inserted ?? false else { return }
         let (give, shard, index) = (give, group.shard, group.snapshots.index)
-        shelf?.run { files in
+        snapshotStorage?.run { files in
             // What a failing disk keeps is tried again.
             give(.tidied(order.number, shard, index, (try? files.purge(group: shard.number)) != nil))
         }

@@ -7,9 +7,9 @@ extension RaftDriver {
     /// Own snapshots under way at a time: each is a state in memory.
     static let snapshotsAtOnce = 2
     /// A transfer that does not get on for so long is given up, and ordered anew by its group.
-    static let transferPatience = Span.seconds(10)
+    static let transferTimeout = TimeSpan.seconds(10)
     /// The log is looked at for room this often.
-    static let compaction = Span.seconds(10)
+    static let compaction = TimeSpan.seconds(10)
     /// Ticks before a snapshot is doubted again.
     static let doubtTicks: UInt64 = 1_200
     /// Full segments that may stay before groups are asked for snapshots to free them.
@@ -19,7 +19,7 @@ extension RaftDriver {
 
     /// Takes note of what a group has committed.
     func noteCommitted(_ group: ReplicaGroup) {
-        guard shelf != nil, group.snapshots.isDue(every: settings.snapshotBytes) else { return }
+        guard snapshotStorage != nil, group.snapshots.isDue(every: settings.snapshotBytes) else { return }
         queueSnapshot(group)
     }
 
@@ -57,7 +57,7 @@ extension RaftDriver {
 
     /// Stores a state that was waiting for the log beside it.
     private func store(_ group: ReplicaGroup) {
-        guard let shelf, case .held(let index, let state) = group.snapshots.phase else { return }
+        guard let snapshotStorage, case .held(let index, let state) = group.snapshots.phase else { return }
         // A peer's snapshot has come between.
         guard index > group.snapshots.index || (index == group.snapshots.index && group.snapshots.isRenewed) else {
             return endSnapshot(of: group)
@@ -69,7 +69,7 @@ extension RaftDriver {
             group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts,
             laterSeries: state.laterSeries)
         let give = give
-        shelf.run { files in
+        snapshotStorage.run { files in
             let isStored: Bool
             do {
                 try files.save(snapshot)
@@ -110,10 +110,10 @@ extension RaftDriver {
     // MARK: room
 
     func tickSnapshots(_ now: Instant) {
-        guard shelf != nil else { return }
+        guard snapshotStorage != nil else { return }
         for case .some(let group) in groups { store(group) }
         askForSnapshots()
-        for (receiver, transfer) in transfers where now - transfer.movedAt > Self.transferPatience {
+        for (receiver, transfer) in transfers where now - transfer.movedAt > Self.transferTimeout {
             end(receiver, succeeded: false)
         }
         tickPurge()
@@ -141,7 +141,7 @@ extension RaftDriver {
     /// A group of this node, its leader, wants a follower to have the newest snapshot.
     func send(_ order: SnapshotOrder, of shard: ShardID) {
         let receiver = SnapshotTransfer.Receiver(shard: shard, replica: order.to)
-        guard shelf != nil, let node = map.node(of: order.to) else { return end(receiver, succeeded: false) }
+        guard snapshotStorage != nil, let node = map.node(of: order.to) else { return end(receiver, succeeded: false) }
         let mark = StoredMark(index: order.mark.index, term: order.mark.term)
         transfers[receiver] = SnapshotTransfer(mark: mark, node: node, movedAt: clock.now)
         readPiece(receiver, mark, at: SnapshotPlace())
@@ -149,7 +149,7 @@ extension RaftDriver {
 
     private func readPiece(_ receiver: SnapshotTransfer.Receiver, _ mark: StoredMark, at place: SnapshotPlace) {
         let give = give
-        shelf?.run { files in
+        snapshotStorage?.run { files in
             var piece: SnapshotPiece?
             // Newer ones have taken its place, or the disk fails: the group orders another one.
             do { piece = try files.piece(of: receiver.shard.number, mark: mark, at: place) } catch {}
@@ -200,13 +200,13 @@ extension RaftDriver {
     // MARK: receiving
 
     func receive(_ piece: SnapshotPiece, from peer: NodeID) {
-        guard let shelf, isOpen(piece.shard), let group = groups[Int(piece.shard.number)],
+        guard let snapshotStorage, isOpen(piece.shard), let group = groups[Int(piece.shard.number)],
             let name = name(of: peer, in: group), group.raft.leader.map({ $0 == name }) ?? true
         else { return }
         guard piece.mark.index > group.raft.commit else { return answer(piece, .installed, to: peer) }
         let give = give
         let replica = group.raft.id
-        shelf.run { files in
+        snapshotStorage.run { files in
             var taken: SnapshotFiles.Taken?
             // The answer says that it failed.
             do { taken = try files.take(piece) } catch {}

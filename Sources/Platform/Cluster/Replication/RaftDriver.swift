@@ -13,11 +13,11 @@ final class RaftDriver: @unchecked Sendable {
     /// Elections that this node begins in one tick.
     static let campaignsPerTick = 16
     /// How long a link may be away before its node counts as lost.
-    static let grace = Span.milliseconds(100)
+    static let grace = TimeSpan.milliseconds(100)
     /// Ticks between two hints about a node.
     static let hintTicks: UInt64 = 40
     /// How long a preferred leader may take to come when a link of others has.
-    static let settling = Span.milliseconds(300)
+    static let settling = TimeSpan.milliseconds(300)
     /// The most inputs whose room is used again.
     static let spareInputLimit = 4_096
 
@@ -32,7 +32,7 @@ final class RaftDriver: @unchecked Sendable {
     var toldEpoch: UInt64
     let standings: ReplicaStandings
     let writer: any LogWriter
-    let shelf: (any SnapshotShelf)?
+    let snapshotStorage: (any SnapshotStorage)?
     let loop: any EntityLoop
     let clock: any NodeClock
     var groups: [ReplicaGroup?]
@@ -102,11 +102,11 @@ final class RaftDriver: @unchecked Sendable {
 
     init(
         _ settings: ReplicatedLog.Settings, recovered: RecoveredLog, writer: any LogWriter,
-        shelf: (any SnapshotShelf)?, standings: ReplicaStandings, loop: any EntityLoop, clock: any NodeClock
+        snapshotStorage: (any SnapshotStorage)?, standings: ReplicaStandings, loop: any EntityLoop, clock: any NodeClock
     ) throws {
         self.settings = settings
         self.writer = writer
-        self.shelf = shelf
+        self.snapshotStorage = snapshotStorage
         self.loop = loop
         self.clock = clock
         map = settings.map
@@ -117,7 +117,7 @@ final class RaftDriver: @unchecked Sendable {
         random = SeededRandom(seed: settings.seed)
         for shard in settings.map.groups(on: settings.node) {
             let found = recovered.groups.first { $0.group == shard.number }
-            let snapshot = try found?.snapshot.flatMap { try shelf?.load(group: shard.number, mark: $0) }
+            let snapshot = try found?.snapshot.flatMap { try snapshotStorage?.load(group: shard.number, mark: $0) }
             try add(shard, restored(shard, found, snapshot, mayBeHidden: recovered.mayHideGroups), found, snapshot)
         }
         // What was left when this node ended on its way out.

@@ -25,7 +25,7 @@ public enum LogFailure: Sendable, CustomStringConvertible {
 public enum LeaderDuty: Sendable, Equatable, CustomStringConvertible {
     case leads
     /// The median of the cluster's clocks is so far ahead of this node's (behind, where negative).
-    case clockIsOff(by: Span)
+    case clockIsOff(by: TimeSpan)
     case diskIsFull
     /// Other nodes reach this peer, and this one does not.
     case linkIsMissing(to: NodeID)
@@ -55,7 +55,7 @@ public final class ReplicatedLog: ShardLog {
         public var node: NodeID
         public var map: ShardMap
         public var raft: RaftSettings
-        public var tick: Span
+        public var tick: TimeSpan
         public var seed: UInt64
         /// A group is asked for a snapshot after so many bytes of records, or after as many as its last one had.
         public var snapshotBytes: Int
@@ -63,7 +63,7 @@ public final class ReplicatedLog: ShardLog {
         /// half a segment.
         public var submissionBytes = 4 << 20
         /// How long a busy node collects proposals for one round of replication. Zero sends each at once.
-        public var commitInterval = Span.zero
+        public var commitInterval = TimeSpan.zero
         /// Called when the log cannot go on. It has stopped by then; the node must end.
         public var die: @Sendable (LogFailure) -> Void
         /// Told when the node should lead no more, and when it should again.
@@ -75,7 +75,7 @@ public final class ReplicatedLog: ShardLog {
 
         public init(
             node: NodeID, map: ShardMap, raft: RaftSettings = ReplicatedLog.defaultSettings,
-            tick: Span = .milliseconds(50), seed: UInt64, snapshotBytes: Int = 1 << 20, planted: PlantedBug? = nil,
+            tick: TimeSpan = .milliseconds(50), seed: UInt64, snapshotBytes: Int = 1 << 20, planted: PlantedBug? = nil,
             die: @escaping @Sendable (LogFailure) -> Void = { preconditionFailure("this node must end: \($0)") }
         ) {
             self.node = node
@@ -167,7 +167,7 @@ public final class ReplicatedLog: ShardLog {
     /// - Throws: ``RestoreError`` when what was recovered makes no sense as a group's log, ``SnapshotError`` when a
     ///   snapshot that the log counts on cannot be read.
     public init(
-        _ settings: Settings, recovered: RecoveredLog, writer: any LogWriter, shelf: (any SnapshotShelf)?,
+        _ settings: Settings, recovered: RecoveredLog, writer: any LogWriter, snapshotStorage: (any SnapshotStorage)?,
         loop: any EntityLoop, clock: any NodeClock
     ) throws {
         node = settings.node
@@ -179,7 +179,8 @@ public final class ReplicatedLog: ShardLog {
         let map = settings.map
         leaders = Mutex(LeaderTable(node: settings.node, groups: map.groupCount))
         driver = try RaftDriver(
-            settings, recovered: recovered, writer: writer, shelf: shelf, standings: standings, loop: loop,
+            settings, recovered: recovered, writer: writer, snapshotStorage: snapshotStorage, standings: standings,
+            loop: loop,
             clock: clock)
         guessLeaders(of: map.groups, by: map)
     }

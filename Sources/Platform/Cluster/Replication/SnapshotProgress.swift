@@ -33,17 +33,17 @@ struct SnapshotProgress {
 
     /// How many times what makes a snapshot due this group waits for, from 1 to 1.5: groups that grow alike are not all stored
     /// at once.
-    private let patience: Double
+    private let stagger: Double
 
     init(_ found: GroupSnapshot?, of shard: ShardID) {
-        patience = 1 + Double(StableHash.combine(UInt64(shard.number), 0) >> 11) / Double(1 << 54)
+        stagger = 1 + Double(StableHash.combine(UInt64(shard.number), 0) >> 11) / Double(1 << 54)
         restored = found
         index = found?.mark.index ?? 0
         size = found?.state.count ?? 0
     }
 
     /// Whether enough was committed for a new one.
-    func isDue(every limit: Int) -> Bool { isIdle && Double(bytes) >= Double(max(limit, size)) * patience }
+    func isDue(every limit: Int) -> Bool { isIdle && Double(bytes) >= Double(max(limit, size)) * stagger }
 }
 
 /// What a node has done with snapshots since its start.

@@ -8,13 +8,13 @@ public import Primitives
     @usableFromInline var outgoing: [Outgoing]
     @usableFromInline var notices: [Notice]
     @usableFromInline var archived: [Archived]
-    @usableFromInline var forgetsAnswers: Bool
+    @usableFromInline var erasesCachedReplies: Bool
 
     @inlinable init(
         events: [UInt8], reply: any EntityMessage, outgoing: [Outgoing], notices: [Notice], archived: [Archived],
-        forgetsAnswers: Bool
+        erasesCachedReplies: Bool
     ) {
-        self.forgetsAnswers = forgetsAnswers
+        self.erasesCachedReplies = erasesCachedReplies
         self.archived = archived
         self.events = events
         self.reply = reply
@@ -47,7 +47,7 @@ public import Primitives
     /// Whether idle ones are kept as bytes.
     let rests: Bool
     let hasPacedTimers: Bool
-    let companyTime: Span
+    let batchDelay: TimeSpan
     let make: @Sendable (String) -> AnyObject
     /// The command in these bytes; nil when they are none.
     let command: @Sendable ([UInt8]) -> (any EntityCommand)?
@@ -69,7 +69,7 @@ public import Primitives
     let committed: @Sendable (AnyObject) -> any Entity
 
     @usableFromInline init(
-        method: UInt16, isLogged: Bool, rests: Bool, hasPacedTimers: Bool, companyTime: Span,
+        method: UInt16, isLogged: Bool, rests: Bool, hasPacedTimers: Bool, batchDelay: TimeSpan,
         make: @escaping @Sendable (String) -> AnyObject,
         command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?,
         areReadable: @escaping @Sendable ([UInt8]) -> Bool, decide: @escaping Decide,
@@ -88,7 +88,7 @@ public import Primitives
         self.isLogged = isLogged
         self.rests = rests
         self.hasPacedTimers = hasPacedTimers
-        self.companyTime = companyTime
+        self.batchDelay = batchDelay
         self.make = make
         self.command = command
         self.areReadable = areReadable
@@ -117,7 +117,7 @@ extension EntityFunctions {
     @inlinable static func of<E: Entity>(_ type: E.Type) -> EntityFunctions {
         EntityFunctions(
             method: E.Command.method, isLogged: E.isLogged, rests: E.rests, hasPacedTimers: E.hasPacedTimers,
-            companyTime: E.companyTime, make: { EntityStorage<E>(key: $0) },
+            batchDelay: E.batchDelay, make: { EntityStorage<E>(key: $0) },
             command: { bytes in
                 guard let command = try? E.Command(decoding: bytes) else { return nil }
                 return command

@@ -101,7 +101,7 @@ public import Primitives
         }
         return CellDecision(
             events: bytes, reply: decision.reply, outgoing: decision.outgoing, notices: decision.notices,
-            archived: decision.archived, forgetsAnswers: decision.forgetsAnswers)
+            archived: decision.archived, erasesCachedReplies: decision.erasesCachedReplies)
     }
 
     @inlinable func logged(as number: UInt64, time: Instant) {

@@ -12,7 +12,7 @@ struct RequestTable {
 
     static let limit = 100_000
     static let byteLimit = 64 << 20
-    static let lifetime = Span.seconds(24 * 3_600)
+    static let lifetime = TimeSpan.seconds(24 * 3_600)
 
     private var kept: [String: Kept] = [:]
     private var order: ArraySlice<(scope: String, size: Int, time: Instant)> = []

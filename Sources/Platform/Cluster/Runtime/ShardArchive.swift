@@ -6,7 +6,7 @@ public import Primitives
 /// It is cut into parts where so much has come together, or a day has passed, which is at the same entry of the log on every replica.
 struct ShardArchive: WireValue, Equatable {
     /// Only what has ended is ever let go, so a part of a quiet shard has to end, too.
-    private static let longestPart = Span.seconds(86_400)
+    private static let longestPart = TimeSpan.seconds(86_400)
 
     /// Parts that have ended and are kept; files hold them, or will before the log is cut.
     private(set) var parts: Range<UInt64> = 0..<0
@@ -91,11 +91,11 @@ struct ShardArchive: WireValue, Equatable {
 /// How long what entities put aside is kept; the same on all nodes, or some would look for what others have let go.
 public struct ArchiveRetention: Sendable, Equatable {
     /// Since its part ended.
-    public var age: Span
+    public var age: TimeSpan
     /// Parts of a shard.
     public var parts: Int
 
-    public init(age: Span = .seconds(36_500 * 86_400), parts: Int = .max) { (self.age, self.parts) = (age, parts) }
+    public init(age: TimeSpan = .seconds(36_500 * 86_400), parts: Int = .max) { (self.age, self.parts) = (age, parts) }
 }
 
 /// A part of a shard's archive that has ended.

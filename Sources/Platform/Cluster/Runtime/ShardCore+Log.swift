@@ -8,7 +8,7 @@ extension ShardCore {
     /// - Parameters:
     ///   - releases: what leaves the shard once that is committed.
     ///   - patience: so long it may wait for others.
-    func append(_ decided: ShardRecord, releases: [Release], within patience: Span = companyTime) {
+    func append(_ decided: ShardRecord, releases: [Release], within timeout: TimeSpan = batchDelay) {
         precondition(isLeading, "shard \(settings.id) appends without leading")
         let size = decided.size
         // What an entity forgets is gone from the records before, not from its own.
@@ -16,7 +16,7 @@ extension ShardCore {
         if let draft, stands || draft.size + size > Self.sharedBytes { seal() }
         var draft = draft ?? begin(decided)
         draft.size += size
-        draft.due = min(draft.due, decided.time + patience)
+        draft.due = min(draft.due, decided.time + timeout)
         let place = pending.endIndex - 1
         let number = pending[place].record.number
         overlay.note(decided, number: number, stubs: state.history.stubs)
@@ -273,8 +273,8 @@ extension ShardCore {
 
     /// A node that is cut off hears of no next leader, and nothing else ends the calls that were made on it.
     func giveUpOldOrphans() {
-        guard let oldest = orphans.first, ticks - oldest.since >= Self.orphanPatience else { return }
-        let young = orphans.count { ticks - $0.since < Self.orphanPatience }
+        guard let oldest = orphans.first, ticks - oldest.since >= Self.orphanTimeoutTicks else { return }
+        let young = orphans.count { ticks - $0.since < Self.orphanTimeoutTicks }
         giveUpOrphans(beyond: young, because: "the leader changed, and no next one was heard of")
     }
 

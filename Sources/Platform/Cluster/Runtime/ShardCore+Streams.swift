@@ -30,7 +30,7 @@ extension ShardCore {
     func acknowledge() {
         guard !unmarked.isEmpty else { return }
         for source in unmarked.keys.sorted() {
-            // Nobody waits for it: an open record keeps its time (``Entity/companyTime``).
+            // Nobody waits for it: an open record keeps its time (``Entity/batchDelay``).
             if draft == nil {
                 release(.mark(source))
             } else {

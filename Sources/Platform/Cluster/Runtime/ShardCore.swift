@@ -25,7 +25,7 @@ final class ShardCore {
         var archivePartBytes = 256 << 10
         var retention = ArchiveRetention()
         var feedPartBytes = 256 << 10
-        var feedRetention = Span.seconds(7 * 86_400)
+        var feedRetention = TimeSpan.seconds(7 * 86_400)
         /// Nil on a node without a disk, which evicts nothing.
         var history: HistorySettings?
         /// Entries between two comparisons of the replicas' states.
@@ -81,8 +81,8 @@ final class ShardCore {
         let replies: [Release]
     }
 
-    /// How long what is of no entity waits for company (``Entity/companyTime``).
-    static let companyTime = Span.milliseconds(20)
+    /// How long what is of no entity waits for company (``Entity/batchDelay``).
+    static let batchDelay = TimeSpan.milliseconds(20)
     /// Bytes of decisions that share a record.
     static let sharedBytes = 64 << 10
     /// Messages of a shard that are taken in before it hears of it; else it does with the next tick.
@@ -95,7 +95,7 @@ final class ShardCore {
     /// Orphans kept; of the oldest beyond it the outcome stays unknown.
     static let orphanLimit = 20_000
     /// Ticks for which an orphan waits for the next leader's word: 4 s, twice what a failover takes at worst.
-    static let orphanPatience = 16
+    static let orphanTimeoutTicks = 16
 
     let settings: Settings
     let log: Log
@@ -303,7 +303,7 @@ final class ShardCore {
             || !record.archived.isEmpty
         if isNews || record.consumesMessage || !record.kept.isEmpty {
             releases.join(confirmed)
-            append(record, releases: releases, within: cell.kind.companyTime)
+            append(record, releases: releases, within: cell.kind.batchDelay)
         } else {
             for item in releases { if case .reply = item { answer(item) } else { release(item) } }
             for item in confirmed { answer(item) }
@@ -341,7 +341,7 @@ final class ShardCore {
         }
         record.notices.join(decision.notices)
         for content in decision.archived { record.archived.append(.init(entity: entity, content: content)) }
-        if decision.forgetsAnswers { record.forgotten.append(RequestTable.owner(entity)) }
+        if decision.erasesCachedReplies { record.forgotten.append(RequestTable.owner(entity)) }
     }
 
     // MARK: state

@@ -53,7 +53,7 @@ struct ShardStreams {
     static let frameLimit = 256
     static let windowLimit = 4_096
     /// When unacknowledged messages are sent again though no link was lost.
-    static let resendAfter = Span.seconds(2)
+    static let resendAfter = TimeSpan.seconds(2)
     /// Marks that make an outbox be sent again after each change of its target's leader.
     static let doubtLimit = 3
     /// So often a shard is asked again whether it has a new log. No answer comes where it has none.

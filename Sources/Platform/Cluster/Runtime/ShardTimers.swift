@@ -9,7 +9,7 @@ package struct ShardTimers {
     private static let promptSlice = 256
     private static let pacedSlice = 16
     /// From one shard's slice to the next shard's: 2,000 timers a second in a cluster.
-    private static let stagger = Span.milliseconds(8)
+    private static let stagger = TimeSpan.milliseconds(8)
 
     private var prompt = TimerTable<EntityID>()
     private var paced = TimerTable<EntityID>()

@@ -11,5 +11,5 @@ struct LocalHealth: Sendable, Hashable {
     mutating func worsen(by steps: Int = 1) { score = min(maximum, score + max(0, steps)) }
     mutating func improve() { score = max(0, score - 1) }
 
-    func scaled(_ span: Span) -> Span { span * Int64(score + 1) }
+    func scaled(_ span: TimeSpan) -> TimeSpan { span * Int64(score + 1) }
 }

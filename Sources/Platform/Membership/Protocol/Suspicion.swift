@@ -12,8 +12,8 @@ struct Suspicion: Sendable, Hashable {
     private(set) var accusers: [NodeID]
     /// Accusers beyond the first that count.
     let needed: Int
-    let shortest: Span
-    let longest: Span
+    let shortest: TimeSpan
+    let longest: TimeSpan
     /// That enough others say the same as this node was told already.
     var isConfirmed = false
 
@@ -29,7 +29,7 @@ struct Suspicion: Sendable, Hashable {
     var deadline: Instant {
         let confirmations = min(needed, accusers.count - 1)
         let saved = (longest.microseconds - shortest.microseconds) / 1_000 * Self.progress[needed][confirmations]
-        return began + Span(microseconds: longest.microseconds - saved)
+        return began + TimeSpan(microseconds: longest.microseconds - saved)
     }
 
     /// - Parameter own: this node, whose own word counts however many others have spoken before.
@@ -44,5 +44,5 @@ struct Suspicion: Sendable, Hashable {
     func isConfirmed(for node: NodeID) -> Bool { accusers.contains(node) && accusers.count > needed }
 
     /// This node stood still for a while, in which no refutation could come in.
-    mutating func prolong(by span: Span) { began = began + span }
+    mutating func prolong(by span: TimeSpan) { began = began + span }
 }

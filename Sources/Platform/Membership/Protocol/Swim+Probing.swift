@@ -86,7 +86,7 @@ extension Swim {
         // Early enough for the nack to arrive before the requester gives up.
         relays[lastNumber] = Relay(
             requester: requester, number: number, target: target,
-            nackAt: now + Span(microseconds: settings.indirectTimeout.microseconds * 6 / 10))
+            nackAt: now + TimeSpan(microseconds: settings.indirectTimeout.microseconds * 6 / 10))
         send(GossipMessage(.ping(number: lastNumber), news: takeNews(for: target)), to: target)
     }
 

@@ -14,7 +14,7 @@ public struct Swim: Sendable {
     static let relaysLimit = 64
 
     /// Between two exchanges with somebody who has a link here and is not known to live.
-    private static let recallInterval = Span.seconds(2)
+    private static let recallInterval = TimeSpan.seconds(2)
 
     /// What is to be done after an input.
     public struct Effects: Sendable {
@@ -99,7 +99,7 @@ public struct Swim: Sendable {
         self.settings = settings
         health = LocalHealth(maximum: settings.isLifeguard ? settings.healthMaximum : 0)
         random = SeededRandom(seed: seed)
-        let jitter = Span(microseconds: random.pick(0...settings.probeInterval.microseconds))
+        let jitter = TimeSpan(microseconds: random.pick(0...settings.probeInterval.microseconds))
         nextProbe = now + jitter
         nextGossip = now
         nextSync = now + settings.syncInterval
@@ -266,7 +266,7 @@ public struct Swim: Sendable {
 
     /// A node that stood still has heard nobody: that is its own fault, and everybody gets the time back.
     private mutating func noticePause(at now: Instant) {
-        let late = Span(microseconds: (now - lastTick).microseconds - settings.tick.microseconds)
+        let late = TimeSpan(microseconds: (now - lastTick).microseconds - settings.tick.microseconds)
         guard settings.isLifeguard, late > settings.probeTimeout else { return }
         counters.pauses += 1
         health.worsen()

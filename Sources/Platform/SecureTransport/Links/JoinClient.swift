@@ -8,7 +8,7 @@ import Synchronization
 /// Asks a node of a cluster to take this one in: one connection, one question, one answer.
 public struct JoinClient: Sendable {
     /// For connecting, the handshake, and the answer, each.
-    private static let patience = Span.seconds(10)
+    private static let timeout = TimeSpan.seconds(10)
 
     private let tls: TLSContext
     private let group: MultiThreadedEventLoopGroup
@@ -25,7 +25,7 @@ public struct JoinClient: Sendable {
     ) async -> JoinAnswer {
         let loop = group.next()
         let answer = loop.makePromise(of: JoinAnswer.self)
-        let timeout = Self.patience
+        let timeout = Self.timeout
         do {
             let channel = try await ClientBootstrap(group: loop)
                 .connectTimeout(.microseconds(timeout.microseconds))

@@ -58,8 +58,8 @@ final class LinkHandler: ChannelInboundHandler {
     }
 
     private func awaitHello(_ context: ChannelHandlerContext) {
-        let patience = TimeAmount.microseconds(environment.configuration.handshakeTimeout.microseconds)
-        helloTimer = context.eventLoop.assumeIsolated().scheduleTask(in: patience) {
+        let timeout = TimeAmount.microseconds(environment.configuration.handshakeTimeout.microseconds)
+        helloTimer = context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
             guard case .awaitingHello = self.phase else { return }
             self.refuse(.handshakeTimeout, "no hello came in time", context)
         }

@@ -42,13 +42,13 @@ final class PeerLinks: Sendable {
     /// also when that link is down and does not come back: the others may hang on a peer that is gone.
     func watch() -> RepeatedTask {
         let interval = TimeAmount.microseconds(environment.configuration.pingInterval.microseconds)
-        let patience = TimeAmount.microseconds(environment.configuration.deadPeerTimeout.microseconds)
+        let timeout = TimeAmount.microseconds(environment.configuration.deadPeerTimeout.microseconds)
         return slot(.control).loop.scheduleRepeatedTask(initialDelay: interval, delay: interval) { _ in
             guard self.slots.contains(where: \.isUp) else { return self.pulse.beat() }
             let silence = self.pulse.silence
-            guard silence > patience else {
+            guard silence > timeout else {
                 if self.slot(.control).isUp { _ = self.slot(.control).send(Frame(.ping)) }
-                return self.watchOthers(patience)
+                return self.watchOthers(timeout)
             }
             let reason = "nothing heard on the control link for \(silence.nanoseconds / 1_000_000) ms"
             self.environment.refusals.note(.silentPeer, peer: self.node.name, detail: reason)
@@ -60,14 +60,14 @@ final class PeerLinks: Sendable {
     /// A link can be half open while the control link is well: its peer died and is back, and the word of it was lost. Where
     /// that peer is the one who sends, nothing would ever show it here, and where this side dials, nobody would dial. So an
     /// idle link is asked whether it still is one.
-    private func watchOthers(_ patience: TimeAmount) {
+    private func watchOthers(_ timeout: TimeAmount) {
         for slot in slots where slot.linkClass != .control && slot.isUp {
             let silence = slot.heard.silence
-            if silence > patience * 3 {
+            if silence > timeout * 3 {
                 let reason = "nothing heard on the \(slot.linkClass) link for \(silence.nanoseconds / 1_000_000) ms"
                 environment.refusals.note(.silentPeer, peer: node.name, detail: reason)
                 slot.loop.execute { slot.drop(reason: reason) }
-            } else if silence > patience {
+            } else if silence > timeout {
                 _ = slot.send(Frame(.ping))
             }
         }

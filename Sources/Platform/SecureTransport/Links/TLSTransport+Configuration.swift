@@ -74,15 +74,15 @@ extension TLSTransport {
         public var members: [ClusterMember] = []
         /// Seeds the jitter of reconnects.
         public var randomSeed: UInt64
-        public var pingInterval = Span.seconds(1)
+        public var pingInterval = TimeSpan.seconds(1)
         /// All links of a peer are closed when its control link has been silent for so long.
-        public var deadPeerTimeout = Span.seconds(5)
+        public var deadPeerTimeout = TimeSpan.seconds(5)
         /// The monotonic clock that measures how long a link has been silent. Tests supply one that they advance.
         public var silenceClock: @Sendable () -> NIODeadline = { .now() }
         /// Limit of TCP connect, of the TLS handshake, and of the hello after it, each.
-        public var handshakeTimeout = Span.seconds(10)
-        public var firstReconnectDelay = Span.milliseconds(100)
-        public var longestReconnectDelay = Span.seconds(5)
+        public var handshakeTimeout = TimeSpan.seconds(10)
+        public var firstReconnectDelay = TimeSpan.milliseconds(100)
+        public var longestReconnectDelay = TimeSpan.seconds(5)
         /// Bytes that may wait on one link; `send` answers false beyond.
         public var outboundLimit = 64 << 20
         /// Inbound connections that may be unverified at the same time; others are closed at once.

@@ -12,7 +12,7 @@ import Testing
 extension DeclaredFieldTests.Desk {
     func encode(into writer: inout ByteWriter) {
         var added = AddedFields()
-        if self.hold != Span.seconds(30) { added.insert(0) }
+        if self.hold != TimeSpan.seconds(30) { added.insert(0) }
         added.write(.beforeField, into: &writer)
         writer.write(self.name)
         self.callback.encode(into: &writer)
@@ -26,7 +26,7 @@ extension DeclaredFieldTests.Desk {
         var added = try AddedFields(.beforeField, from: &reader)
         self.name = try reader.readString()
         self.callback = try reader.read()
-        self.hold = added.take(0) ? Span(microseconds: try reader.read(Int64.self)) : Span.seconds(30)
+        self.hold = added.take(0) ? TimeSpan(microseconds: try reader.read(Int64.self)) : TimeSpan.seconds(30)
         try added.finish("added field of declared field tests desk")
     }
 }

@@ -20,7 +20,7 @@ final class GossipNetwork {
         let to: NodeID
     }
 
-    private static let step = Span.milliseconds(5)
+    private static let step = TimeSpan.milliseconds(5)
 
     private(set) var now = Instant(microseconds: 1_800_000_000_000_000)
     private(set) var swims: [NodeID: Swim] = [:]
@@ -56,7 +56,7 @@ final class GossipNetwork {
             id: id, incarnation: incarnation ?? UInt64(now.microseconds), metadata: MemberMetadata(address: "\(id):1"),
             settings: settings, seed: random.next(), at: now)
         swims[id] = swim
-        nextTick[id] = now + Span(microseconds: random.pick(0...50_000))
+        nextTick[id] = now + TimeSpan(microseconds: random.pick(0...50_000))
         for peer in ids where peer != id && swims[peer] != nil { link(id, peer) }
     }
 
@@ -74,7 +74,7 @@ final class GossipNetwork {
     }
 
     /// The process stands still; what comes in waits.
-    func pause(_ id: NodeID, for span: Span) { pausedUntil[id] = now + span }
+    func pause(_ id: NodeID, for span: TimeSpan) { pausedUntil[id] = now + span }
 
     func isPaused(_ id: NodeID) -> Bool { pausedUntil[id].map { now < $0 } ?? false }
 
@@ -103,7 +103,7 @@ final class GossipNetwork {
         }
     }
 
-    func run(for span: Span, each step: (() -> Void)? = nil) {
+    func run(for span: TimeSpan, each step: (() -> Void)? = nil) {
         let end = now + span
         while now < end {
             now = now + Self.step

@@ -71,7 +71,7 @@ extension Grown.Settings {
         self.name = try reader.readString()
         self.version = try reader.read(UInt64.self)
         self.retries = added.take(0) ? Int(clamping: try reader.readVariable32()) : 3
-        self.pauses = added.take(1) ? try reader.readElements(limit: 2) { (reader) throws(WireError) in Span(microseconds: try reader.read(Int64.self)) } : []
+        self.pauses = added.take(1) ? try reader.readElements(limit: 2) { (reader) throws(WireError) in TimeSpan(microseconds: try reader.read(Int64.self)) } : []
         try added.finish("added field of grown settings")
     }
 }

@@ -14,7 +14,7 @@ struct BearerTokens: Sendable {
     }
 
     /// The nodes' default tolerance for a signer's clock.
-    private static let leeway = Span.seconds(60)
+    private static let leeway = TimeSpan.seconds(60)
 
     private let verifier: TokenVerifier
     private let nodes: TandemClient

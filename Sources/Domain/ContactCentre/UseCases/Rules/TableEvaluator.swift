@@ -9,9 +9,9 @@ package import Routing
 package struct TableEvaluator: Sendable {
     /// The time between calls of ``flushUsage()`` and ``preload()``.
     package static let maintenanceInterval = Duration.seconds(2)
-    private static let poll = Span.milliseconds(5)
+    private static let poll = TimeSpan.milliseconds(5)
     private static let pollLimit = 2_000
-    private static let flushTimeout = Span.seconds(5)
+    private static let flushTimeout = TimeSpan.seconds(5)
 
     private let context: UseCaseContext
     private var cache: TableCache { context.follower.tables }

@@ -6,7 +6,7 @@ import Synchronization
 import Testing
 
 /// A real disk whose writes run when the test calls `flush`.
-final class DiskShelf: SnapshotShelf {
+final class DiskSnapshotStorage: SnapshotStorage {
     let path = FileManager.default.temporaryDirectory.appendingPathComponent("tandem-\(UUID())").path
     private let writes = Mutex<[@Sendable (inout SnapshotFiles) -> Void]>([])
     private let pausedReads = Mutex<[@Sendable (inout ArchiveReader) -> Void]?>(nil)

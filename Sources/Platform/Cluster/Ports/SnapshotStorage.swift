@@ -1,7 +1,7 @@
 public import NodeLog
 
 /// Where a node keeps the snapshots and archives of its groups: files beside the log, reached on threads of their own.
-public protocol SnapshotShelf: AnyObject, Sendable {
+public protocol SnapshotStorage: AnyObject, Sendable {
     /// Runs `work` with the files, one piece of work after the other and in order, where a disk may be waited for.
     func run(_ work: @escaping @Sendable (inout SnapshotFiles) -> Void)
 

@@ -5,7 +5,7 @@ internal import Primitives
 /// The snapshots of a node in virtual time, on the simulated disk that its log has, too.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
-final class SimulatedShelf: SnapshotShelf, @unchecked Sendable {
+final class SimulatedSnapshotStorage: SnapshotStorage, @unchecked Sendable {
     private let world: SimulatedWorld
     private let life: NodeLife
     private let disk: SimulatedDisk
