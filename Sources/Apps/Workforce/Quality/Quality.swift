@@ -22,14 +22,12 @@ package enum Quality: RecordingObserver {
     package static func didStoreRecording(
         of conversation: String, _ services: Services, in transaction: Transaction
     ) async throws {
-        try await InteractionJob.revise(where: "conversation = \(conversation)", services, in: transaction)
+        try await InteractionStore(services, in: transaction).revise(conversation: conversation)
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        try await transaction.query("DELETE FROM quality_searches WHERE owner = \(id)")
-        // A new user with the same id must not inherit them.
-        try await transaction.query("DELETE FROM evaluations WHERE evaluator = \(id) AND released_at IS NULL")
-        try await transaction.query("UPDATE evaluations SET is_agent_deleted = true WHERE agent = \(id)")
+        try await SavedSearchStore(services, in: transaction).deleteAll(of: id)
+        try await EvaluationStore(services, in: transaction).detachUser(id)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
@@ -75,9 +73,4 @@ extension KindInfo {
             path: path, title: title, singular: singular, description: description, read: .reviewQuality,
             write: .manageQuality)
     }
-}
-
-extension Principal {
-    /// A condition on the column `division`.
-    var visibleRows: SQL { seesAllDivisions ? "true" : "division = ANY(\(divisions + [""]))" }
 }

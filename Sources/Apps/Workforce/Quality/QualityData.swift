@@ -14,19 +14,15 @@ struct QualityData: PersonalData {
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        for row in try await transaction.query(
-            "SELECT unnest(export_keys) AS key FROM quality_interactions WHERE conversation = ANY(\(conversations))")
-        {
-            try await services.store(for: .exports).delete(row.get("key"))
+        for key in try await InteractionStore(services, in: transaction).exportKeys(of: conversations) {
+            try await services.store(for: .exports).delete(key)
         }
         try await delete(conversations, in: transaction)
     }
 
     /// Leaves the exports, which are made to outlast the conversation.
     func expire(_ conversations: [String], in transaction: Transaction) async throws {
-        for interaction in try await QualityInteraction.all(
-            where: "conversation = ANY(\(conversations)) AND storage <> 'deleted'", in: transaction)
-        {
+        for interaction in try await InteractionStore(services, in: transaction).undeleted(of: conversations) {
             try await RecordingAudit(services).record(
                 .delete, of: interaction.conversation, in: interaction.division, by: "policy", in: transaction)
         }
@@ -34,18 +30,18 @@ struct QualityData: PersonalData {
     }
 
     private func delete(_ conversations: [String], in transaction: Transaction) async throws {
-        let isTheirs: SQL = "conversation = ANY(\(conversations))"
-        try await ScreenParts(services: services).delete(where: isTheirs, in: transaction)
-        try await transaction.query("DELETE FROM recording_pauses WHERE \(sql: isTheirs)")
-        let rows = try await transaction.query("DELETE FROM quality_interactions WHERE \(sql: isTheirs) RETURNING id")
-        try await services.jobs.delete(InteractionJob.name, keys: rows.map { try $0.get("id") }, in: transaction)
+        try await ScreenStore(services, in: transaction).delete(conversations: conversations)
+        let ids = try await InteractionStore(services, in: transaction).delete(conversations: conversations)
+        try await services.jobs.delete(InteractionJob.name, keys: ids, in: transaction)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "analysedTranscripts": """
-            SELECT json_build_object('conversation', conversation, 'sentiment', sentiment, 'topics', topics, 'lines', transcript->'lines') AS item
-            FROM quality_interactions JOIN quality_transcripts ON interaction = id WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
+            SELECT json_build_object('conversation', conversation, 'sentiment', sentiment, 'topics', topics, 'lines',
+                transcript->'lines') AS item
+            FROM quality_interactions JOIN quality_transcripts ON interaction = id
+            WHERE conversation = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
             """,
             "screenRecordings": """
             SELECT json_build_object('conversation', conversation, 'time', started_at,
@@ -53,12 +49,16 @@ struct QualityData: PersonalData {
             FROM screen_parts WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)
             """,
             "evaluations": """
-            SELECT json_build_object('conversation', conversation, 'sheet', coalesce(sheet, draft), 'history', history) AS item
-            FROM evaluations WHERE interaction IN (SELECT id FROM quality_interactions WHERE conversation = ANY(\(conversations))) ORDER BY id LIMIT \(limit)
+            SELECT json_build_object('conversation', conversation, 'sheet', coalesce(sheet, draft), 'history',
+                history) AS item
+            FROM evaluations WHERE interaction IN (SELECT id FROM quality_interactions
+            WHERE conversation = ANY(\(conversations))) ORDER BY id LIMIT \(limit)
             """,
             "surveys": """
-            SELECT json_build_object('conversation', conversation, 'answeredAt', answered_at, 'answers', answers) AS item
-            FROM surveys WHERE interaction IN (SELECT id FROM quality_interactions WHERE conversation = ANY(\(conversations))) LIMIT \(limit)
+            SELECT json_build_object('conversation', conversation, 'answeredAt', answered_at, 'answers',
+                answers) AS item
+            FROM surveys WHERE interaction IN (SELECT id FROM quality_interactions
+            WHERE conversation = ANY(\(conversations))) LIMIT \(limit)
             """,
         ]
     }

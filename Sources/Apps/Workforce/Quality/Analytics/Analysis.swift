@@ -10,14 +10,18 @@ import TextAnalysis
 
 /// Makes an interaction's transcript, finds its sentiment and topics, and indexes it.
 struct Analysis {
-    private static let (lineLimit, lineLength, textLimit) = (2_000, 8_000, 400_000)
-    private static let (requestSeconds, turnSeconds) = (120, 60)
+    private static let lineLimit = 2_000
+    private static let lineLength = 8_000
+    private static let textLimit = 400_000
+    private static let requestSeconds = 120
+    private static let turnSeconds = 60
     /// A resumed transcription repeats this many utterances, so that the masking knows what was said before.
     private static let repeatedUtterances = 4
     /// The most phrases that the model is told to expect.
     private static let hintLimit = 30
     /// A live line is stored after its pause, and a word takes about this long to say.
-    private static let (livePause, wordSeconds) = (1.0, 0.35)
+    private static let livePause = 1.0
+    private static let wordSeconds = 0.35
 
     let stores: QualityStores
     private var services: Services { stores.services }
@@ -27,9 +31,10 @@ struct Analysis {
         let program = try await TopicProgram.applying(to: interaction, stores)
         var topics: [String: Topic] = [:]
         for id in program?.topics ?? [] { topics[id] = try await stores.topics.document(id) }
-        var transcript = try await Transcript.read(interaction.id, in: services.database)
+        var transcript = try await TranscriptStore(services).read(interaction.id)
         transcript.lines.removeAll { $0.recording == nil }
-        var (isDone, failure): (Bool, (any Error)?) = (true, nil)
+        var isDone: Bool = true
+        var failure: (any Error)? = nil
         if interaction.isSpoken, let program, let provider = try await stores.providers.document(program.provider ?? "")
         {
             let hints = Array(topics.sorted { $0.key < $1.key }.flatMap(\.value.phrases).prefix(Self.hintLimit))
@@ -65,26 +70,18 @@ struct Analysis {
 
     private func store(_ given: Transcript, topics: [String: Topic], of id: Int) async throws {
         var transcript = given
-        let (sentiment, sentences) = (transcript.assessSentiment(), Sentence.all(in: given.lines))
+        let sentiment = transcript.assessSentiment()
+        let sentences = Sentence.all(in: given.lines)
         let found = topics.mapValues { $0.lines(in: sentences) }.filter { !$0.value.isEmpty }
         for index in transcript.lines.indices {
             transcript.lines[index].topics = found.filter { $0.value.contains(index) }.keys.sorted()
         }
         let entry = SearchEntry(transcript.lines, interaction: id)
         try await services.database.transaction { transaction in
-            let rows = try await transaction.query(
-                """
-                UPDATE quality_interactions SET sentiment = \(sentiment.score), trend = \(sentiment.trend), topics = \(found.keys.sorted())
-                WHERE id = \(id) AND storage <> 'deleted' RETURNING 1
-                """)
-            guard !rows.isEmpty, !transcript.lines.isEmpty || !transcript.recordings.isEmpty else { return }
-            try await transaction.query(
-                """
-                INSERT INTO quality_transcripts
-                VALUES (\(id), \(String(decoding: TandemJSON.encode(transcript), as: UTF8.self)), \(entry.customerWords), \(entry.agentWords), \(entry.terms))
-                ON CONFLICT (interaction) DO UPDATE SET transcript = excluded.transcript, customer_words = excluded.customer_words,
-                    agent_words = excluded.agent_words, terms = excluded.terms
-                """)
+            let isKept = try await InteractionStore(services, in: transaction).setAnalysis(
+                sentiment: sentiment.score, trend: sentiment.trend, topics: found.keys.sorted(), of: id)
+            guard isKept, !transcript.lines.isEmpty || !transcript.recordings.isEmpty else { return }
+            try await TranscriptStore(services, in: transaction).save(transcript, entry, of: id)
         }
     }
 

@@ -4,9 +4,9 @@ import TextAnalysis
 
 /// A transcript as the search stores it.
 ///
-/// Its terms are its words, its pairs of adjacent words, its roots after a `~`, and its block after a `#`. A pair finds a rare
-/// phrase of common words without reading the transcripts that merely have the words. A block is a range of ids, and lets
-/// a search for a common phrase stop at the newest ones.
+/// Its terms are its words, its pairs of adjacent words, its roots after a `~`, and its block after a `#`. A pair finds
+/// a rare phrase of common words without reading the transcripts that merely have the words. A block is a range of ids,
+/// and lets a search for a common phrase stop at the newest ones.
 struct SearchEntry {
     static let blockSize = 4_096
     /// Longer runs of letters are no words, and would not fit into the index.
@@ -22,7 +22,8 @@ struct SearchEntry {
         func text(of speaker: TranscriptLine.Speaker) -> String {
             said.filter { $0.speaker == speaker }.map { " \($0.words.joined(separator: " ")) " }.joined(separator: "|")
         }
-        (customerWords, agentWords) = (text(of: .customer), text(of: .agent))
+        customerWords = text(of: .customer)
+        agentWords = text(of: .agent)
         let all = said.flatMap { line -> [String] in
             let roots = Self.roots(of: line.words).map { "~\($0)" }
             return line.words + Self.pairs(of: line.words) + roots
@@ -45,7 +46,8 @@ struct ContentQuery: APIModel {
     static let rules = [
         "text": FieldRule(.text(1...200)), "speaker": FieldRule(standard: "anyone"),
         "match": FieldRule(
-            note: "Exact finds the phrase. Similar finds any forms of its main words, in any order.", standard: "exact"),
+            note: "Exact finds the phrase. Similar finds any forms of its main words, in any order.",
+            standard: "exact"),
     ]
 
     let text: String
@@ -73,7 +75,8 @@ struct ContentQuery: APIModel {
 
     /// Returns the position of the line that shows the match best.
     func bestLine(in lines: [TranscriptLine]) -> Int? {
-        let (words, roots) = (words, Set(roots))
+        let words = words
+        let roots = Set(roots)
         let scores = lines.map { line -> Int in
             guard speaker == .anyone ? line.speaker != .system : speaker.rawValue == line.speaker.rawValue else {
                 return 0

@@ -20,7 +20,8 @@ package struct Topic: ConfigurationKind {
         "name": FieldRule(.text(1...200)), "phrases": FieldRule(.text(1...200), count: 1...200, unique: ""),
         "strictness": FieldRule(
             note:
-                "Exact needs the phrase as it is. High allows other forms of its words, medium also a few words in between, and low two thirds of its words in any order.",
+                "Exact needs the phrase as it is. High allows other forms of its words, medium also a few words in "
+                + "between, and low two thirds of its words in any order.",
             standard: "medium"),
         "speaker": FieldRule(standard: "anyone"), "division": FieldRule(.identifier),
     ]

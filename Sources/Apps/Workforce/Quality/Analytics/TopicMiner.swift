@@ -19,7 +19,9 @@ package enum TopicMiner {
         var examples: [String] = []
     }
 
-    private static let (minimumInteractions, longestPhrase, proposalLimit) = (3, 5, 20)
+    private static let minimumInteractions = 3
+    private static let longestPhrase = 5
+    private static let proposalLimit = 20
 
     /// - Parameter transcripts: for each interaction, the customer's sentences that no topic covers.
     package static func proposals(from transcripts: [[String]]) -> [TopicProposal] {

@@ -19,7 +19,6 @@ struct TopicRoutes: Sendable {
         let interactions: Int
     }
 
-    private static let limit = 2_000
     /// Of each transcript.
     private static let sentenceLimit = 40
 
@@ -36,29 +35,18 @@ struct TopicRoutes: Sendable {
         ]
     }
 
-    private func selection(_ scope: AnalysisScope, _ user: Principal) -> SQL {
-        "SELECT id FROM quality_interactions WHERE NOT is_new AND storage <> 'deleted' AND \(sql: scope.criteria.sql(in: nil)) AND \(sql: user.visibleRows) ORDER BY id DESC LIMIT \(Self.limit)"
-    }
-
     @Sendable private func mine(_ call: Call, _ user: Principal, _ scope: AnalysisScope) async throws -> MinedTopics {
-        let rows = try await call.services.database.query(
-            """
-            SELECT left(string_agg(line->>'text', E'\\n'), 4000) AS said FROM quality_transcripts, json_array_elements(transcript->'lines') AS line
-            WHERE interaction IN (\(sql: selection(scope, user))) AND line->>'speaker' = 'customer' AND json_array_length(line->'topics') = 0
-            GROUP BY interaction ORDER BY interaction
-            """)
-        let transcripts = try rows.map { Array(Words.sentences(of: try $0.get("said")).prefix(Self.sentenceLimit)) }
-        return MinedTopics(interactions: rows.count, proposals: TopicMiner.proposals(from: transcripts))
+        let texts = try await TranscriptStore(call.services).customerTextWithoutTopics(
+            in: InteractionSample(criteria: scope.criteria, user: user))
+        let transcripts = texts.map { Array(Words.sentences(of: $0).prefix(Self.sentenceLimit)) }
+        return MinedTopics(interactions: texts.count, proposals: TopicMiner.proposals(from: transcripts))
     }
 
     @Sendable private func reanalyse(_ call: Call, _ user: Principal, _ scope: AnalysisScope) async throws -> Reanalysis
     {
         try await call.services.database.transaction { transaction in
-            let ids: [String] = try await transaction.query(
-                "UPDATE quality_interactions SET revision = revision + 1 WHERE id IN (\(sql: selection(scope, user))) RETURNING id"
-            ).map { try $0.get("id") }
-            try await InteractionJob.wake(where: "id = ANY(\(ids)::bigint[])", call.services, in: transaction)
-            return Reanalysis(interactions: ids.count)
+            let sample = InteractionSample(criteria: scope.criteria, user: user)
+            return Reanalysis(interactions: try await InteractionStore(call.services, in: transaction).revise(sample))
         }
     }
 }

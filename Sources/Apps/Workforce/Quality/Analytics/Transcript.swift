@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Sentiment
 import TextAnalysis
@@ -43,11 +42,6 @@ package struct Transcript: Codable, Sendable {
     var utterancesDone: Int?
 
     package init() {}
-
-    static func read(_ interaction: Int, in database: some SQLExecutor) async throws -> Transcript {
-        try await database.query("SELECT transcript FROM quality_transcripts WHERE interaction = \(interaction)").first?
-            .json("transcript") ?? Transcript()
-    }
 
     /// Sets the markers. The score is nil unless the customer has used English, and the trend needs two markers.
     package mutating func assessSentiment() -> (score: Int?, trend: Int?) {

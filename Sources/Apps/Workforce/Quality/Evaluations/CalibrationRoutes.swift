@@ -15,17 +15,6 @@ struct CalibrationRoutes: Sendable {
         let agent: String?
     }
 
-    private struct CalibrationSummary: APIModel {
-        let id: String
-        let position: Int
-        let interaction: Int
-        let agentName: String
-        let formName: String
-        let assignedAt: Date
-        let evaluators: Int
-        let completed: Int
-    }
-
     private struct Calibration: APIModel {
         struct Entry: APIModel {
             static let schemaName = "CalibrationEntry"
@@ -54,7 +43,7 @@ struct CalibrationRoutes: Sendable {
     }
 
     let stores: QualityStores
-    private var database: Database { stores.services.database }
+    private var store: EvaluationStore { EvaluationStore(stores.services) }
 
     var routes: [Route] {
         [
@@ -65,34 +54,12 @@ struct CalibrationRoutes: Sendable {
                 .get, "/calibrations", "List calibrations, newest first", access: .permission(.evaluate),
                 query: Route.paging
             ) { call, user in
-                ItemList(
-                    try await summaries(
-                        where: user.visibleRows, before: call.descendingCursor(), limit: call.limit + 1),
-                    limit: call.limit
-                ) { "\($0.position)" }
+                try await store.calibrations(for: user, before: call.descendingCursor(), limit: call.limit)
             },
             Route(
                 .get, "/calibrations/{id}", "Compare the evaluators of a calibration", access: .permission(.evaluate),
                 handler: read),
         ]
-    }
-
-    private func summaries(
-        where condition: SQL, before cursor: Int = .max, limit: Int = 1
-    ) async throws -> [CalibrationSummary] {
-        try await database.query(
-            """
-            SELECT calibration, min(id) AS position, interaction, agent_name, min(began) AS began, count(*), count(released_at) AS completed,
-                (SELECT document->>'name' FROM evaluation_form_versions own WHERE own.form = evaluations.form AND own.version = evaluations.version) AS form_name
-            FROM evaluations WHERE calibration <> '' AND \(sql: condition) GROUP BY calibration, interaction, agent_name, form, version
-            HAVING min(id) < \(cursor) ORDER BY 2 DESC LIMIT \(limit)
-            """
-        ).map {
-            try CalibrationSummary(
-                id: $0.get("calibration"), position: $0.get("position"), interaction: $0.get("interaction"),
-                agentName: $0.get("agent_name"), formName: $0.get("form_name"),
-                assignedAt: $0.get("began"), evaluators: $0.get("count"), completed: $0.get("completed"))
-        }
     }
 
     @Sendable private func create(
@@ -105,24 +72,26 @@ struct CalibrationRoutes: Sendable {
         for (index, id) in input.evaluators.enumerated() {
             evaluators.append(try await new.evaluator(id, at: "/evaluators/\(index)", call.services))
         }
-        _ = try await database.transaction { try await new.assign(to: evaluators, by: nil, call.services, in: $0) }
-        guard let summary = try await summaries(where: "calibration = \(new.calibration)").first else {
+        _ = try await call.services.database.transaction {
+            try await new.assign(to: evaluators, by: nil, call.services, in: $0)
+        }
+        guard let summary = try await store.calibration(new.calibration) else {
             throw Problem.notFound("such interaction")
         }
         return summary
     }
 
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> Calibration {
-        let rows = try await EvaluationSummary.rows(
-            where: "calibration = \(call["id"]) AND \(sql: user.visibleRows) ORDER BY id", in: database)
-        let evaluations = try rows.map(EvaluationSummary.init)
-        guard let form = try await evaluations.first?.publishedForm(in: database) else {
+        let stored = try await store.evaluations(inCalibration: call["id"], for: user)
+        let evaluations = stored.map(\.summary)
+        guard let first = evaluations.first else {
             throw Problem.notFound("such calibration")
         }
+        let form = try await FormVersionStore(call.services).form(of: first)
         guard !evaluations.contains(where: { $0.evaluator == user.id && $0.releasedAt == nil }) else {
             throw Problem.conflict("Hand in your own evaluation first.")
         }
-        let sheets: [ScoreSheet?] = try zip(rows, evaluations).map { $1.releasedAt == nil ? nil : try $0.json("sheet") }
+        let sheets = stored.map(\.sheet)
         let scores = evaluations.compactMap(\.score)
         let mean = scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count)
         var agreement: [String: Double] = [:]

@@ -108,7 +108,8 @@ package struct EvaluationForm: ConfigurationKind {
     /// The form with every question's options, and with weights that total 100.
     package var completed: EvaluationForm {
         var form = self
-        let (given, open) = (groups.compactMap(\.weight).reduce(0, +), groups.count { $0.weight == nil })
+        let given = groups.compactMap(\.weight).reduce(0, +)
+        let open = groups.count { $0.weight == nil }
         for (index, group) in groups.enumerated() {
             form.groups[index].weight =
                 group.weight.map { open == 0 && given > 0 ? 100 * $0 / given : $0 } ?? max(0, 100 - given)
@@ -130,17 +131,20 @@ package struct EvaluationForm: ConfigurationKind {
     }
 
     package func problems() -> [FieldProblem] {
-        var (problems, earlier): ([FieldProblem], [String: Question]) = ([], [:])
+        var problems: [FieldProblem] = []
+        var earlier: [String: Question] = [:]
         func expect(_ isMet: Bool, _ pointer: String, _ detail: String) {
             if !isMet { problems.append(FieldProblem(pointer, detail)) }
         }
-        let (given, hasOpen) = (groups.compactMap(\.weight).reduce(0, +), groups.contains { $0.weight == nil })
+        let given = groups.compactMap(\.weight).reduce(0, +)
+        let hasOpen = groups.contains { $0.weight == nil }
         expect(
             hasOpen ? given <= 100 : given > 0, "/groups",
             hasOpen ? "have weights above 100 %, which leaves nothing for the others" : "must not all have the weight 0"
         )
         for (pointer, question) in completed.placedQuestions {
-            let (options, isNew) = (question.options, earlier[question.id] == nil)
+            let options = question.options
+            let isNew = earlier[question.id] == nil
             expect(isNew, "\(pointer)/id", "is already used by another question")
             expect(
                 question.type == .yesNo ? options.count == 2 : options.count >= 2, "\(pointer)/options",
@@ -183,10 +187,10 @@ package struct EvaluationForm: ConfigurationKind {
         if let new {
             return try await QualityReports.form.setName(new.name, of: id, division: new.division, in: transaction)
         }
-        guard try await transaction.query("SELECT FROM evaluations WHERE form = \(id) LIMIT 1").isEmpty else {
+        guard try await !EvaluationStore(services, in: transaction).usesForm(id) else {
             throw Problem.conflict("Evaluations use this form.")
         }
-        try await transaction.query("DELETE FROM evaluation_form_versions WHERE form = \(id)")
+        try await FormVersionStore(services, in: transaction).deleteAll(of: id)
     }
 
     private var placedQuestions: [(pointer: String, question: Question)] {

@@ -5,7 +5,8 @@ import Foundation
 
 /// Assigns the evaluations and calibrations of policies.
 ///
-/// With a count, the matching interactions are collected and drawn at the end of their period, so that each has the same chance.
+/// With a count, the matching interactions are collected and drawn at the end of their period, so that each has the
+/// same chance.
 struct Quotas: Sendable {
     struct Selection: Sendable {
         let policy: String
@@ -26,14 +27,9 @@ struct Quotas: Sendable {
         JobKind(Self.jobName, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 600, isInteractive: true) { job in
             let now = services.now
             try await draw(job.key, until: now)
-            try await services.database.query(
-                "DELETE FROM evaluation_candidates WHERE policy = \(job.key) AND period_end <= \(now - Self.keptPeriod)"
-            )
-            let next: Date? = try await services.database.query(
-                "SELECT min(period_end) FROM evaluation_candidates WHERE policy = \(job.key) AND period_end > \(now)")[
-                    0
-                ]
-                .optional("min")
+            let store = CandidateStore(services)
+            try await store.delete(of: job.key, endedBy: now - Self.keptPeriod)
+            let next = try await store.nextPeriodEnd(of: job.key, after: now)
             return next.map { .again(at: $0) } ?? .done
         }
     }
@@ -64,10 +60,8 @@ struct Quotas: Sendable {
         calendar.timeZone = TimeZone(identifier: selection.document.timeZone) ?? .gmt
         let unit: Calendar.Component = [.day: .day, .week: .weekOfYear][selection.assignment.per] ?? .month
         guard let end = calendar.dateInterval(of: unit, for: interaction.endedAt)?.end else { return }
-        let pool = selection.isCalibration ? "" : agent
-        try await transaction.query(
-            "INSERT INTO evaluation_candidates VALUES (\(selection.policy), \(selection.isCalibration), \(interaction.id), \(pool), \(end), \(agent))"
-        )
+        try await CandidateStore(services, in: transaction).add(
+            interaction.id, of: agent, to: selection, periodEnd: end)
         try await services.jobs.schedule(Self.jobName, key: selection.policy, at: end, in: transaction)
     }
 
@@ -81,26 +75,22 @@ struct Quotas: Sendable {
         for selection in try await selections(of: policy, id: id) {
             assigned += try await services.database.transaction { transaction in
                 try await transaction.lock("quality-policies/\(id)")
-                let isOwn: SQL = "policy = \(id) AND is_calibration = \(selection.isCalibration)"
-                var (count, taken): (Int, [String: Int]) = (0, [:])
+                let store = CandidateStore(services, in: transaction)
+                var count: Int = 0
+                var taken: [String: Int] = [:]
                 // Those that were drawn come first, and use up their pool's quota.
-                for row in try await transaction.query(
-                    """
-                    SELECT interaction, agent, is_drawn, pool || period_end AS pool FROM evaluation_candidates
-                    WHERE \(sql: isOwn) AND period_end <= \(time) AND period_end > \(services.now - Self.keptPeriod) ORDER BY is_drawn DESC, random()
-                    """)
+                for candidate in try await store.drawOrder(
+                    of: selection, endingAfter: services.now - Self.keptPeriod, until: time)
                 {
-                    let (pool, id): (String, Int) = try (row.get("pool"), row.get("interaction"))
+                    let pool = candidate.pool
                     guard taken[pool, default: 0] < selection.assignment.count ?? .max else { continue }
-                    if try !row.get("is_drawn", as: Bool.self) {
+                    if !candidate.isDrawn {
                         guard
-                            let interaction = try await QualityInteraction.all(where: "id = \(id)", in: transaction)
-                                .first,
-                            try await assign(interaction, of: row.get("agent"), selection, in: transaction)
+                            let interaction = try await InteractionStore(services, in: transaction).findReadable(
+                                candidate.interaction),
+                            try await assign(interaction, of: candidate.agent, selection, in: transaction)
                         else { continue }
-                        try await transaction.query(
-                            "UPDATE evaluation_candidates SET is_drawn = true WHERE \(sql: isOwn) AND interaction = \(id)"
-                        )
+                        try await store.markDrawn(candidate.interaction, in: selection)
                         count += 1
                     }
                     taken[pool, default: 0] += 1
@@ -116,7 +106,8 @@ struct Quotas: Sendable {
         _ interaction: QualityInteraction, of agent: String, _ selection: Selection, in transaction: Transaction
     ) async throws -> Bool {
         var evaluators = selection.evaluators.filter { $0.mayEvaluate(interaction) }
-        let version = try await EvaluationFormVersion.all(of: selection.assignment.form, in: transaction).first?.version
+        let version = try await FormVersionStore(services, in: transaction).latest(of: selection.assignment.form)?
+            .version
         guard let version, evaluators.count >= (selection.isCalibration ? 2 : 1) else {
             let alert = Alert(
                 key: "quality-policies/\(selection.policy)", severity: .warning,
@@ -129,11 +120,7 @@ struct Quotas: Sendable {
             return false
         }
         if !selection.isCalibration {
-            let least: String = try await transaction.query(
-                """
-                SELECT id FROM unnest(\(evaluators.map(\.id))::text[]) AS given (id)
-                ORDER BY (SELECT count(*) FROM evaluations WHERE evaluator = given.id AND released_at IS NULL), random() LIMIT 1
-                """)[0].get("id")
+            let least = try await EvaluationStore(services, in: transaction).leastBusy(of: evaluators.map(\.id))
             evaluators.removeAll { $0.id != least }
         }
         let new = NewEvaluations(

@@ -54,7 +54,8 @@ package struct ScoreSheet: APIModel {
         }
         return unknown
             + form.questions.compactMap { question in
-                let (answer, pointer) = (answers[question.id] ?? Answer(), "/answers/\(question.id)")
+                let answer = answers[question.id] ?? Answer()
+                let pointer = "/answers/\(question.id)"
                 if answer.option ?? 0 >= question.options.count {
                     return FieldProblem("\(pointer)/option", "is not one of the question's answers")
                 }

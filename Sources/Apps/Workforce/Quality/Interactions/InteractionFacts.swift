@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import FlowRuns
 import Foundation
 import JSONDocuments
@@ -18,9 +17,7 @@ struct InteractionFacts {
 
     init(_ interaction: QualityInteraction, _ conversation: Conversation, _ stores: QualityStores) async throws {
         let end = interaction.endedAt
-        let previous: Date? = try await stores.services.database.query(
-            "SELECT max(ended) FROM quality_interactions WHERE conversation = \(conversation.id) AND ended < \(end)")[0]
-            .optional("max")
+        let previous = try await InteractionStore(stores.services).latestEnd(of: conversation.id, before: end)
         id = interaction.id
         self.conversation = conversation
         ended = end
@@ -52,26 +49,27 @@ struct InteractionFacts {
         return all
     }
 
-    /// Stores the facts and applies the policies, in one transaction. An interaction in which nothing was said is dropped.
+    /// Stores the facts and applies the policies, in one transaction. An interaction in which nothing was said is
+    /// dropped.
     func store(_ stores: QualityStores) async throws {
         let services = stores.services
         guard conversation.mediaType != "workitem", !segments.isEmpty || hasCustomerMessage else {
-            try await services.database.query("DELETE FROM quality_interactions WHERE id = \(id)")
+            try await InteractionStore(services).delete(id)
             return
         }
-        let (agents, queue) = (Set(segments.map(\.agent)).sorted(), segments.last?.queue ?? conversation.queue)
+        let agents = Set(segments.map(\.agent)).sorted()
+        let queue = segments.last?.queue ?? conversation.queue
         let seconds = segments.reduce(0) { $0 + ($1.endedAt ?? ended).timeIntervalSince($1.connectedAt ?? ended) }
         let flow =
             conversation.lease == nil ? nil : try await FlowChannel(services).flow(of: conversation.id, before: ended)
-        try await services.database.query(
-            """
-            UPDATE quality_interactions SET began = \(began), updated = \(began), division = \(conversation.division), queue = \(queue),
-                agent = \(segments.last?.agent ?? ""), flow = \(flow ?? ""), media = \(conversation.mediaType),
-                channel = \(conversation.attributes["channel"].flatMap { $0.fits(pattern: "[A-Za-z-]{1,32}") ? $0 : nil } ?? ""),
-                direction = \(conversation.direction), queues = \(Set(segments.map(\.queue) + [queue]).sorted()), agents = \(agents),
-                groups = \(Self.groups(of: agents, stores)), codes = \(segments.compactMap(\.wrapUpCode)), seconds = \(Int(seconds.rounded()))
-            WHERE id = \(id)
-            """)
+        let facts = InteractionStore.Facts(
+            began: began, division: conversation.division, queue: queue, agent: segments.last?.agent, flow: flow,
+            media: conversation.mediaType,
+            channel: conversation.attributes["channel"].flatMap { $0.fits(pattern: "[A-Za-z-]{1,32}") ? $0 : nil },
+            direction: conversation.direction, queues: Set(segments.map(\.queue) + [queue]).sorted(), agents: agents,
+            groups: try await Self.groups(of: agents, stores), codes: segments.compactMap(\.wrapUpCode),
+            seconds: Int(seconds.rounded()))
+        try await InteractionStore(services).setFacts(facts, of: id)
         try await PolicyActions(stores: stores).apply(to: id, conversation)
     }
 }
@@ -82,7 +80,8 @@ extension Conversation {
 
     /// Returns the cluster's messages after one time, up to another.
     func messages(from start: Date, to end: Date, _ stores: QualityStores) async throws -> [Message] {
-        var (all, cursor): ([Message], Int) = ([], 0)
+        var all: [Message] = []
+        var cursor: Int = 0
         while cursor < min(messageCount ?? 0, Self.messageLimit) {
             let page = try await stores.cluster.messages(in: id, after: cursor)
             all += page.filter { $0.time > start && $0.time <= end }

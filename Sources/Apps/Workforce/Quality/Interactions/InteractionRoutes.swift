@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 import Recordings
@@ -26,85 +25,54 @@ struct InteractionRoutes: Sendable {
         let reason: String
     }
 
-    /// A restored recording returns to the archive after this long.
-    private static let restoredPeriod: TimeInterval = 7 * 86_400
-
     let stores: QualityStores
     private var services: Services { stores.services }
+    private var storage: InteractionStorage { InteractionStorage(stores: stores) }
 
     var routes: [Route] {
-        let (path, review, protect) = (
-            "/quality-interactions/{id}", Access.permission(.reviewQuality), Access.permission(.protectInteractions)
-        )
+        let path = "/quality-interactions/{id}"
+        let review = Access.permission(.reviewQuality)
+        let protect = Access.permission(.protectInteractions)
         return [
             Route(
                 .get, "/conversations/{id}/quality-interactions", "List the ended interactions of a conversation",
                 access: review
             ) { call, user in
                 ItemList(
-                    try await QualityInteraction.all(
-                        where:
-                            "conversation = \(call["id"]) AND NOT is_new AND \(sql: user.visibleRows) ORDER BY ended DESC LIMIT 100",
-                        in: services.database))
+                    try await InteractionStore(services).list(conversation: call["id"], for: user))
             },
             Route(
                 .get, path, "Read an interaction with its transcript, evaluations and survey", access: review,
                 handler: read),
             Route(.put, "\(path)/protection", "Keep policies from deleting an interaction", access: protect) {
                 (call, user, input: Protection) in
-                try await change(call, user, .protect, "protection = \(input.reason)")
+                try await storage.change(Int(call["id"]), .protect(reason: input.reason), by: user)
             },
             Route(.delete, "\(path)/protection", "Let policies delete an interaction again", access: protect) {
                 call, user in
-                try await change(call, user, .unprotect, "protection = NULL")
+                try await storage.change(Int(call["id"]), .unprotect, by: user)
             },
             Route(
                 .post, "\(path)/restore", "Bring recordings back from the archive for a week",
                 access: .permission(.playRecordings)
             ) { call, user in
-                try await change(
-                    call, user, .restore, "storage = 'available', archive_at = \(services.now + Self.restoredPeriod)")
+                try await storage.change(Int(call["id"]), .restore, by: user)
             },
         ]
     }
 
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> QualityDetail {
         let database = services.database
-        let interaction = try await QualityInteraction.read(Int(call["id"]), for: user, in: database)
+        let interaction = try await InteractionStore(services).read(Int(call["id"]), for: user)
         try await RecordingAudit(services).record(
             .readTranscript, of: interaction.conversation, in: interaction.division, by: user.id, in: database)
         var names: [String: String] = [:]
         for topic in interaction.topics { names[topic] = try await stores.topics.document(topic)?.name }
         return try await QualityDetail(
-            interaction: interaction, lines: Transcript.read(interaction.id, in: database).lines, names: names,
-            recordings: RecordingStore(services).recordings(where: interaction.owns).map(\.id),
-            screens: ScreenParts(services: services).all(where: interaction.owns),
-            evaluations: EvaluationSummary.all(
-                where: "interaction = \(interaction.id) AND calibration = '' ORDER BY id LIMIT 100", in: database),
-            survey: SurveyResponse.all(where: "interaction = \(interaction.id)", in: database).first)
+            interaction: interaction, lines: TranscriptStore(services).read(interaction.id).lines, names: names,
+            recordings: storage.recordingIDs(of: interaction), screens: ScreenStore(services).parts(of: interaction),
+            evaluations: EvaluationStore(services).list(interaction: interaction.id),
+            survey: SurveyStore(services).response(to: interaction.id))
     }
 
-    private func change(
-        _ call: Call, _ user: Principal, _ action: RecordingAudit.Action, _ assignments: SQL
-    ) async throws -> QualityInteraction {
-        let known = try await QualityInteraction.read(Int(call["id"]), for: user, in: services.database)
-        return try await services.database.transaction { transaction in
-            guard
-                let interaction = try await QualityInteraction.all(
-                    where: "id = \(known.id) FOR UPDATE", in: transaction
-                ).first, interaction.storage != .deleted
-            else {
-                throw Problem.conflict("The interaction's recordings have been deleted.")
-            }
-            if action == .restore {
-                guard interaction.storage == .archived else { return interaction }
-                try await RecordingStore(services).setArchived(false, where: interaction.owns, in: transaction)
-            }
-            try await transaction.query("UPDATE quality_interactions SET \(sql: assignments) WHERE id = \(known.id)")
-            try await RecordingAudit(services).record(
-                action, of: known.conversation, in: known.division, by: user.id, in: transaction)
-            try await InteractionJob.wake(where: "id = \(known.id)", services, in: transaction)
-            return try await QualityInteraction.read(known.id, for: user, in: transaction)
-        }
-    }
 }

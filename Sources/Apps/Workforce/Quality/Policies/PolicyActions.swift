@@ -9,9 +9,9 @@ struct PolicyActions {
 
     func apply(to id: Int, _ conversation: Conversation) async throws {
         let services = stores.services
-        guard let interaction = try await QualityInteraction.all(where: "id = \(id)", in: services.database).first
+        guard let interaction = try await InteractionStore(services).find(id)
         else { return }
-        let matched = try await stores.policies(matching: "SELECT * FROM quality_interactions WHERE id = \(id)")
+        let matched = try await stores.policies(matching: .ended(id))
         let isDeleted = matched.contains(where: \.document.delete)
         let acting = isDeleted ? [] : matched
         func latest(_ days: [Int?]) -> Date? {
@@ -27,17 +27,13 @@ struct PolicyActions {
             let agent = try await agent(meeting: document.criteria, in: interaction, conversation)
             selections += try await Quotas(stores: stores).selections(of: document, id: policy).map { ($0, agent) }
         }
+        let outcome = InteractionStore.PolicyOutcome(
+            policies: matched.map(\.id), deleteAt: isDeleted ? interaction.endedAt : latest(retentions.map(\.days)),
+            archiveAt: latest(retentions.filter { $0.archiveAfterDays != nil }.map(\.archiveAfterDays)),
+            screensDeleteAt: latest(acting.compactMap(\.document.screens).map(\.days)),
+            isExported: acting.contains(where: \.document.export))
         try await services.database.transaction { transaction in
-            let changed = try await transaction.query(
-                """
-                UPDATE quality_interactions SET is_new = false, policies = \(matched.map(\.id)),
-                    delete_at = \(isDeleted ? interaction.endedAt : latest(retentions.map(\.days))),
-                    archive_at = \(latest(retentions.filter { $0.archiveAfterDays != nil }.map(\.archiveAfterDays))),
-                    screens_delete_at = coalesce(\(latest(acting.compactMap(\.document.screens).map(\.days))), ended),
-                    exported = \(acting.contains(where: \.document.export) ? 0 : nil)
-                WHERE id = \(id) AND is_new RETURNING 1
-                """)
-            guard !changed.isEmpty else { return }
+            guard try await InteractionStore(services, in: transaction).setOutcome(outcome, of: id) else { return }
             try await invitation?.send(in: transaction)
             for (selection, agent) in selections {
                 try await Quotas(stores: stores).offer(interaction, of: agent, to: selection, in: transaction)

@@ -1,8 +1,8 @@
 import AppCore
-import Database
 import Foundation
 
-/// The interactions that a policy applies to. Each field that is set must match, and a list matches by any of its items.
+/// The interactions that a policy applies to. Each field that is set must match, and a list matches by any of its
+/// items.
 struct PolicyCriteria: APIModel {
     static let rules = [
         "mediaTypes": FieldRule(
@@ -25,32 +25,6 @@ struct PolicyCriteria: APIModel {
     let maximumSeconds: Int?
     let from: Date?
     let to: Date?
-
-    /// Returns a condition on the columns of `quality_interactions`.
-    /// - Parameter isOpen: leaves out what is known only at the end.
-    func sql(in division: String?, isOpen: Bool = false) -> SQL {
-        var parts: [SQL] = ["true"]
-        if let division { parts.append("division = \(division)") }
-        for (column, values) in [("media", mediaTypes), ("direction", directions)] where !values.isEmpty {
-            parts.append("\(raw: column) = ANY(\(values))")
-        }
-        for (column, values) in [
-            ("queues", queues), ("agents", agents), ("groups", groups), ("codes", isOpen ? [] : wrapUpCodes),
-        ] where !values.isEmpty {
-            parts.append("\(raw: column) && \(values)::text[]")
-        }
-        if let from { parts.append("began >= \(from)") }
-        if let to { parts.append("began < \(to)") }
-        if !isOpen, minimumSeconds != nil || maximumSeconds != nil {
-            parts.append("seconds BETWEEN \(minimumSeconds ?? 0) AND \(maximumSeconds ?? Int(Int32.max))")
-        }
-        return parts.joined(" AND ")
-    }
-
-    /// Returns a condition for the interactions that ended in the last seven days.
-    func lastWeek(in division: String?, now: Date) -> SQL {
-        "NOT is_new AND began >= \(now - 37 * 86_400) AND ended >= \(now - 7 * 86_400) AND \(sql: sql(in: division))"
-    }
 
     func check(_ checks: inout KindChecks) async throws {
         checks.expect(

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 
 struct PolicyRoutes: Sendable {
@@ -32,16 +31,11 @@ struct PolicyRoutes: Sendable {
                 .post, "/quality-policy-previews", "Show which of the last week's interactions some criteria match",
                 access: access
             ) { (call, user, trial: PolicyTrial) in
-                let (database, now) = (call.services.database, call.services.now)
-                let matches = trial.criteria.lastWeek(in: trial.division, now: now)
-                let all = try PolicyCriteria(json: [:]).lastWeek(in: trial.division, now: now)
-                let row = try await database.query(
-                    "SELECT count(*), count(*) FILTER (WHERE \(sql: matches)) AS matched FROM quality_interactions WHERE \(sql: all) AND \(sql: user.visibleRows)"
-                )[0]
-                return try await PolicyPreview(
-                    total: row.get("count"), matched: row.get("matched"),
-                    interactions: QualityInteraction.all(
-                        where: "\(sql: matches) AND \(sql: user.visibleRows) ORDER BY id DESC LIMIT 50", in: database))
+                let store = InteractionStore(call.services)
+                let counts = try await store.countLastWeek(trial.criteria, in: trial.division, for: user)
+                return PolicyPreview(
+                    total: counts.total, matched: counts.matched,
+                    interactions: try await store.listLastWeek(trial.criteria, in: trial.division, for: user))
             },
             Route(.post, "/quality-policies/{id}/draw", "Draw the present period's evaluations now", access: access) {
                 call, user in

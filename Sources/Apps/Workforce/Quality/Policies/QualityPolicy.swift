@@ -1,5 +1,4 @@
 import AppCore
-
 import Database
 import Foundation
 import JSONDocuments
@@ -43,7 +42,8 @@ struct QualityPolicy: ConfigurationKind {
             "count": FieldRule(
                 .integer(1...1_000),
                 note:
-                    "Drawn at random at the end of each period: evaluations for each agent, calibrations in all. By default every interaction is assigned at once."
+                    "Drawn at random at the end of each period: evaluations for each agent, calibrations in all. By "
+                    + "default every interaction is assigned at once."
             ),
             "per": FieldRule(standard: "week"),
         ]
@@ -144,12 +144,11 @@ struct QualityPolicy: ConfigurationKind {
                 &checks)
         }
         if enabled, delete || retain?.days != nil, !confirmsDeletion {
-            let count: Int = try await services.database.query(
-                "SELECT count(*) FROM quality_interactions WHERE \(sql: criteria.lastWeek(in: division, now: services.now))"
-            )[0].get("count")
+            let count = try await InteractionStore(services).countLastWeek(criteria, in: division)
             checks.expect(
                 false, "/confirmsDeletion",
-                "must be true, because this policy deletes. It would have matched \(count) of the last week's interactions"
+                "must be true, because this policy deletes. It would have matched \(count) of the last week's "
+                    + "interactions"
             )
         }
         return checks.problems
@@ -158,7 +157,7 @@ struct QualityPolicy: ConfigurationKind {
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
-        if new == nil { try await transaction.query("DELETE FROM evaluation_candidates WHERE policy = \(id)") }
+        if new == nil { try await CandidateStore(services, in: transaction).deleteAll(of: id) }
         guard old == nil, try await ConfigurationStore<Self>(services).documents(in: transaction).count > limit else {
             return
         }
@@ -168,20 +167,13 @@ struct QualityPolicy: ConfigurationKind {
 
 extension QualityStores {
     /// Returns the enabled policies that an interaction meets, in order.
-    /// - Parameter row: a query for its one row.
-    func policies(matching row: SQL, isOpen: Bool = false) async throws -> [(id: String, document: QualityPolicy)] {
+    func policies(matching subject: InteractionStore.Subject) async throws -> [(id: String, document: QualityPolicy)] {
         let all = try await policies.documents(in: services.database).filter {
-            $0.document.enabled && (!isOpen || $0.document.screens != nil || $0.document.delete)
+            $0.document.enabled && (!subject.isOpen || $0.document.screens != nil || $0.document.delete)
         }
         guard !all.isEmpty else { return [] }
-        let tests: [SQL] = all.map { id, policy in
-            // A deletion that depends on the end must not prevent a screen recording.
-            "CASE WHEN \(sql: policy.criteria.sql(in: policy.division, isOpen: isOpen && !policy.delete)) THEN \(id)::text END"
-        }
-        let found: [String?]? = try await services.database.query(
-            "SELECT to_json(ARRAY[\(sql: tests.joined(", "))]) AS ids FROM (\(sql: row)) AS one"
-        ).first?.json("ids")
-        return all.filter { found?.contains($0.id) == true }.sorted {
+        let found = try await InteractionStore(services).policyIDs(among: all, matching: subject)
+        return all.filter { found.contains($0.id) }.sorted {
             ($0.document.order, $0.id) < ($1.document.order, $1.id)
         }
     }

@@ -1,4 +1,5 @@
 import AppCore
+import Calls
 import Database
 import Desktop
 import Foundation
@@ -8,7 +9,6 @@ import MessageStore
 import NIOCore
 import Recordings
 import TandemSDK
-import Calls
 
 /// Tells an agent's browser when to record its screens, takes the video, and serves it.
 struct ScreenRoutes: Sendable {
@@ -18,7 +18,8 @@ struct ScreenRoutes: Sendable {
                 note: "The most that are recorded. 0 if no policy asks for it, or the agent's part is over."),
             "isPaused": FieldRule(
                 note:
-                    "Also while the call's recording is paused or refused, and during a secure flow. It stops the recordings of all the agent's conversations."
+                    "Also while the call's recording is paused or refused, and during a secure flow. It stops the "
+                    + "recordings of all the agent's conversations."
             ),
         ]
         var monitors = 0
@@ -41,7 +42,8 @@ struct ScreenRoutes: Sendable {
         let paused: Bool
     }
 
-    private static let (chunkLimit, partBytes, partLimit) = (8 << 20, 200 << 20, 2_000)
+    private static let chunkLimit = 8 << 20
+    private static let partBytes = 200 << 20
     /// Chunks are taken this long after their part's start, for a browser that was offline.
     private static let uploadPeriod: TimeInterval = 2 * 3_600
     private static let webMStart: [UInt8] = [0x1A, 0x45, 0xDF, 0xA3]
@@ -49,10 +51,11 @@ struct ScreenRoutes: Sendable {
 
     let stores: QualityStores
     private var services: Services { stores.services }
-    private var parts: ScreenParts { ScreenParts(services: services) }
+    private var parts: ScreenStore { ScreenStore(services) }
 
     var routes: [Route] {
-        let (path, agent) = ("/conversations/{id}", Access<ConversationReader>.conversation(.useDesktop))
+        let path = "/conversations/{id}"
+        let agent = Access<ConversationReader>.conversation(.useDesktop)
         return [
             Route(.get, "\(path)/screen-plan", "Read whether your screens are to be recorded", access: agent) {
                 try await plan(for: $1)
@@ -83,21 +86,18 @@ struct ScreenRoutes: Sendable {
         else {
             return ScreenRecordingPlan()
         }
-        let row: SQL = """
-            SELECT \(conversation.division)::text AS division, \(conversation.mediaType)::text AS media, \(conversation.direction)::text AS direction,
-                \([segment.queue])::text[] AS queues, \([segment.agent])::text[] AS agents, \(try await InteractionFacts.groups(of: [segment.agent], stores))::text[] AS groups,
-                \(segment.connectedAt)::timestamptz AS began, '{}'::text[] AS codes, NULL::integer AS seconds
-            """
-        let matched = try await stores.policies(matching: row, isOpen: true).map(\.document)
+        let part = InteractionStore.OpenPart(
+            division: conversation.division, media: conversation.mediaType, direction: conversation.direction,
+            queue: segment.queue, agent: segment.agent,
+            groups: try await InteractionFacts.groups(of: [segment.agent], stores), began: segment.connectedAt)
+        let matched = try await stores.policies(matching: .open(part)).map(\.document)
         let screens =
             matched.contains(where: \.delete)
             ? [] : matched.compactMap(\.screens).filter { segment.state == "connected" || $0.includesWrapUp }
 
         let isPaused =
             if let isSuspended = try await Calls.isRecordingSuspended(in: conversation, services) { isSuspended } else {
-                try await !services.database.query(
-                    "SELECT FROM recording_pauses WHERE conversation = \(conversation.id) AND ended IS NULL AND began >= \(segment.connectedAt)"
-                ).isEmpty
+                try await parts.isPaused(conversation.id, since: segment.connectedAt)
             }
         return ScreenRecordingPlan(
             monitors: screens.map(\.monitors).max() ?? 0, includesWrapUp: screens.contains(where: \.includesWrapUp),
@@ -107,19 +107,16 @@ struct ScreenRoutes: Sendable {
     @Sendable private func pause(
         _ call: Call, _ reader: ConversationReader, _ input: RecordingPause
     ) async throws -> NoContent {
-        let (user, conversation) = (reader.user, try await stores.cluster.conversation(reader.conversation))
+        let user = reader.user
+        let conversation = try await stores.cluster.conversation(reader.conversation)
         let isAgent = !user.clusterRoles.contains { [.admin, .supervisor, .integration].contains($0) }
         if isAgent { try conversation.requireHandled(by: user.id) }
         let isCall = try await Calls.pauseRecording(input.paused, in: conversation, byAgent: isAgent, services)
         try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(conversation.id, in: transaction)
-            try await transaction.query(
-                "UPDATE recording_pauses SET ended = \(services.now) WHERE conversation = \(conversation.id) AND ended IS NULL"
-            )
-            if input.paused, !isCall {
-                try await transaction.query(
-                    "INSERT INTO recording_pauses VALUES (\(conversation.id), \(services.now), NULL, \(user.id))")
-            }
+            let store = ScreenStore(services, in: transaction)
+            try await store.endPause(of: conversation.id)
+            if input.paused, !isCall { try await store.startPause(of: conversation.id, by: user.id) }
             try await RecordingAudit(services).record(
                 input.paused ? .pause : .resume, of: conversation.id, in: conversation.division, by: user.id,
                 in: transaction)
@@ -131,7 +128,7 @@ struct ScreenRoutes: Sendable {
     @Sendable private func start(
         _ call: Call, _ reader: ConversationReader, _ input: NewScreenPart
     ) async throws -> ScreenPart {
-        let (id, time) = (Signer.randomID(), services.now - Double(input.ageMilliseconds) / 1_000)
+        let time = services.now - Double(input.ageMilliseconds) / 1_000
         let plan = try await plan(for: reader)
         guard plan.monitors > 0, !plan.isPaused else {
             throw Problem.conflict("Your screens are not to be recorded now.")
@@ -141,28 +138,20 @@ struct ScreenRoutes: Sendable {
         }
         return try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(reader.conversation, in: transaction)
-            try await transaction.query(
-                """
-                INSERT INTO screen_parts SELECT \(id), \(reader.conversation), \(reader.user.id), \(input.monitor), \(time)
-                FROM screen_parts WHERE conversation = \(reader.conversation) HAVING count(*) < \(Self.partLimit)
-                """)
-            guard let part = try await parts.all(where: "id = \(id)", in: transaction).first else {
-                throw Problem.conflict("A conversation can have at most \(Self.partLimit) parts.")
-            }
-            return part
+            return try await ScreenStore(services, in: transaction).addPart(
+                to: reader.conversation, agent: reader.user.id, monitor: input.monitor, startedAt: time)
         }
     }
 
     @Sendable private func append(_ call: Call, _ user: Principal) async throws -> NoContent {
         let reservation = try Self.transfers.reserve(Self.chunkLimit, for: user.id)
         defer { withExtendedLifetime(reservation) {} }
-        let (content, seconds) = (
-            try await call.bytes(limit: Self.chunkLimit), (Double(call.query["milliseconds"] ?? "") ?? 0) / 1_000
-        )
+        let content = try await call.bytes(limit: Self.chunkLimit)
+        let seconds = (Double(call.query["milliseconds"] ?? "") ?? 0) / 1_000
         try await services.database.transaction { transaction in
-            let isOwn: SQL = "id = \(call["part"]) AND conversation = \(call["id"]) AND agent = \(user.id)"
-            try await transaction.query("SELECT FROM screen_parts WHERE \(sql: isOwn) FOR UPDATE")
-            guard let part = try await parts.all(where: isOwn, in: transaction).first, let number = Int(call["number"])
+            let store = ScreenStore(services, in: transaction)
+            guard let part = try await store.lockPart(call["part"], of: call["id"], agent: user.id),
+                let number = Int(call["number"])
             else { throw Problem.notFound("such part of yours") }
             guard number >= part.chunks else { return }
             guard number == part.chunks else { throw Problem.conflict("Chunk \(part.chunks) is missing.") }
@@ -173,22 +162,16 @@ struct ScreenRoutes: Sendable {
                 throw Problem.tooLarge(
                     "A part takes \(Self.partBytes >> 20) MB, within two hours of its start. Start a new one.")
             }
-            try await parts.append(content, to: part, seconds: seconds, in: transaction)
+            try await store.append(content, to: part, seconds: seconds)
             // An export that has been made lacks this chunk.
-            let isExported: SQL =
-                "conversation = \(call["id"]) AND exported IS NOT NULL AND ended > \(part.startedAt - Self.uploadPeriod)"
-            for row in try await transaction.query(
-                "UPDATE quality_interactions SET revision = revision + 1 WHERE \(sql: isExported) RETURNING id")
-            {
-                try await services.jobs.schedule(
-                    InteractionJob.name, key: row.get("id"), at: services.now + 60, in: transaction)
-            }
+            try await InteractionStore(services, in: transaction).reviseExported(
+                conversation: call["id"], endedAfter: part.startedAt - Self.uploadPeriod)
         }
         return NoContent()
     }
 
     @Sendable private func play(_ call: Call, _ user: Principal) async throws -> Response {
-        let found = try await parts.all(where: "id = \(call["part"]) AND conversation = \(call["id"])").first
+        let found = try await parts.part(call["part"], of: call["id"])
         try await RecordingAudit(services).admit(call, user, to: call["part"], exists: found != nil)
         guard let part = found else { throw Problem.notFound("such screen recording") }
         let body = ResponseBody(contentLength: part.bytes) { [parts] writer in

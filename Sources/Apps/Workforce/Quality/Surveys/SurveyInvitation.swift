@@ -55,23 +55,24 @@ struct SurveyInvitation {
     }
 
     func send(in transaction: Transaction) async throws {
-        let (now, recipient) = (stores.services.now, message?.address.digest)
+        let now = stores.services.now
+        let recipient = message?.address.digest
+        let store = SurveyStore(stores.services, in: transaction)
         var omission = omission
         if let recipient, settings.quietDays > 0 {
             try await transaction.lock("surveys/\(recipient)")
-            let recent = try await transaction.query(
-                "SELECT FROM surveys WHERE recipient = \(recipient) AND invited_at > \(now - 86_400 * Double(settings.quietDays)) LIMIT 1"
-            )
-            if !recent.isEmpty { omission = "The customer was invited less than \(settings.quietDays) days ago." }
+            let start = now - 86_400 * Double(settings.quietDays)
+            if try await store.hasInvited(recipient, after: start) {
+                omission = "The customer was invited less than \(settings.quietDays) days ago."
+            }
         }
         let sent = omission == nil ? message : nil
         if let sent { try await stores.messages.send(sent, in: transaction) }
-        try await transaction.query(
-            """
-            INSERT INTO surveys (interaction, token, message, recipient, conversation, division, queue, agent, media, channel, form, document, omission, began, updated, invited_at, expires_at)
-            SELECT id, \(sent == nil ? nil : token.digest), \(sent?.id), \(sent == nil ? nil : recipient), conversation, division, queue, agent, media, channel, \(settings.form),
-                \(form.json().encodedText), \(omission), began, began, \(now), \(now + 86_400 * Double(settings.linkDays))
-            FROM quality_interactions WHERE id = \(interaction.id)
-            """)
+        let invitation = SurveyStore.Invitation(
+            interaction: interaction.id, tokenDigest: sent == nil ? nil : token.digest, message: sent?.id,
+            recipient: sent == nil ? nil : recipient,
+            form: settings.form, document: form, omission: omission, invitedAt: now,
+            expiresAt: now + 86_400 * Double(settings.linkDays))
+        try await store.add(invitation)
     }
 }
