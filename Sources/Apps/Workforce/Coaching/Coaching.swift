@@ -49,17 +49,17 @@ package enum Coaching: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { CoachingData() }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        for table in ["points", "gamification_members", "learning_assignments"] {
-            try await transaction.query("DELETE FROM \(raw: table) WHERE agent = \(id)")
-        }
-        try await Appointment.forget(id, in: transaction)
-        try await transaction.query("UPDATE development_files SET owner = '' WHERE owner = \(id)")
+        try await PointStore(services, in: transaction).deleteAll(of: id)
+        try await AssignmentStore(services, in: transaction).deleteAll(of: id)
+        try await AppointmentStore.detachUser(id, in: transaction)
+        try await DevelopmentFileStore(services, in: transaction).detachOwner(id)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.add(ConfigurationStore<GamificationProfile>(services))
         registry.add(ConfigurationStore<LearningModule>(services))
-        registry.routes += PointRoutes.routes + CoachingRoutes.routes + LearningRoutes.routes + DevelopmentFile.routes
+        registry.routes +=
+            PointRoutes.routes + CoachingRoutes.routes + LearningRoutes.routes + DevelopmentFileRoutes.routes
         registry.jobs += [
             PointsJob(services: services).kind, LearningModule.ruleJob(services), DevelopmentFile.discardJob(services),
         ]

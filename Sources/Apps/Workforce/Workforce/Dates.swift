@@ -30,7 +30,7 @@ extension LocalDate: SchemaLeaf, Codable, SQLParameter, SQLResult {
 }
 
 /// A time on the clock, as `08:15`. `24:00` is the end of the day.
-struct ClockTime: SchemaLeaf, Codable, Sendable, Hashable {
+struct ClockTime: SchemaLeaf, Codable, SQLResult, Sendable, Hashable {
     private static let pattern = "([01][0-9]|2[0-3]):(00|15|30|45)|24:00"
 
     let minutes: Int
@@ -47,6 +47,12 @@ struct ClockTime: SchemaLeaf, Codable, Sendable, Hashable {
 
     static func describe(with probe: SchemaProbe) -> (Schema, Any) {
         (.text(.free(5...5, "^(\(pattern))$")), ClockTime(minutes: 0))
+    }
+
+    /// Reads the minutes since midnight.
+    init?(sqlText: String) {
+        guard let minutes = Int(sqlText) else { return nil }
+        self.minutes = minutes
     }
 
     var quarter: Int { minutes / 15 }

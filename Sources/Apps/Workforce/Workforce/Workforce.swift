@@ -16,18 +16,16 @@ package enum Workforce: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        for table in ["shifts", "bookings", "agent_settings", "adherence_days"] {
-            try await transaction.query("DELETE FROM \(raw: table) WHERE agent = \(id)")
+        try await ShiftStore(database: transaction).deleteAll(of: id)
+        try await BookingStore(database: transaction).deleteAll(of: id)
+        try await AgentSettingsStore(database: transaction).delete(of: id)
+        try await AdherenceStore(database: transaction).deleteAll(of: id)
+        for trade in try await TradeStore(services, in: transaction).deleteAll(of: id) {
+            try await AlertInbox(services).resolve("shift-trades/\(trade)", in: transaction)
         }
-        for row in try await transaction.query("DELETE FROM shift_trades WHERE \(id) IN (agent, partner) RETURNING id")
-        {
-            try await AlertInbox(services).resolve("shift-trades/\(row.get("id", as: Int.self))", in: transaction)
-        }
-        for row in try await transaction.query("DELETE FROM time_off WHERE agent = \(id) RETURNING id, time_off_limit")
-        {
-            try await AlertInbox(services).resolve("time-off/\(row.get("id", as: Int.self))", in: transaction)
-            try await TimeOffBook(services: services).serveWaitingList(
-                of: row.optional("time_off_limit"), in: transaction)
+        for request in try await TimeOffStore(database: transaction).deleteAll(of: id) {
+            try await AlertInbox(services).resolve("time-off/\(request.id)", in: transaction)
+            try await TimeOffBook(services: services).serveWaitingList(of: request.timeOffLimit, in: transaction)
         }
     }
 

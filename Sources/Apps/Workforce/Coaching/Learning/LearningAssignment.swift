@@ -1,6 +1,4 @@
-import Alerts
 import AppCore
-import Database
 import Foundation
 import Planning
 import Reporting
@@ -23,56 +21,6 @@ struct LearningAssignment: APIModel {
     let attempts: Int
     let score: Int?
     let completedAt: Date?
-
-    static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Self] {
-        try await database.query(
-            "SELECT *, \(raw: dimension.label(of: "module")) AS title, \(raw: ReportDimension.agent.label(of: "agent")) AS name FROM learning_assignments WHERE \(sql: condition)"
-        ).map {
-            try Self(
-                id: $0.get("id"), module: $0.get("module"), moduleName: $0.get("title"), agent: $0.get("agent"),
-                agentName: $0.get("name"), assignedBy: $0.optional("assigned_by"),
-                assignedAt: $0.get("began"), due: $0.optional("due"), attempts: $0.get("attempts"),
-                score: $0.optional("score"), completedAt: $0.optional("completed_at"))
-        }
-    }
-
-    /// Returns the new assignments. An agent has each module once, and a user's assignment replaces an open one by rule.
-    /// - Parameter agents: with their divisions.
-    static func assign(
-        _ module: LearningModule, id: String, to agents: [String: String], due given: LocalDate?, by user: Principal?,
-        _ services: Services, in transaction: Transaction
-    ) async throws -> [Self] {
-        let (now, due) = (
-            services.now, given ?? module.dueDays.map { LocalDate(of: services.now, in: module.zone) + $0 }
-        )
-        let ids: [String] = try await transaction.query(
-            """
-            INSERT INTO learning_assignments (module, agent, division, assigned_by, due, began, updated)
-            SELECT \(id), *, \(user?.name), \(due), \(now), \(now) FROM unnest(\(agents.map(\.key))::text[], \(agents.map(\.value))::text[]) ON CONFLICT (module, agent) DO UPDATE SET assigned_by = excluded.assigned_by, due = excluded.due
-                WHERE \(user != nil) AND learning_assignments.assigned_by IS NULL AND learning_assignments.completed_at IS NULL
-            RETURNING id
-            """
-        ).map { try $0.get("id") }
-        let added = try await all(where: "id = ANY(\(ids)::bigint[]) ORDER BY id", in: transaction)
-        for one in added {
-            try await AlertInbox(services).notify(
-                one.agent, about: "learning/\(id)", "A learning module is assigned to you",
-                module.name + (due.map { ", due on \($0)." } ?? "."), link: "/activity/learning/\(one.id)",
-                in: transaction)
-        }
-        return added
-    }
-
-    /// Returns whether any was open.
-    @discardableResult
-    static func withdraw(where condition: SQL, _ services: Services, in database: some SQLExecutor) async throws -> Bool
-    {
-        let rows = try await database.query(
-            "DELETE FROM learning_assignments WHERE completed_at IS NULL AND \(sql: condition) RETURNING 'learning/' || module || '/' || agent AS notice"
-        )
-        for row in rows { try await AlertInbox(services).resolve(row.get("notice"), in: database) }
-        return !rows.isEmpty
-    }
 
     static func registerReport() {
         let assigned = Metric(

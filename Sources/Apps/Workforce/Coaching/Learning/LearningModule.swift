@@ -48,7 +48,8 @@ struct LearningModule: ConfigurationKind {
             .text(1...64), note: "Of the due dates, and of the nightly run at 02:00.", standard: "UTC"),
         "division": FieldRule(.identifier),
     ]
-    private static let (jobName, nightlyMinute) = ("performance.assignModule", 120)
+    private static let jobName = "performance.assignModule"
+    private static let nightlyMinute = 120
 
     let name: String
     let description: String?
@@ -85,9 +86,7 @@ struct LearningModule: ConfigurationKind {
     func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         var checks = KindChecks(services, division: division)
         try await rule?.check(at: "/rule", &checks)
-        let known = try await DevelopmentFile.all(
-            where: "id = ANY(\(content.compactMap(\.file)))", in: services.database
-        ).map(\.id)
+        let known = try await DevelopmentFileStore(services).files(content.compactMap(\.file)).map(\.id)
         for (index, section) in content.enumerated() {
             checks.expect(section.file.map(known.contains) ?? true, "/content/\(index)/file", "names no uploaded file")
         }
@@ -98,15 +97,12 @@ struct LearningModule: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else {
-            guard
-                try await transaction.query(
-                    "SELECT FROM learning_assignments WHERE module = \(id) AND completed_at IS NOT NULL LIMIT 1"
-                ).isEmpty
-            else {
+            let store = AssignmentStore(services, in: transaction)
+            guard try await !store.hasCompleted(module: id) else {
                 throw Problem.conflict(
                     "Employees have completed this module, and their record would be lost. Unpublish it instead.")
             }
-            try await LearningAssignment.withdraw(where: "module = \(id)", services, in: transaction)
+            try await store.withdraw(module: id)
             return
         }
         try await LearningAssignment.dimension.setName(new.name, of: id, division: new.division, in: transaction)
@@ -115,7 +111,8 @@ struct LearningModule: ConfigurationKind {
         try await services.hub.publish(JobKind.dueSignal(jobName), onCommitOf: transaction)
     }
 
-    /// Assigns a module by its rule, and withdraws the rule's untouched assignments from those whom it no longer selects.
+    /// Assigns a module by its rule, and withdraws the rule's untouched assignments from those whom it no longer
+    /// selects.
     static func ruleJob(_ services: Services) -> JobKind {
         JobKind(jobName, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 600, isInteractive: true) { job in
             guard let module = try await ConfigurationStore<Self>(services).document(job.key, in: services.database),
@@ -123,12 +120,9 @@ struct LearningModule: ConfigurationKind {
             else { return .done }
             let agents = try await rule.agents(in: module.division, services)
             try await services.database.transaction { transaction in
-                try await LearningAssignment.withdraw(
-                    where:
-                        "module = \(job.key) AND assigned_by IS NULL AND attempts = 0 AND agent <> ALL(\(Array(agents.keys)))",
-                    services, in: transaction)
-                _ = try await LearningAssignment.assign(
-                    module, id: job.key, to: agents, due: nil, by: nil, services, in: transaction)
+                let store = AssignmentStore(services, in: transaction)
+                try await store.withdrawUntouched(module: job.key, except: Array(agents.keys))
+                _ = try await store.assign(module, id: job.key, to: agents, due: nil, by: nil)
             }
             let today = LocalDate(of: services.now, in: module.zone)
             let nights = [today, today + 1].map {

@@ -40,19 +40,10 @@ enum LearningRoutes {
         let answers: [Int]
     }
 
-    private struct LearningProgress: APIModel {
-        let module: String
-        let assigned: Int
-        let completed: Int
-        let overdue: Int
-        let completionPercent: Double
-    }
-
     static var routes: [Route] {
-        let (path, assign, any) = (
-            "/learning-assignments/{id}", Access.permission(.assignLearning),
-            Access.anyPermission([.viewActivity, .assignLearning])
-        )
+        let path = "/learning-assignments/{id}"
+        let assign = Access.permission(.assignLearning)
+        let any = Access.anyPermission([.viewActivity, .assignLearning])
         let filters: [Schema.Field] = [
             .optional("agent", .identifier), .optional("module", .identifier),
             .optional("open", .choice(["true", "false"])),
@@ -62,16 +53,11 @@ enum LearningRoutes {
                 .get, "/learning-assignments", "List assigned modules, newest first", access: any,
                 query: filters + Route.paging
             ) { call, user in
-                let conditions: [SQL?] = try [
-                    isVisible(to: user), "id < \(call.descendingCursor())", call.query["agent"].map { "agent = \($0)" },
-                    call.query["module"].map { "module = \($0)" },
-                    call.query["open"].map { "(completed_at IS NULL) = \($0)" },
-                ]
-                let items = try await LearningAssignment.all(
-                    where:
-                        "\(sql: conditions.compactMap(\.self).joined(" AND ")) ORDER BY id DESC LIMIT \(call.limit + 1)",
-                    in: call.services.database)
-                return ItemList(items, limit: call.limit) { "\($0.id)" }
+                let filter = AssignmentStore.Filter(
+                    agent: call.query["agent"], module: call.query["module"],
+                    isOpen: call.query["open"].map { $0 == "true" })
+                return try await AssignmentStore(call.services).page(
+                    filter, for: user, before: call.descendingCursor(), limit: call.limit)
             },
             Route(
                 .post, "/learning-assignments", "Assign a module to those who do not have it", access: assign,
@@ -80,8 +66,7 @@ enum LearningRoutes {
                 let (assignment, module) = try await read(call, user)
                 return try await Lesson(
                     assignment: assignment, description: module.description, content: module.content,
-                    files: DevelopmentFile.all(
-                        where: "id = ANY(\(module.content.compactMap(\.file)))", in: call.services.database),
+                    files: DevelopmentFileStore(call.services).files(module.content.compactMap(\.file)),
                     questions: module.questions.map { LessonQuestion(text: $0.text, options: $0.options) },
                     passPercent: module.passPercent)
             },
@@ -90,40 +75,22 @@ enum LearningRoutes {
                 access: .permission(.viewActivity), handler: complete),
             Route(.delete, path, "Withdraw an assignment that is not completed", access: assign) { call, user in
                 let assignment = try await read(call, user).assignment
-                guard
-                    try await LearningAssignment.withdraw(
-                        where: "id = \(assignment.id)", call.services, in: call.services.database)
-                else { throw Problem.conflict("The module is completed.") }
+                guard try await AssignmentStore(call.services).withdraw(assignment.id) else {
+                    throw Problem.conflict("The module is completed.")
+                }
                 return NoContent()
             },
             Route(.get, "/learning-progress", "Read the completion of each module", access: assign) { call, user in
-                ItemList(
-                    try await call.services.database.query(
-                        """
-                        SELECT module, count(*), count(completed_at) AS done, count(*) FILTER (WHERE completed_at IS NULL AND due < \(LocalDate(of: call.services.now, in: .gmt))) AS overdue,
-                            round(100.0 * count(completed_at) / count(*), 1) AS percent
-                        FROM learning_assignments WHERE \(sql: user.ownDivisions) GROUP BY module ORDER BY module
-                        """
-                    ).map {
-                        try LearningProgress(
-                            module: $0.get("module"), assigned: $0.get("count"), completed: $0.get("done"),
-                            overdue: $0.get("overdue"), completionPercent: $0.get("percent"))
-                    })
+                ItemList(try await AssignmentStore(call.services).progress(for: user))
             },
         ]
-    }
-
-    private static func isVisible(to user: Principal) -> SQL {
-        "(agent = \(user.id) OR \(sql: user.has(.assignLearning) ? user.ownDivisions : "false"))"
     }
 
     private static func read(
         _ call: Call, _ user: Principal
     ) async throws -> (assignment: LearningAssignment, module: LearningModule) {
         guard
-            let assignment = try await LearningAssignment.all(
-                where: "id = \(Int(call["id"])) AND \(sql: isVisible(to: user))", in: call.services.database
-            ).first,
+            let assignment = try await AssignmentStore(call.services).find(Int(call["id"]), for: user),
             let module = try await ConfigurationStore<LearningModule>(call.services).document(
                 assignment.module, in: call.services.database)
         else { throw Problem.notFound("such assignment") }
@@ -145,15 +112,16 @@ enum LearningRoutes {
         }
         return ItemList(
             try await services.database.transaction {
-                try await LearningAssignment.assign(
-                    module, id: input.module, to: agents, due: input.due, by: user, services, in: $0)
+                try await AssignmentStore(services, in: $0).assign(
+                    module, id: input.module, to: agents, due: input.due, by: user)
             })
     }
 
     @Sendable private static func complete(
         _ call: Call, _ user: Principal, _ input: LessonAnswers
     ) async throws -> LearningAssignment {
-        let ((assignment, module), services) = (try await read(call, user), call.services)
+        let (assignment, module) = try await read(call, user)
+        let services = call.services
         guard assignment.agent == user.id else { throw Problem.forbidden("Only the employee can complete a module.") }
         guard input.answers.count == module.questions.count else {
             throw Problem.invalid(
@@ -163,9 +131,7 @@ enum LearningRoutes {
             module.questions.isEmpty
             ? nil : 100 * zip(module.questions, input.answers).count { $0.correct == $1 } / module.questions.count
         let hasPassed = score ?? 100 >= module.passPercent
-        try await services.database.query(
-            "UPDATE learning_assignments SET attempts = attempts + 1, score = \(score), completed_at = \(hasPassed ? services.now : nil) WHERE id = \(assignment.id) AND completed_at IS NULL"
-        )
+        try await AssignmentStore(services).recordAttempt(score: score, hasPassed: hasPassed, of: assignment.id)
         if hasPassed {
             try await AlertInbox(services).resolve("learning/\(assignment.module)/\(user.id)", in: services.database)
         }

@@ -72,7 +72,8 @@ struct GamificationProfile: ConfigurationKind {
         var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone")
         for (index, objective) in objectives.enumerated() {
             for (number, band) in objective.bands.enumerated() {
-                let (low, high) = (band.atLeast ?? -.infinity, band.atMost ?? .infinity)
+                let low = band.atLeast ?? -.infinity
+                let high = band.atMost ?? .infinity
                 let isHidden = objective.bands.prefix(number).contains {
                     $0.atLeast ?? -.infinity <= low && high <= $0.atMost ?? .infinity
                 }
@@ -97,8 +98,6 @@ struct GamificationProfile: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard new == nil else { return try await PointsJob(services: services).wake(id, in: transaction) }
-        for table in ["gamification_runs", "gamification_members", "points"] {
-            try await transaction.query("DELETE FROM \(raw: table) WHERE profile = \(id)")
-        }
+        try await PointStore(services, in: transaction).deleteProfile(id)
     }
 }

@@ -7,15 +7,6 @@ import Workforce
 
 /// Scorecards and leaderboards.
 enum PointRoutes {
-    private struct PointEntry: APIModel {
-        static let rules = [
-            "value": FieldRule(.number(-1e15...1e15, step: nil)), "points": FieldRule(.integer(-1_000_000...1_000_000)),
-        ]
-        let date: LocalDate
-        let metric: String
-        let value: Double
-        let points: Int
-    }
 
     private struct Scorecard: APIModel {
         static let rules = [
@@ -60,7 +51,7 @@ enum PointRoutes {
         ]
         return [
             Route(.get, "/gamification", "Read whether points are given", access: any) { call, _ in
-                try await Gamification.read(in: call.services.database).settings
+                try await PointStore(call.services).gamification().settings
             },
             Route(
                 .put, "/gamification", "Switch points on or off for the whole organization",
@@ -77,19 +68,15 @@ enum PointRoutes {
                 .post, "/gamification-profiles/{id}/reset", "Delete a profile's points; they start again tomorrow",
                 access: .permission(.resetPoints)
             ) { call, user in
-                let (id, services) = (call["id"], call.services)
+                let id = call["id"]
+                let services = call.services
                 let tomorrow =
                     LocalDate(
                         of: services.now,
                         in: try await ConfigurationStore<GamificationProfile>(services).document(id, for: user).zone)
                     + 1
                 try await services.database.transaction { transaction in
-                    try await transaction.query(
-                        "INSERT INTO gamification_runs VALUES (\(id), NULL, \(tomorrow)) ON CONFLICT (profile) DO UPDATE SET first_day = excluded.first_day"
-                    )
-                    let total: Int = try await transaction.query(
-                        "WITH gone AS (DELETE FROM points WHERE profile = \(id) RETURNING points) SELECT coalesce(sum(points), 0) AS total FROM gone"
-                    )[0].get("total")
+                    let total = try await PointStore(services, in: transaction).reset(id, firstDay: tomorrow)
                     try await AuditLog.record(
                         kind: "gamification-resets", id: id, before: ["points": .integer(Int64(total))],
                         after: ["points": 0], by: user, at: services.now, in: transaction)
@@ -107,12 +94,10 @@ enum PointRoutes {
         }
         let services = call.services
         try await services.database.transaction { transaction in
-            let (old, since) = try await Gamification.read(in: transaction)
-            try await transaction.query(
-                """
-                INSERT INTO gamification VALUES (true, \(input.active ? since ?? services.now : nil), \(input.startDate))
-                ON CONFLICT (one) DO UPDATE SET active_since = excluded.active_since, start_date = excluded.start_date
-                """)
+            let store = PointStore(services, in: transaction)
+            let (old, since) = try await store.gamification()
+            try await store.setGamification(
+                activeSince: input.active ? since ?? services.now : nil, startDate: input.startDate)
             try await AuditLog.record(
                 kind: "gamification", id: "settings", before: old.json(), after: input.json(), by: user,
                 at: services.now, in: transaction)
@@ -123,74 +108,61 @@ enum PointRoutes {
         return input
     }
 
-    private static func profile(of agent: String, _ services: Services) async throws -> String? {
-        try await services.database.query("SELECT profile FROM gamification_members WHERE agent = \(agent)").first?.get(
-            "profile")
-    }
-
-    /// Returns a condition on `points` for the request's days, and has them brought up to date.
-    private static func days(_ call: Call, of id: String?, in zone: TimeZone) async throws -> SQL {
-        let (services, asked) = (call.services, try call.timeline(in: zone, days: 30))
-        let isStale = try await !services.database.query(
-            "SELECT FROM gamification_runs WHERE profile = \(id) AND computed_at < \(services.now - freshness)"
-        ).isEmpty
-        if let id, isStale, try await Gamification.read(in: services.database).settings.active {
+    /// Returns the request's days, and has their points brought up to date.
+    private static func days(_ call: Call, of id: String?, in zone: TimeZone) async throws -> Range<LocalDate> {
+        let services = call.services
+        let asked = try call.timeline(in: zone, days: 30)
+        let store = PointStore(services)
+        if let id, let computed = try await store.computedAt(of: id), computed < services.now - freshness,
+            try await store.gamification().settings.active
+        {
             try await PointsJob(services: services).wake(id, in: services.database)
         }
         let first = call.query["from"] == nil ? asked.firstDay + 1 - asked.days : asked.firstDay
-        return "profile = \(id) AND day >= \(first) AND day < \(first + asked.days)"
+        return first..<first + asked.days
     }
 
     @Sendable private static func scorecard(_ call: Call, _ user: Principal) async throws -> Scorecard {
-        let (agent, services, database) = (call["id"], call.services, call.services.database)
+        let agent = call["id"]
+        let services = call.services
+        let database = call.services.database
         if agent != user.id {
             try user.require(.readPerformance)
             do { _ = try await user.division(ofAgent: agent, at: "", services) } catch let problem as Problem
                 where problem.status == 422
             { throw Problem.notFound("such employee") }
         }
-        let id = try await profile(of: agent, services)
+        let store = PointStore(services)
+        let id = try await store.profile(of: agent)
         let profile = try await ConfigurationStore<GamificationProfile>(services).document(id ?? "", in: database)
-        let entries = try await database.query(
-            "SELECT * FROM points WHERE agent = \(agent) AND \(sql: days(call, of: id, in: profile?.zone ?? .gmt)) ORDER BY day, metric"
-        ).map {
-            try PointEntry(
-                date: $0.get("day"), metric: $0.get("metric"), value: $0.get("value"), points: $0.get("points"))
-        }
+        let entries = try await store.entries(of: agent, in: id, during: days(call, of: id, in: profile?.zone ?? .gmt))
         return try await Scorecard(
             agent: agent, name: Staff.names(of: [agent], in: database)[agent] ?? agent,
-            active: Gamification.read(in: database).settings.active,
+            active: store.gamification().settings.active,
             today: LocalDate(of: services.now, in: profile?.zone ?? .gmt), profile: id, profileName: profile?.name,
             objectives: profile?.objectives ?? [],
-            total: database.query(
-                "SELECT coalesce(sum(points), 0) AS total FROM points WHERE agent = \(agent) AND profile = \(id)")[0]
-                .get("total"), entries: entries)
+            total: store.total(of: agent, in: id), entries: entries)
     }
 
     @Sendable private static func leaderboard(_ call: Call, _ user: Principal) async throws -> Leaderboard {
-        let (id, services, store) = (call["id"], call.services, ConfigurationStore<GamificationProfile>(call.services))
-        let isMember = try await profile(of: user.id, services) == id
+        let id = call["id"]
+        let services = call.services
+        let store = ConfigurationStore<GamificationProfile>(call.services)
+        let isMember = try await PointStore(services).profile(of: user.id) == id
         guard isMember || user.has(.readPerformance),
             let profile = isMember ? try await store.document(id) : try await store.document(id, for: user)
         else { throw Problem.notFound("such profile") }
-        let rows = try await services.database.query(
-            """
-            SELECT agent, coalesce(total, 0) AS total, rank() OVER (ORDER BY coalesce(total, 0) DESC) FROM gamification_members LEFT JOIN (
-                SELECT agent, sum(points) AS total FROM points
-                WHERE \(sql: days(call, of: id, in: profile.zone)) AND metric = coalesce(\(call.query["metric"]), metric) GROUP BY agent) AS earned USING (agent)
-            WHERE profile = \(id) ORDER BY rank, agent
-            """)
+        let ranks = try await PointStore(services).ranking(
+            of: id, metric: call.query["metric"], during: days(call, of: id, in: profile.zone))
         let seesAll =
             user.has(.readPerformance)
             && (user.seesAllDivisions || profile.division.map(user.divisions.contains) == true)
-        let shown = try rows.enumerated().filter { try seesAll || $0 < 10 || $1.get("agent") == user.id }.map(\.element)
-        let names = try await Staff.names(of: shown.map { try $0.get("agent") }, in: services.database)
+        let shown = ranks.enumerated().filter { seesAll || $0 < 10 || $1.agent == user.id }.map(\.element)
+        let names = try await Staff.names(of: shown.map(\.agent), in: services.database)
         return Leaderboard(
-            members: rows.count,
-            standings: try shown.map {
-                try Standing(
-                    rank: $0.get("rank"), agent: $0.get("agent"), name: names[$0.get("agent")] ?? "",
-                    points: $0.get("total"))
+            members: ranks.count,
+            standings: shown.map {
+                Standing(rank: $0.rank, agent: $0.agent, name: names[$0.agent] ?? "", points: $0.total)
             })
     }
 }

@@ -15,17 +15,14 @@ struct Gamification: APIModel {
     let active: Bool
     let startDate: LocalDate?
 
-    static func read(in database: some SQLExecutor) async throws -> (settings: Gamification, activeSince: Date?) {
-        let row = try await database.query("SELECT * FROM gamification").first
-        let since: Date? = try row?.optional("active_since")
-        return (Gamification(active: since != nil, startDate: try row?.optional("start_date")), since)
-    }
 }
 
-/// Turns a profile's metrics into points. A day is final after the next one, so later changes of the bands leave it alone.
+/// Turns a profile's metrics into points. A day is final after the next one, so later changes of the bands leave it
+/// alone.
 struct PointsJob {
     private static let name = "performance.points"
-    private static let (interval, catchUpDays): (TimeInterval, Int) = (300, 31)
+    private static let interval: TimeInterval = 300
+    private static let catchUpDays: Int = 31
 
     let services: Services
 
@@ -41,49 +38,33 @@ struct PointsJob {
     }
 
     private func run(_ id: String) async throws -> JobKind.Outcome {
-        let (database, now) = (services.database, services.now)
+        let database = services.database
+        let now = services.now
         guard let profile = try await ConfigurationStore<GamificationProfile>(services).document(id, in: database)
         else { return .done }
         let selected = Array(try await profile.members.agents(in: profile.division, services).keys)
-        try await database.query("DELETE FROM gamification_members WHERE profile = \(id) AND agent <> ALL(\(selected))")
-        try await database.query(
-            "INSERT INTO gamification_members SELECT unnest(\(selected)::text[]), \(id) ON CONFLICT DO NOTHING")
-        let (settings, since) = try await Gamification.read(in: database)
+        let store = PointStore(services)
+        try await store.setMembers(selected, of: id)
+        let (settings, since) = try await store.gamification()
         guard let since else { return .done }
-        let members = Set<String>(
-            try await database.query("SELECT agent FROM gamification_members WHERE profile = \(id)").map {
-                try $0.get("agent")
-            })
-        let state = try await database.query("SELECT * FROM gamification_runs WHERE profile = \(id)").first
-        let (today, computed): (LocalDate, Date?) = (
-            LocalDate(of: now, in: profile.zone), try state?.optional("computed_at")
-        )
+        let members = try await store.members(of: id)
+        let computed = try await store.computedAt(of: id)
+        let today = LocalDate(of: now, in: profile.zone)
         let recent = max(today - Self.catchUpDays, computed.map { LocalDate(of: $0, in: profile.zone) - 1 } ?? today)
         let first =
             [recent, LocalDate(of: since, in: profile.zone), settings.startDate, profile.startDate].compactMap(\.self)
             .max() ?? today
-        var rows: [[String]] = []
+        var awards: [PointStore.Award] = []
         for day in first..<max(first, today + 1) {
             for (objective, agent, value) in try await values(of: profile, on: day) where members.contains(agent) {
-                rows.append([
-                    agent, day.description, objective.metric.rawValue, "\(value)", "\(objective.points(for: value))",
-                ])
+                let entry = PointEntry(
+                    date: day, metric: objective.metric.rawValue, value: value, points: objective.points(for: value))
+                awards.append((agent, entry))
             }
         }
-        let columns: [SQL] = ["text", "date", "text", "float8", "integer"].enumerated().map { column, type in
-            "\(rows.map { $0[column] })::\(raw: type)[]"
-        }
         try await database.transaction { transaction in
-            // The row's lock orders this with a reset.
-            let afterReset: LocalDate? = try await transaction.query(
-                "INSERT INTO gamification_runs VALUES (\(id), \(now)) ON CONFLICT (profile) DO UPDATE SET computed_at = excluded.computed_at RETURNING first_day"
-            )[0].optional("first_day")
-            try await transaction.query("DELETE FROM points WHERE profile = \(id) AND day >= \(min(first, today))")
-            try await transaction.query(
-                """
-                INSERT INTO points SELECT agent, day, metric, \(id), value, points FROM unnest(\(sql: columns.joined(", "))) AS earned (agent, day, metric, value, points)
-                WHERE day >= \(afterReset ?? first) ON CONFLICT DO NOTHING
-                """)
+            try await PointStore(services, in: transaction).replace(
+                awards, of: id, from: first, today: today, computedAt: now)
         }
         return .again(at: now + Self.interval)
     }

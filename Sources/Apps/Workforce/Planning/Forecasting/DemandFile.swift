@@ -4,7 +4,8 @@ import TextFiles
 /// A CSV file with the columns `start` and `offered`, and optionally `group` and `handleSeconds`.
 package struct DemandFile {
     package static let limits = CSVTable.Limits(bytes: 32 << 20, rows: 500_000)
-    private static let (volumeLimit, dayLimit) = (1_000_000.0, 20_000)
+    private static let volumeLimit = 1_000_000.0
+    private static let dayLimit = 20_000
 
     /// By the text of the column `group`, with the line on which it first occurs.
     package private(set) var groups: [String: (line: Int, days: [DemandDay])] = [:]
@@ -22,7 +23,8 @@ package struct DemandFile {
                     line: row.line, "start must be a time such as 2027-01-31T08:15, but is “\(row["start"].prefix(40))”"
                 )
             }
-            let (offered, handle) = (try row.number("offered"), try row.number("handleSeconds"))
+            let offered = try row.number("offered")
+            let handle = try row.number("handleSeconds")
             guard let offered, (0...Self.volumeLimit).contains(offered) else {
                 throw TextFileError(line: row.line, "offered must be a number from 0 to a million")
             }
@@ -78,7 +80,8 @@ package struct DemandFile {
         "\(date)T" + String(format: "%02d:%02d", quarter / 4, quarter % 4 * 15)
     }
 
-    /// Reads ISO dates and those with points, as `31.01.2027`. Dates with slashes are refused unless the year is first, as their order is unknown.
+    /// Reads ISO dates and those with points, as `31.01.2027`. Dates with slashes are refused unless the year is first,
+    /// as their order is unknown.
     private static func start(_ text: String, zone: TimeZone) -> (LocalDate, Int)? {
         let datePart = text.prefix { !"T ".contains($0) }
         let rest = text.dropFirst(datePart.count + 1).drop { $0 == " " }
@@ -90,9 +93,8 @@ package struct DemandFile {
             (2...3).contains(clock.count),
             (0..<24).contains(clock[0]), (0..<60).contains(clock[1]), clock.dropFirst(2).sum == 0
         else { return nil }
-        let (minute, suffix) = (
-            60 * Int(clock[0]) + Int(clock[1]), rest.dropFirst(timePart.count).filter { $0 != " " }.uppercased()
-        )
+        let minute = 60 * Int(clock[0]) + Int(clock[1])
+        let suffix = rest.dropFirst(timePart.count).filter { $0 != " " }.uppercased()
         if suffix.isEmpty { return (date, minute) }
         if suffix == "AM" || suffix == "PM" {
             return (60..<780).contains(minute) ? (date, minute % 720 + (suffix == "PM" ? 720 : 0)) : nil

@@ -52,7 +52,8 @@ package struct Forecaster {
         else {
             throw TooLittleHistory(
                 description:
-                    "A forecast needs two weeks of history before \(dates.lowerBound), and there \(known.count == 1 ? "is 1 day" : "are \(known.count) days")."
+                    "A forecast needs two weeks of history before \(dates.lowerBound), and there "
+                    + "\(known.count == 1 ? "is 1 day" : "are \(known.count) days")."
             )
         }
         var result = Result(days: [])
@@ -65,9 +66,8 @@ package struct Forecaster {
         for week in 1...Self.testedWeeks {
             let origin = last.date + 1 - 7 * week
             guard origin - first.date >= (week == 1 ? 7 : Self.minimumDays) else { break }
-            let (earlier, tested) = (
-                ordinary.filter { $0.date < origin }, ordinary.filter { (origin..<origin + 7).contains($0.date) }
-            )
+            let earlier = ordinary.filter { $0.date < origin }
+            let tested = ordinary.filter { (origin..<origin + 7).contains($0.date) }
             for method in Method.allCases {
                 let predict = Self.predictor(method, earlier, closures: closures)
                 for day in tested {
@@ -141,7 +141,8 @@ package struct Forecaster {
     ) -> [DemandDay] {
         let handled = handling.map { ($0.weight, $0.day.handled) }.weightedMean
         let seconds = handling.map { ($0.weight, $0.day.handleSeconds) }.weightedMean
-        let (mean, prior) = (handled.sum > 0 ? seconds.sum / handled.sum : nil, 30 / Double(max(1, handling.count)))
+        let mean = handled.sum > 0 ? seconds.sum / handled.sum : nil
+        let prior = 30 / Double(max(1, handling.count))
         return dates.map { date in
             var day = DemandDay(date)
             day.offered = predict(date).map { $0 * (holidays[date] ?? 1) }

@@ -5,7 +5,9 @@ import Foundation
 /// The factors are the weekday and the recent level, and optionally the day of the month and a preceding closure.
 struct SeasonalModel {
     /// In days. The level follows the last weeks, and fades towards the long-term mean.
-    private static let (levelHalfLife, fadeHalfLife, profileHalfLife) = (10.0, 60.0, 42.0)
+    private static let levelHalfLife = 10.0
+    private static let fadeHalfLife = 60.0
+    private static let profileHalfLife = 42.0
     /// An effect counts as if this many further days had shown none.
     private static let caution = 1.0
     private static let rounds = 4
@@ -29,14 +31,16 @@ struct SeasonalModel {
         self.closures = closures.filter { open.contains($0.weekday) }
         self.usesCalendar = usesCalendar
         profiles = (0..<7).map { open.contains($0) ? profile(of: $0) : [] }
-        let (logs, places) = (history.map { log($0.total) }, history.map { Self.monthPosition(of: $0.date) })
+        let logs = history.map { log($0.total) }
+        let places = history.map { Self.monthPosition(of: $0.date) }
         let follows = history.map { followsClosure($0.date) }
         var drift = [Double](repeating: 0, count: history.count)
         func rest(_ day: Int) -> Double {
             logs[day] - weekdays[history[day].date.weekday] - positions[places[day]] - (follows[day] ? afterClosure : 0)
         }
         func mean(caution: Double, _ weight: (Int) -> Double, _ value: (Int) -> Double) -> Double {
-            var (sum, total) = (0.0, caution)
+            var sum = 0.0
+            var total = caution
             for day in history.indices {
                 let weight = weight(day)
                 if weight > 0 { (sum, total) = (sum + weight * value(day), total + weight) }
@@ -90,7 +94,8 @@ struct SeasonalModel {
         func mean(_ days: [DemandDay]) -> [Double] {
             days.map { (weight(of: $0, halfLife: Self.profileHalfLife), $0.offered) }.weightedMean
         }
-        let (all, own) = (mean(history), mean(history.filter { $0.date.weekday == weekday }))
+        let all = mean(history)
+        let own = mean(history.filter { $0.date.weekday == weekday })
         let shape = all.indices.map { quarter in
             let near = max(0, quarter - 2)...min(all.count - 1, quarter + 2)
             return own[quarter] > 0 ? all[quarter] * own[near].sum / all[near].filter { $0 > 0 }.sum : 0

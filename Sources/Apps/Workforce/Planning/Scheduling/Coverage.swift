@@ -2,7 +2,8 @@
 ///
 /// Agents who serve the same groups form a team. Adding or removing one moves others along an augmenting path.
 package struct Coverage: Sendable {
-    /// The cost of a missing agent for a slot, in paid slots. It rises with the shortage, which spreads an unavoidable one.
+    /// The cost of a missing agent for a slot, in paid slots. It rises with the shortage, which spreads an unavoidable
+    /// one.
     static let shortageCosts = [4.0, 8.0, 16.0]
 
     /// By group and slot.
@@ -31,9 +32,11 @@ package struct Coverage: Sendable {
         var cost = 0.0
         for group in need.indices {
             for slot in slots {
-                let (need, count) = (need[group][slot], staffed[group][slot])
+                let need = need[group][slot]
+                let count = staffed[group][slot]
                 guard count < need else { continue }
-                let (first, second) = (min(need - count, need / 10), min(need - count, need / 10 + need / 4))
+                let first = min(need - count, need / 10)
+                let second = min(need - count, need / 10 + need / 4)
                 cost +=
                     Self.shortageCosts[0] * Double(first) + Self.shortageCosts[1] * Double(second - first)
                     + Self.shortageCosts[2] * Double(need - count - second)
@@ -93,7 +96,9 @@ package struct Coverage: Sendable {
             }
         }
         reach(from: team, previous: -1)
-        var (position, chosen, chosenValue) = (0, -1, 0.0)
+        var position = 0
+        var chosen = -1
+        var chosenValue = 0.0
         while position < steps.count {
             let group = steps[position].group
             let value = value(group, slot, after: staffed[group][slot] - (adds ? 0 : 1))

@@ -63,9 +63,8 @@ package final class Outlook {
 
     /// With only a minimum of paid time for the period, more pay is never worse. With only a maximum, less is.
     private func promising(_ records: [WorkRecord]) -> [WorkRecord] {
-        let (hasMinimum, hasMaximum) = (
-            options.rules.limits[.minimumPeriodPaidHours] != nil, options.rules.limits[.maximumPeriodPaidHours] != nil
-        )
+        let hasMinimum = options.rules.limits[.minimumPeriodPaidHours] != nil
+        let hasMaximum = options.rules.limits[.maximumPeriodPaidHours] != nil
         var seen: Set<WorkRecord> = []
         return records.sorted {
             hasMinimum ? $0.paid.upperBound > $1.paid.upperBound : $0.paid.lowerBound < $1.paid.lowerBound
@@ -90,8 +89,11 @@ package final class Outlook {
     /// Compares the period's limits with the least and the most that its remaining weeks can add.
     private func isWithinReach(_ record: WorkRecord) -> Bool {
         let rules = options.rules
-        let (left, daily, all) = (rules.periodWeeks - record.weeks, rules.dailyPaid, 7 * rules.periodWeeks)
-        let (weekly, ofPeriod) = (max(rules[.minimumWorkdays], rules.requiredDays.count), all - record.workdays)
+        let left = rules.periodWeeks - record.weeks
+        let daily = rules.dailyPaid
+        let all = 7 * rules.periodWeeks
+        let weekly = max(rules[.minimumWorkdays], rules.requiredDays.count)
+        let ofPeriod = all - record.workdays
         let least = max(left * weekly, ofPeriod - rules[.maximumPeriodDaysOff])
         let most = min(
             left * min(rules[.maximumWorkdays], options.days.count { !$0.isEmpty }),

@@ -1,6 +1,7 @@
 /// The linear program for how many agents of each kind work each shift, and when they pause.
 ///
-/// It has only the sums of the agents' constraints. Its size therefore does not grow with the agents, and its bound holds for every schedule.
+/// It has only the sums of the agents' constraints. Its size therefore does not grow with the agents, and its bound
+/// holds for every schedule.
 struct ShiftCounts {
     /// Agents with the same work plan and team.
     struct Kind: Hashable {
@@ -64,11 +65,10 @@ struct ShiftCounts {
         }
         var windowRows: [Window: Int] = [:]
         for (kind, totals) in kinds.sorted(by: { ($0.key.plan, $0.key.team) < ($1.key.plan, $1.key.team) }) {
-            let (week, rules) = (options[kind.plan], options[kind.plan].rules)
-            let (workdays, paid) = (
-                program.addRow(low: totals.workdays.low, high: totals.workdays.high),
-                program.addRow(low: totals.paid.low, high: totals.paid.high)
-            )
+            let week = options[kind.plan]
+            let rules = options[kind.plan].rules
+            let workdays = program.addRow(low: totals.workdays.low, high: totals.workdays.high)
+            let paid = program.addRow(low: totals.paid.low, high: totals.paid.high)
             let run = rules[.maximumConsecutiveDays]
             let runs = (0..<max(0, 7 - run)).map {
                 (days: $0...$0 + run, row: program.addRow(low: nil, high: run * totals.agents))

@@ -1,6 +1,7 @@
 import Primitives
 
-/// Schedules one week. CBC chooses the number of agents for each shift; each agent then gets a whole week that obeys the work plan.
+/// Schedules one week. CBC chooses the number of agents for each shift; each agent then gets a whole week that obeys
+/// the work plan.
 ///
 /// The cost is the paid time plus the cost of shortages, in slots.
 package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user awaits each step before the next.
@@ -13,11 +14,13 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
     }
 
     /// Preferences decide only among weeks that cost about the same.
-    private static let (dayOffCost, timeCost) = (0.5, 0.2)
+    private static let dayOffCost = 0.5
+    private static let timeCost = 0.2
     /// For each slot of an appointment that is within a shift.
     private static let bookingGain = 1_000.0
     /// Missing a minimum is the last resort, and leaving no valid next week the one before it.
-    private static let (shortfallCost, deadEndCost) = (1e6, 1e5)
+    private static let shortfallCost = 1e6
+    private static let deadEndCost = 1e5
     /// In entries of the matrix. A larger week is scheduled without the solver.
     private static let programLimit = 3_000_000
 
@@ -56,7 +59,8 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
         var kinds: [ShiftCounts.Kind: ShiftCounts.Totals] = [:]
         var known: [Situation: [(state: WeekSearch.State, path: WeekSearch.Path)]] = [:]
         for agent in agents {
-            let (search, week) = (search(for: agent), options[agent.plan])
+            let search = search(for: agent)
+            let week = options[agent.plan]
             let key = Situation(
                 plan: agent.plan, record: agent.record, timeOff: search.timeOff,
                 fixed: agent.fixed.map { $0.map { [$0.start, $0.end, $0.paid] } } + [
@@ -65,11 +69,10 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
             let weeks =
                 known[key] ?? fittest(search.paths(costs: week.days.map { $0.map { _ in 0 } }), search, agent.plan)
             known[key] = weeks
-            let (kind, fixed) = (ShiftCounts.Kind(plan: agent.plan, team: agent.team), agent.fixed.compactMap(\.self))
-            let (workdays, paid) = (
-                weeks.map { $0.state.worked - fixed.count },
-                weeks.map { $0.state.paid - fixed.reduce(0) { $0 + $1.paid } }
-            )
+            let kind = ShiftCounts.Kind(plan: agent.plan, team: agent.team)
+            let fixed = agent.fixed.compactMap(\.self)
+            let workdays = weeks.map { $0.state.worked - fixed.count }
+            let paid = weeks.map { $0.state.paid - fixed.reduce(0) { $0 + $1.paid } }
             var totals = kinds[kind] ?? ShiftCounts.Totals()
             totals.agents += 1
             totals.workdays = (
@@ -158,7 +161,8 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
                         Int.random(in: agents.indices, using: &random)
                     })
             ).sorted().shuffled(using: &random)
-            let (before, disliked) = (chosen.map { agents[$0].shifts }, chosen.map(dislike).sum)
+            let before = chosen.map { agents[$0].shifts }
+            let disliked = chosen.map(dislike).sum
             let base = best - cost - disliked
             for index in chosen { set([SlotShift?](repeating: nil, count: 7), of: index) }
             for index in chosen + chosen.dropLast() { replan(index) }
@@ -182,7 +186,8 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
                         other.plan, other.team, other.record, other.timeOff, other.blocked
                     ), one.fixed.isEmpty, other.fixed.isEmpty, one.next == nil, other.next == nil
                 else { continue }
-                let (before, own) = (dislike(first) + dislike(second), agents[first].shifts)
+                let before = dislike(first) + dislike(second)
+                let own = agents[first].shifts
                 agents[first].shifts = other.shifts
                 agents[second].shifts = own
                 if dislike(first) + dislike(second) >= before {
@@ -195,7 +200,8 @@ package final class WeekPlanner: @unchecked Sendable {  // Proof: its one user a
 
     private func replan(_ index: Int) {
         set([SlotShift?](repeating: nil, count: 7), of: index)
-        let (agent, week) = (agents[index], options[agents[index].plan])
+        let agent = agents[index]
+        let week = options[agents[index].plan]
         var sums = [0.0]
         for slot in midnights[0]..<midnights[7] + LocalDate.quarters + 4 {
             sums.append(

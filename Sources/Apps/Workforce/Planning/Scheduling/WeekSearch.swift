@@ -29,11 +29,13 @@ struct WeekSearch {
     /// Returns the ways to end the week. Of two with the same state, one that ends later is kept only if it is cheaper.
     /// - Parameter costs: of each day's options.
     func paths(costs: [[Double]]) -> [(state: State, path: Path)] {
-        let (rules, slots) = (options.rules, options.slots)
-        let (rest, longRest, maximumRun) = (
-            rules[.minimumHoursBetweenShifts], rules[.minimumWeeklyRestHours], rules[.maximumConsecutiveDays]
-        )
-        let (weekendRun, weekendLimit) = (rules[.maximumConsecutiveWeekends], rules[.maximumWeekendsPerPeriod])
+        let rules = options.rules
+        let slots = options.slots
+        let rest = rules[.minimumHoursBetweenShifts]
+        let longRest = rules[.minimumWeeklyRestHours]
+        let maximumRun = rules[.maximumConsecutiveDays]
+        let weekendRun = rules[.maximumConsecutiveWeekends]
+        let weekendLimit = rules[.maximumWeekendsPerPeriod]
         let taken = WeekTotals(rules, worked: 0, paid: 0, timeOff: daysOff)
         let mostDays =
             min(rules[.maximumWorkdays], 7 * rules.periodWeeks - rules[.minimumPeriodDaysOff] - record.workdays)
@@ -58,7 +60,8 @@ struct WeekSearch {
                 ? .min
                 : (options.days[(day + 1)...].lazy.compactMap { $0.map(\.start).min() }.first ?? slots.upperBound)
                     - rest
-            var (next, places): ([(state: State, paths: [Path])], [State: Int]) = ([], [:])
+            var next: [(state: State, paths: [Path])] = []
+            var places: [State: Int] = [:]
             func place(of state: State) -> Int {
                 if let place = places[state] { return place }
                 places[state] = next.count
@@ -78,7 +81,8 @@ struct WeekSearch {
             let isRequired = rules.requiredDays.contains(weekday) && !timeOff.contains(day) && !isFixed
             for (state, paths) in layer {
                 let startsWeekend = weekday == 5 || (weekday == 6 && state.consecutiveDays == 0)
-                var (off, on) = (state, state)
+                var off = state
+                var on = state
                 off.consecutiveDays = 0
                 off.missedDays = state.missedDays + (isRequired ? 1 : 0)
                 if weekday == 6, startsWeekend { off.consecutiveWeekends = 0 }
@@ -99,7 +103,8 @@ struct WeekSearch {
                     on.paid = state.paid + paid
                     var targets = (plain: -1, rested: -1)
                     for index in indices {
-                        let (start, end) = (shifts[index].start, shifts[index].end)
+                        let start = shifts[index].start
+                        let end = shifts[index].end
                         for path in paths where isFixed || start - path.end >= rest {
                             on.hasRested = state.hasRested || start - max(path.end, slots.lowerBound) >= longRest
                             if on.hasRested, targets.rested < 0 { targets.rested = place(of: on) }

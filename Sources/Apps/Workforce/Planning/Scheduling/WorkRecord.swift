@@ -51,11 +51,17 @@ package struct WorkedWeek: Sendable {
         _ rules: WorkRules, after earlier: WorkRecord
     ) -> (broken: Set<WorkRules.Limit>, missing: [LocalDate], record: WorkRecord) {
         let slots = timeline.slots(of: firstDay).lowerBound..<timeline.slots(of: firstDay + 6).upperBound
-        var (broken, missing, record) = (Set<WorkRules.Limit>(), [LocalDate](), earlier)
+        var broken = Set<WorkRules.Limit>()
+        var missing = [LocalDate]()
+        var record = earlier
         func expect(_ limit: WorkRules.Limit, _ value: Int) {
             if limit.isMinimum ? value < rules[limit] : value > rules[limit] { broken.insert(limit) }
         }
-        var (end, longestRest, worked, paid, daysOff) = (slots.lowerBound + earlier.lastEnd, 0, 0, 0, 0)
+        var end = slots.lowerBound + earlier.lastEnd
+        var longestRest = 0
+        var worked = 0
+        var paid = 0
+        var daysOff = 0
         for date in firstDay..<firstDay + 7 {
             let startsWeekend = date.weekday == 5 || (date.weekday == 6 && record.consecutiveDays == 0)
             guard let shift = shifts[date] else {
@@ -76,7 +82,8 @@ package struct WorkedWeek: Sendable {
             record.consecutiveDays += 1
             expect(.maximumConsecutiveDays, record.consecutiveDays)
             guard startsWeekend else { continue }
-            (record.consecutiveWeekends, record.weekends) = (record.consecutiveWeekends + 1, record.weekends + 1)
+            record.consecutiveWeekends = record.consecutiveWeekends + 1
+            record.weekends = record.weekends + 1
             expect(.maximumConsecutiveWeekends, record.consecutiveWeekends)
             expect(.maximumWeekendsPerPeriod, record.weekends)
         }

@@ -30,7 +30,8 @@ package struct QueueModel {
 
     /// Interpolates between whole numbers of servers.
     package func service(servers: Double, within seconds: Double) -> Service {
-        let (whole, part) = (max(0, Int(servers)), max(0, servers) - Double(max(0, Int(servers))))
+        let whole = max(0, Int(servers))
+        let part = max(0, servers) - Double(max(0, Int(servers)))
         let low = service(whole, seconds)
         guard part > 0 else { return low }
         let high = service(whole + 1, seconds)
@@ -41,7 +42,8 @@ package struct QueueModel {
     }
 
     private func service(_ servers: Int, _ target: Double) -> Service {
-        let (count, overloaded) = (Double(servers), Service(level: 0, averageWait: 1e6, abandonRate: 1))
+        let count = Double(servers)
+        let overloaded = Service(level: 0, averageWait: 1e6, abandonRate: 1)
         guard servers > 0 else { return overloaded }
         // The chance that all are busy if nobody could wait (Erlang B). Terms far below the load have no effect.
         var blocked = 1.0
@@ -61,8 +63,12 @@ package struct QueueModel {
         let peak = max(0, patience * log(rate / capacity))
         var end = peak + 1 / capacity
         while exponent(end) > exponent(peak) - 20 { end = peak + 2 * (end - peak) }
-        let (steps, atOnce) = (400, (1 - blocked) * exp(-exponent(peak)))
-        var (total, answered, inTime, waited) = (atOnce, atOnce, atOnce, 0.0)
+        let steps = 400
+        let atOnce = (1 - blocked) * exp(-exponent(peak))
+        var total = atOnce
+        var answered = atOnce
+        var inTime = atOnce
+        var waited = 0.0
         for index in 0..<steps {
             let step = end / Double(steps)
             let wait = (Double(index) + 0.5) * step

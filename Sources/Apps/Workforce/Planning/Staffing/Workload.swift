@@ -51,18 +51,18 @@ package struct Workload: Sendable {
             goal.averageWait.isFinite ? 0.2 * (service.averageWait / goal.averageWait - 1) : -1)
     }
 
-    /// Returns how many more agents than the formulas say each slot needs, as a replay has shown. Shared agents make it negative.
-    /// - Parameters:
-    ///   - earlier: the corrections with which the shifts were chosen. The result is halfway to the replay's, because replays vary.
-    ///   - margin: is added to the goal's level.
-    ///   - staffed: the agents that were scheduled for the group.
-    ///   - counted: the replay's contacts in each slot, of which `inTime` met the target.
+    /// Returns how many more agents than the formulas say each slot needs, as a replay has shown. Shared agents make it
+    /// negative.
+    /// - Parameters:   - earlier: the corrections with which the shifts were chosen. The result is halfway to the
+    /// replay's, because replays vary.   - margin: is added to the goal's level.   - staffed: the agents that were
+    /// scheduled for the group.   - counted: the replay's contacts in each slot, of which `inTime` met the target.
     package func corrections(
         from earlier: [Double], staffed: [Int], counted: [Double], inTime: [Double], margin: Double
     ) -> [Double] {
         var stricter = self
         stricter.goal.level = min(0.99, goal.level + margin)
-        let (estimates, aims) = (estimates(in: offered.indices), stricter.estimates(in: offered.indices))
+        let estimates = estimates(in: offered.indices)
+        let aims = stricter.estimates(in: offered.indices)
         // Each hour is judged with its neighbours, and then averaged with the same hour of the other days.
         let near = stride(from: 0, to: offered.count, by: 4).map { start in
             let own = max(0, start - 4)..<min(offered.count, start + 8)
@@ -71,9 +71,8 @@ package struct Workload: Sendable {
         let found = near.map { slots -> (weight: Double, agents: Double) in
             let contacts = slots.map { counted[$0] }.sum
             guard contacts > 0 else { return (0, 0) }
-            let (level, agents) = (
-                slots.map { inTime[$0] }.sum / contacts, slots.map { estimates[$0].agents }.sum / Double(slots.count)
-            )
+            let level = slots.map { inTime[$0] }.sum / contacts
+            let agents = slots.map { estimates[$0].agents }.sum / Double(slots.count)
             guard !isDeferred, agents < Self.largestLoad else {
                 return (
                     contacts,
@@ -82,7 +81,8 @@ package struct Workload: Sendable {
             }
             // Searches for the error in the number of agents at which the formulas give the replay's level.
             let reach = 1 + 1.5 * agents.squareRoot()
-            var (low, high) = (-reach, reach)
+            var low = -reach
+            var high = reach
             for _ in 0..<8 {
                 let middle = (low + high) / 2
                 let expected =
@@ -120,7 +120,8 @@ package struct Workload: Sendable {
             guard isOpen[slot], busy[slot] > 0 else { return (0, 0) }
             let least = busy[slot] / maximumOccupancy
             guard !isDeferred, busy[slot] < Self.largestLoad else { return (least, least) }
-            var (low, high) = (0.0, busy[slot] + 2 + 2 * busy[slot].squareRoot())
+            var low = 0.0
+            var high = busy[slot] + 2 + 2 * busy[slot].squareRoot()
             while miss(service(in: slot, agents: high)) > 0, high < 100 * (1 + busy[slot]) { high *= 2 }
             while high - low > 0.05 {
                 let middle = (low + high) / 2
@@ -134,7 +135,8 @@ package struct Workload: Sendable {
         }
     }
 
-    /// Spreads each slot's work evenly over the open slots within its target time, or else over the first two open hours after it.
+    /// Spreads each slot's work evenly over the open slots within its target time, or else over the first two open
+    /// hours after it.
     private var levelledSeconds: [Double] {
         var seconds = offered.map { _ in 0.0 }
         let open = offered.indices.filter { isOpen[$0] }

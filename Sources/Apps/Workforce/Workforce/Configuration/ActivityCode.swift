@@ -18,7 +18,8 @@ struct ActivityCode: ConfigurationKind {
         "isPaid": FieldRule(title: "Paid time", standard: true),
         "isWork": FieldRule(title: "Work time", standard: true), "division": FieldRule(.identifier),
     ]
-    static let (onQueue, coaching) = ("on-queue", "coaching")
+    static let onQueue = "on-queue"
+    static let coaching = "coaching"
     static let builtIn: [String: ActivityCode] = [
         onQueue: Self("On queue", .onQueue, 60), "off-queue": Self("Other work", .offQueue, 60),
         "break": Self("Break", .break, 15, isWork: false),
@@ -64,16 +65,11 @@ struct ActivityCode: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let old, old.isPaid != new?.isPaid || old.category != new?.category,
-            try await !transaction.query(
-                """
-                SELECT FROM shifts WHERE strpos(' ' || activities, \(" \(id):")) > 0 UNION ALL SELECT FROM time_off WHERE code = \(id)
-                UNION ALL SELECT FROM configuration WHERE kind IN ('work-plans', 'time-off-plans')
-                    AND (document::jsonb->'codes' ? \(id) OR jsonb_path_query_array(document::jsonb, '$.**.code') ? \(id)) LIMIT 1
-                """
-            ).isEmpty
+            try await ReferenceStore(database: transaction).usesActivityCode(id)
         else { return }
         throw Problem.conflict(
-            "A plan, a schedule or a time-off request uses this activity code, so it cannot be deleted, or change its category or pay."
+            "A plan, a schedule or a time-off request uses this activity code, so it cannot be deleted, or change "
+                + "its category or pay."
         )
     }
 }

@@ -53,12 +53,11 @@ struct BusinessUnit: ConfigurationKind {
         }
         guard let old,
             old.timeZone != new?.timeZone || old.weekStart != new?.weekStart || old.division != new?.division,
-            try await !transaction.query(
-                "SELECT FROM forecasts WHERE unit = \(id) UNION ALL SELECT FROM schedules WHERE unit = \(id) LIMIT 1"
-            ).isEmpty
+            try await ReferenceStore(database: transaction).hasForecastsOrSchedules(unit: id)
         else { return }
         throw Problem.conflict(
-            "The business unit has forecasts or schedules. Delete them before you delete it, or change its time zone, week or division."
+            "The business unit has forecasts or schedules. Delete them before you delete it, or change its time "
+                + "zone, week or division."
         )
     }
 }
@@ -173,10 +172,7 @@ struct ManagementUnit: ConfigurationKind {
 }
 
 private func requireNoParts(of id: String, field: String, in transaction: Transaction) async throws {
-    guard
-        try await !transaction.query("SELECT FROM configuration WHERE document->>\(field)::text = \(id) LIMIT 1")
-            .isEmpty
-    else { return }
+    guard try await ReferenceStore(database: transaction).hasDocuments(withParent: id, in: field) else { return }
     throw Problem.invalid("/division", "cannot change while the unit has parts in the old division")
 }
 

@@ -63,7 +63,8 @@ struct PlanningGroup: ConfigurationKind {
         "concurrency": FieldRule(
             .number(1...15, step: 0.1), note: "The contacts that an agent handles at once.", standard: 1),
         "shrinkagePercent": FieldRule(
-            .integer(0...80), title: "Shrinkage (%)", note: "Scheduled time that is lost, as to sickness.", standard: 0),
+            .integer(0...80), title: "Shrinkage (%)", note: "Scheduled time that is lost, as to sickness.",
+            standard: 0),
         "hours": FieldRule(title: "Staffed hours", note: "By default always.", standard: [], count: 0...21),
         "division": FieldRule(.identifier),
     ]
@@ -111,7 +112,7 @@ struct PlanningGroup: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new else {
-            try await transaction.query("DELETE FROM imported_demand WHERE planning_group = \(id)")
+            try await DemandStore(database: transaction).deleteAll(of: id)
             return
         }
         let all = try await ConfigurationStore<Self>(services).documents(

@@ -19,7 +19,10 @@ package struct Staff: Sendable {
     /// Returns each name, or the id in its place.
     package static func names(of agents: [String], in database: some SQLExecutor) async throws -> [String: String] {
         try await database.query(
-            "SELECT agent, \(raw: ReportDimension.agent.label(of: "agent")) AS name FROM unnest(\(agents)::text[]) AS agent"
+            """
+            SELECT agent, \(raw: ReportDimension.agent.label(of: "agent")) AS name
+            FROM unnest(\(agents)::text[]) AS agent
+            """
         )
         .reduce(into: [:]) { $0[try $1.get("agent")] = try $1.optional("name") }
     }
@@ -28,7 +31,8 @@ package struct Staff: Sendable {
         (setup.agents[agent]?["skills"]?.list ?? []).compactMap { $0["skill"]?.text }
     }
 
-    /// Returns the positions of the planning groups that each of the unit's agents can serve. A deleted agent is absent.
+    /// Returns the positions of the planning groups that each of the unit's agents can serve. A deleted agent is
+    /// absent.
     func abilities(in unit: PlanningUnit) -> [String: [Int]] {
         let served = unit.groups.map { setup.staff(of: $0.document.queue) }
         var abilities: [String: [Int]] = [:]

@@ -79,9 +79,7 @@ struct TimeOffPlan: ConfigurationKind {
         try await book.lock(transaction)
         // The time that is granted already counts against the new limit.
         for case let (plan?, limit) in [(old, nil), (new, new?.limit)] {
-            try await transaction.query(
-                "UPDATE time_off SET time_off_limit = \(limit) WHERE unit = \(plan.managementUnit) AND code = ANY(\(plan.codes))"
-            )
+            try await TimeOffStore(database: transaction).setLimit(limit, under: plan)
         }
         for limit in Set([old?.limit, new?.limit, nil]) { try await book.serveWaitingList(of: limit, in: transaction) }
         guard let new else { return }

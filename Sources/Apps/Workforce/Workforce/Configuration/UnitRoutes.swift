@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import JSONDocuments
 import Planning
 
@@ -73,11 +72,10 @@ enum UnitRoutes {
                 id: id, name: staff.setup.agents[id]?["name"]?.text ?? id, managementUnit: unit.members[id]?.unit ?? "",
                 workPlan: unit.members[id]?.plan.map { unit.plans[$0].id }, groups: groups.map { unit.groups[$0].id })
         }
-        let imported: [String: Int] = try await call.services.database.query(
-            "SELECT planning_group, count(*) FROM imported_demand WHERE planning_group = ANY(\(unit.groups.map(\.id))) GROUP BY 1"
-        ).reduce(into: [:]) { $0[try $1.get("planning_group")] = try $1.get("count", as: Int.self) }
+        let imported = try await DemandStore(database: call.services.database).dayCounts(of: unit.groups.map(\.id))
         let groups = unit.groups.map { id, group in
-            let (able, queue) = (agents.filter { $0.groups.contains(id) }, staff.setup.queues[group.queue])
+            let able = agents.filter { $0.groups.contains(id) }
+            let queue = staff.setup.queues[group.queue]
             let method = ["bullseye": "bullseye routing", "conditionalGroups": "conditional groups"][
                 queue?["routing"]?["then"]?.text ?? ""]
             let warnings: [String?] = [

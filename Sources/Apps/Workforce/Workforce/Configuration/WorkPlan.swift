@@ -103,20 +103,18 @@ struct WorkPlan: ConfigurationKind {
     }
 
     func workRules(periodWeeks: Int, codes: [String: ActivityCode]) throws -> WorkRules {
-        let (document, patterns) = (
-            try json(),
-            shifts.map { shift in
-                WorkRules.Pattern(
-                    weekdays: Set(shift.days.map(\.number)), starts: shift.starts,
-                    paid: shift.paid(step: paidStepMinutes),
-                    pauses: shift.activities.map {
-                        WorkRules.Pause(
-                            code: $0.code, length: $0.minutes / 15,
-                            offsets: $0.earliestMinute / 15...($0.latestMinute ?? $0.earliestMinute) / 15,
-                            isPaid: codes[$0.code]?.isPaid ?? true)
-                    })
-            }
-        )
+        let document = try json()
+        let patterns = shifts.map { shift in
+            WorkRules.Pattern(
+                weekdays: Set(shift.days.map(\.number)), starts: shift.starts,
+                paid: shift.paid(step: paidStepMinutes),
+                pauses: shift.activities.map {
+                    WorkRules.Pause(
+                        code: $0.code, length: $0.minutes / 15,
+                        offsets: $0.earliestMinute / 15...($0.latestMinute ?? $0.earliestMinute) / 15,
+                        isPaid: codes[$0.code]?.isPaid ?? true)
+                })
+        }
         var limits: [WorkRules.Limit: Int] = [:]
         for limit in WorkRules.Limit.allCases {
             limits[limit] = document[limit.rawValue]?.number.map { Int(($0 * (limit.isInHours ? 4 : 1)).rounded()) }
@@ -145,7 +143,8 @@ struct WorkPlan: ConfigurationKind {
                 "and the maximum include no paid time that is divisible by \(paidStepMinutes) minutes")
             var free = 0
             for (number, pause) in shift.activities.enumerated() {
-                let (own, latest) = ("\(place)/activities/\(number)", pause.latestMinute ?? pause.earliestMinute)
+                let own = "\(place)/activities/\(number)"
+                let latest = pause.latestMinute ?? pause.earliestMinute
                 expectQuarters(
                     [
                         "minutes": pause.minutes, "earliestMinute": pause.earliestMinute,
@@ -164,7 +163,8 @@ struct WorkPlan: ConfigurationKind {
             }
             expect(
                 count <= Self.optionLimit, "/shifts",
-                "must be fewer: there are \(count) combinations of start and length on \(day.rawValue.capitalized), and the limit is \(Self.optionLimit)"
+                "must be fewer: there are \(count) combinations of start and length on \(day.rawValue.capitalized), "
+                    + "and the limit is \(Self.optionLimit)"
             )
             expect(
                 count > 0 || !requiredDays.contains(day), "/requiredDays",
@@ -180,7 +180,8 @@ struct WorkPlan: ConfigurationKind {
             let unit = try await ConfigurationStore<ManagementUnit>(services).document(managementUnit),
             let business = try await ConfigurationStore<BusinessUnit>(services).document(unit.businessUnit)
         else { return checks.problems }
-        let (members, codes) = (Set(unit.agents), try await ActivityCode.all(in: division, services, services.database))
+        let members = Set(unit.agents)
+        let codes = try await ActivityCode.all(in: division, services, services.database)
         for (index, agent) in agents.enumerated() {
             checks.expect(members.contains(agent), "/agents/\(index)", "is not in the management unit")
         }

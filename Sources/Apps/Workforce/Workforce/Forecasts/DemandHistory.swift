@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Planning
 import Reporting
@@ -47,14 +46,7 @@ extension PlanningUnit {
             }
         }
         for (group, id) in groups.map(\.id).enumerated() {
-            for row in try await services.database.query(
-                "SELECT * FROM imported_demand WHERE planning_group = \(id) AND \(sql: dates.sql)")
-            {
-                var day = DemandDay(try row.get("day"))
-                let series: [[Double]] = try row.json("series")
-                day.offered = series[0]
-                day.handled = series[1]
-                day.handleSeconds = series[2]
+            for day in try await DemandStore(database: services.database).days(of: id, during: dates) {
                 days[group][day.date] = day
             }
         }

@@ -84,7 +84,7 @@ struct ForecastChange: APIModel {
 }
 
 struct Forecast: APIModel {
-    enum Method: String, Choice {
+    enum Method: String, Choice, SQLParameter {
         case automatic, weighted, imported
     }
 
@@ -99,41 +99,6 @@ struct Forecast: APIModel {
     let revision: Int
     var changes: [ForecastChange]
 
-    static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Forecast] {
-        try await database.query("SELECT * FROM forecasts WHERE \(sql: condition)").map {
-            try Forecast(
-                id: $0.get("id"), businessUnit: $0.get("unit"), start: $0.get("first_day"), weeks: $0.get("weeks"),
-                description: $0.get("description"),
-                method: Method(rawValue: $0.get("method")) ?? .automatic, author: $0.get("author"),
-                createdAt: $0.get("created_at"), revision: $0.get("revision"), changes: $0.json("changes"))
-        }
-    }
-
-    static func read(_ id: Int?, for user: Principal, in database: some SQLExecutor) async throws -> Forecast {
-        guard let found = try await all(where: "id = \(id) AND \(sql: user.ownDivisions)", in: database).first else {
-            throw Problem.notFound("such forecast")
-        }
-        return found
-    }
-
-    static func store(
-        _ series: [ForecastSeries], of unit: PlanningUnit, on timeline: Timeline, _ method: Method,
-        _ description: String, by user: Principal, _ services: Services
-    ) async throws -> Forecast {
-        try await services.database.transaction { transaction in
-            let id: Int = try await transaction.query(
-                """
-                INSERT INTO forecasts (unit, division, first_day, weeks, description, method, author, created_at)
-                VALUES (\(unit.id), \(unit.division), \(timeline.firstDay), \(timeline.days / 7), \(description), \(method.rawValue), \(user.name), \(services.now)) RETURNING id
-                """)[0].get("id")
-            for one in series {
-                try await transaction.query(
-                    "INSERT INTO forecast_groups VALUES (\(id), \(one.group), \(one.encodedText()))")
-            }
-            return try await read(id, for: user, in: transaction)
-        }
-    }
-
     func covers(_ dates: Range<LocalDate>) -> Bool {
         start <= dates.lowerBound && dates.upperBound <= start + 7 * weeks
     }
@@ -142,10 +107,8 @@ struct Forecast: APIModel {
         of unit: PlanningUnit, withChanges: Bool = true, in database: some SQLExecutor
     ) async throws -> [ForecastSeries] {
         let timeline = unit.timeline(from: start, weeks: weeks)
-        return try await database.query(
-            "SELECT series FROM forecast_groups WHERE forecast = \(id) ORDER BY planning_group"
-        ).map { row in
-            var series: ForecastSeries = try row.json("series")
+        return try await ForecastStore(database: database).series(of: id).map { stored in
+            var series = stored
             for change in changes where withChanges && change.group == series.group {
                 change.apply(to: &series, on: timeline)
             }

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
@@ -59,24 +58,21 @@ enum ForecastRoutes {
     private static let reforecastCaution = 20.0
 
     static var routes: [Route] {
-        let (path, read, plan) = (
-            "/forecasts/{id}", Access.permission(.readWorkforce), Access.permission(.planSchedules)
-        )
+        let path = "/forecasts/{id}"
+        let read = Access.permission(.readWorkforce)
+        let plan = Access.permission(.planSchedules)
         return [
             Route(
                 .get, "/forecasts", "List forecasts, newest first", access: read,
                 query: [.optional("businessUnit", .identifier)] + Route.paging
             ) { call, user in
-                let condition: SQL = try
-                    "unit = coalesce(\(call.query["businessUnit"]), unit) AND \(sql: user.ownDivisions) AND id < \(call.descendingCursor())"
-                return ItemList(
-                    try await Forecast.all(
-                        where: "\(sql: condition) ORDER BY id DESC LIMIT \(call.limit + 1)", in: call.services.database),
-                    limit: call.limit
-                ) { "\($0.id)" }
+                try await ForecastStore(database: call.services.database).page(
+                    in: call.query["businessUnit"], for: user, before: call.descendingCursor(), limit: call.limit,
+                    call.services)
             },
             Route(
-                .post, "/forecasts", "Make a forecast from the history", access: plan, statuses: [201], handler: create),
+                .post, "/forecasts", "Make a forecast from the history", access: plan, statuses: [201],
+                handler: create),
             Route(.get, path, "Read a forecast with its values", access: read) { try await detail($0, $1) },
             Route(.get, "\(path)/export", "Download a forecast as CSV", access: read, output: .bytes, handler: export),
             Route(.put, "\(path)/changes", "Replace a forecast's manual changes", access: plan) {
@@ -105,11 +101,7 @@ enum ForecastRoutes {
                 handler: reforecast),
             Route(.delete, path, "Delete a forecast that no schedule uses", access: plan) { call, user in
                 let id = try await load(call, user).forecast.id
-                guard
-                    try await !call.services.database.query(
-                        "DELETE FROM forecasts WHERE id = \(id) AND NOT EXISTS (SELECT FROM schedules WHERE forecast = \(id)) RETURNING 1"
-                    ).isEmpty
-                else {
+                guard try await ForecastStore(database: call.services.database).deleteIfUnused(id) else {
                     throw Problem.conflict("A schedule uses this forecast. Nothing changed.")
                 }
                 return NoContent()
@@ -118,12 +110,13 @@ enum ForecastRoutes {
     }
 
     private static func load(_ call: Call, _ user: Principal) async throws -> (forecast: Forecast, unit: PlanningUnit) {
-        let forecast = try await Forecast.read(Int(call["id"]), for: user, in: call.services.database)
+        let forecast = try await ForecastStore(database: call.services.database).read(Int(call["id"]), for: user)
         return (forecast, try await PlanningUnit(forecast.businessUnit, call.services, in: call.services.database))
     }
 
     private static func detail(_ call: Call, _ user: Principal) async throws -> ForecastDetail {
-        let ((forecast, unit), database) = (try await load(call, user), call.services.database)
+        let (forecast, unit) = try await load(call, user)
+        let database = call.services.database
         let timeline = unit.timeline(from: forecast.start, weeks: forecast.weeks)
         let workloads = try await unit.workloads(of: forecast, on: timeline, in: database)
         let needs = try await NIOThreadPool.singleton.runIfActive {
@@ -154,10 +147,10 @@ enum ForecastRoutes {
         }
         if input.sourceWeeks == nil {
             // An import can end before today, or after it.
-            let imported: LocalDate? = try await call.services.database.query(
-                "SELECT max(day) FROM imported_demand WHERE planning_group = ANY(\(unit.groups.map(\.id))) AND day < \(input.start)"
-            )[0].optional("max")
-            let (today, days) = (LocalDate(of: call.services.now, in: unit.zone), 7 * unit.business.historyWeeks)
+            let imported = try await DemandStore(database: call.services.database).lastDay(
+                of: unit.groups.map(\.id), before: input.start)
+            let today = LocalDate(of: call.services.now, in: unit.zone)
+            let days = 7 * unit.business.historyWeeks
             for end in [min(input.start, max(today, (imported ?? today - 1) + 1)), imported.map { $0 + 1 }].compactMap(
                 \.self) where history.allSatisfy({ $0.count < Forecaster.minimumDays / 2 })
             {
@@ -168,7 +161,7 @@ enum ForecastRoutes {
         let series = try await NIOThreadPool.singleton.runIfActive { [history] in
             try forecast(unit, from: history, input.sourceWeeks, on: timeline)
         }
-        return try await Forecast.store(
+        return try await ForecastStore.add(
             series, of: unit, on: timeline, input.sourceWeeks == nil ? .automatic : .weighted, input.description,
             by: user, call.services)
     }
@@ -203,27 +196,27 @@ enum ForecastRoutes {
     }
 
     private static func save(_ input: ForecastChanges, _ call: Call, _ user: Principal) async throws -> ForecastDetail {
-        let rows = try await call.services.database.query(
-            "UPDATE forecasts SET changes = \(input.changes.encodedText()), revision = revision + 1 WHERE id = \(Int(call["id"])) AND revision = \(input.revision) RETURNING 1"
-        )
-        guard !rows.isEmpty else { throw Problem.conflict("The forecast has changed. Load it again.") }
-        try await call.services.database.query(
-            "UPDATE schedules SET checked_revision = NULL WHERE forecast = \(Int(call["id"]))")
+        let database = call.services.database
+        let id = Int(call["id"])
+        guard try await ForecastStore(database: database).setChanges(input.changes, of: id, revision: input.revision)
+        else { throw Problem.conflict("The forecast has changed. Load it again.") }
+        try await ScheduleStore(database: database).markUnchecked(forecast: id)
         return try await detail(call, user)
     }
 
     @Sendable private static func reforecast(_ call: Call, _ user: Principal) async throws -> ForecastDetail {
-        let ((forecast, unit), services) = (try await load(call, user), call.services)
+        let (forecast, unit) = try await load(call, user)
+        let services = call.services
         let today = Timeline(from: LocalDate(of: services.now, in: unit.zone), days: 1, in: unit.zone)
         guard forecast.covers(today.dates) else { throw Problem.conflict("The forecast does not cover today.") }
-        let (elapsed, note) = (today.slot(at: services.now), "Reforecast")
+        let elapsed = today.slot(at: services.now)
+        let note = "Reforecast"
         // An earlier reforecast of today is replaced, so that they do not multiply.
         var base = forecast
         base.changes.removeAll { $0.note == note && $0.from >= today.start }
         let end = (today.firstDay + (call.query["days"].flatMap { Int($0) } ?? 1)).start(in: unit.zone)
-        let (expected, actual) = try await (
-            unit.workloads(of: base, on: today, in: services.database), unit.recorded(on: today, services)
-        )
+        let expected = try await unit.workloads(of: base, on: today, in: services.database)
+        let actual = try await unit.recorded(on: today, services)
         let changes = unit.groups.indices.compactMap { group -> ForecastChange? in
             let ratio =
                 (actual[group].prefix(elapsed).map(\.offered).sum + reforecastCaution)
@@ -247,8 +240,9 @@ enum ForecastRoutes {
         var text = "start,group,offered,low,high,handleSeconds\r\n"
         for series in try await forecast.series(of: unit, in: call.services.database) {
             for (slot, (date, quarter)) in clock.enumerated() {
-                text +=
-                    "\(DemandFile.text(of: date, quarter: quarter)),\(CSVCell.quoted(series.group)),\(series.offered[slot]),\(series.low[slot]),\(series.high[slot]),\(series.handleSeconds[slot])\r\n"
+                let values = [series.offered, series.low, series.high, series.handleSeconds].map { "\($0[slot])" }
+                let cells = [DemandFile.text(of: date, quarter: quarter), CSVCell.quoted(series.group)] + values
+                text += cells.joined(separator: ",") + "\r\n"
             }
         }
         return Response(

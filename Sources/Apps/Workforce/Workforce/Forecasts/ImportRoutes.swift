@@ -27,12 +27,7 @@ enum ImportRoutes {
             let (unit, groups) = try await read(call, user)
             try await call.services.database.transaction { transaction in
                 for (group, days) in groups {
-                    let series = try days.map { try [$0.offered, $0.handled, $0.handleSeconds].encodedText() }
-                    try await transaction.query(
-                        """
-                        INSERT INTO imported_demand SELECT \(unit.groups[group].id), * FROM unnest(\(days.map(\.date.description))::date[], \(series)::json[])
-                        ON CONFLICT (planning_group, day) DO UPDATE SET series = excluded.series
-                        """)
+                    try await DemandStore(database: transaction).replace(days, of: unit.groups[group].id)
                 }
             }
             let dates = Set(groups.values.joined().map(\.date)).sorted()
@@ -45,7 +40,7 @@ enum ImportRoutes {
             access: .permission(.planSchedules)
         ) { call, user in
             _ = try await ConfigurationStore<PlanningGroup>(call.services).document(call["id"], for: user)
-            try await call.services.database.query("DELETE FROM imported_demand WHERE planning_group = \(call["id"])")
+            try await DemandStore(database: call.services.database).deleteAll(of: call["id"])
             return NoContent()
         },
         Route(
@@ -62,7 +57,7 @@ enum ImportRoutes {
             }
             let timeline = unit.timeline(from: start, weeks: weeks)
             let series = groups.map { ForecastSeries(Forecaster.Result(days: $1), of: unit.groups[$0], on: timeline) }
-            return try await Forecast.store(
+            return try await ForecastStore.add(
                 series, of: unit, on: timeline, .imported, call.query["description"] ?? "", by: user, call.services)
         },
     ]

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 import Planning
@@ -34,7 +33,8 @@ struct Adherence: APIModel {
     private(set) var onQueue = 0.0
     private(set) var exceptions: [AdherenceException] = []
 
-    /// A deviation counts in full once it lasts longer than the threshold. One that crosses the period's edge is judged by all that is known of it.
+    /// A deviation counts in full once it lasts longer than the threshold. One that crosses the period's edge is judged
+    /// by all that is known of it.
     init(
         of agent: String, date: LocalDate, period: Range<Date>, known: Range<Date>, _ entries: [AgendaEntry],
         _ statuses: [RecordedDemand.Status], _ settings: ManagementUnit.Adherence
@@ -74,10 +74,8 @@ struct Adherence: APIModel {
         var later = statuses[...]
         return zip(times, times.dropFirst()).map { start, end in
             later = later.drop { $0.period.upperBound <= start }
-            let (entry, status) = (
-                entries.first { $0.start <= start && start < $0.end },
-                later.first.flatMap { $0.period.contains(start) ? $0 : nil }
-            )
+            let entry = entries.first { $0.start <= start && start < $0.end }
+            let status = later.first.flatMap { $0.period.contains(start) ? $0 : nil }
             return (
                 start..<end, entry, status,
                 entry.map { ignored.contains($0.category) } == true || fits(status, entry?.category)
@@ -119,7 +117,8 @@ struct Adherence: APIModel {
         let agenda = try await Agenda.published(
             for: agents, dates: timeline.firstDay..<timeline.dates.upperBound + 1, unit, in: services.database)
         var days: [Adherence] = []
-        let schedules = try await Schedule.published(in: unit.id, during: timeline.dates, services.database)
+        let schedules = try await ScheduleStore(database: services.database).published(
+            in: unit.id, during: timeline.dates)
         for date in timeline.dates
         where date.start(in: unit.zone) < now && schedules.contains(where: { $0.dates.contains(date) }) {
             let day = date.start(in: unit.zone)..<min(now, (date + 1).start(in: unit.zone))
@@ -134,53 +133,5 @@ struct Adherence: APIModel {
             }
         }
         return days
-    }
-}
-
-/// Stores the adherence of recent days for reports, while a business unit has a published schedule.
-struct AdherenceJob {
-    static let name = "workforce.adherence"
-    private static let interval: TimeInterval = 900
-
-    let services: Services
-
-    var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 600) { [services] job in
-            let database = services.database
-            guard try await services.hasDocument(BusinessUnit.info.path, job.key) else { return .done }
-            let unit = try await PlanningUnit(job.key, services, in: database)
-            let today = LocalDate(of: services.now, in: unit.zone)
-            // After an outage, or for a schedule that is published late, the days since the last stored one are made up.
-            let newest: Date? = try await database.query(
-                "SELECT max(began) FROM adherence_days WHERE began > \(services.now - 31 * 86_400) AND unit = ANY(\(Array(unit.units.keys)))"
-            )[0].optional("max")
-            let first = min(today - 1, newest.map { LocalDate(of: $0, in: unit.zone) } ?? today - 31)
-            let schedules = try await Schedule.published(in: unit.id, during: first..<today + 3_650, database)
-            for date in first...today where schedules.contains(where: { $0.dates.contains(date) }) {
-                let (days, start) = (
-                    try await Adherence.days(
-                        of: Array(unit.members.keys), on: Timeline(from: date, days: 1, in: unit.zone), unit, services),
-                    date.start(in: unit.zone)
-                )
-                let rows = days.map {
-                    [$0.scheduled, $0.adherent, $0.scheduledOnQueue, $0.onQueue, Double($0.exceptions.count)]
-                }
-                let columns: [SQL] = (0..<5).map { column in "\(rows.map { "\($0[column])" })::float8[]" }
-                try await database.transaction { transaction in
-                    try await transaction.query(
-                        "DELETE FROM adherence_days WHERE began = \(start) AND agent = ANY(\(Array(unit.members.keys)))"
-                    )
-                    try await transaction.query(
-                        """
-                        INSERT INTO adherence_days SELECT agent, \(start), \(start), unit, \(unit.division), a, b, c, d, e
-                        FROM unnest(\(days.map(\.agent))::text[], \(days.map { unit.members[$0.agent]?.unit ?? "" })::text[], \(sql: columns.joined(", "))) AS day (agent, unit, a, b, c, d, e)
-                        """)
-                }
-            }
-            guard let start = schedules.filter({ $0.dates.upperBound >= today }).map(\.start).min() else {
-                return .done
-            }
-            return .again(at: max(start.start(in: unit.zone), services.now + Self.interval))
-        }
     }
 }

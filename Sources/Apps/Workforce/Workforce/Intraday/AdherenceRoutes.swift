@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 import Planning
@@ -41,7 +40,8 @@ enum AdherenceRoutes {
     private static let lookBack: TimeInterval = 12 * 3_600
 
     static var routes: [Route] {
-        let (path, read) = ("/management-units/{id}", Access.permission(.readWorkforce))
+        let path = "/management-units/{id}"
+        let read = Access.permission(.readWorkforce)
         return [
             Route(.get, "\(path)/adherence", "Read who keeps to the schedule now", access: read, handler: live),
             Route(
@@ -49,9 +49,8 @@ enum AdherenceRoutes {
                 query: Call.periodFields + [.optional("agent", .identifier)]
             ) { call, user in
                 let (settings, unit) = try await load(call, user)
-                let (timeline, agents) = (
-                    try call.timeline(in: unit.zone), settings.agents.filter { call.query["agent"] ?? $0 == $0 }
-                )
+                let timeline = try call.timeline(in: unit.zone)
+                let agents = settings.agents.filter { call.query["agent"] ?? $0 == $0 }
                 guard agents.count * timeline.days <= historyLimit else {
                     throw Problem.malformed(
                         "Agents times days must be at most \(historyLimit). Choose fewer days, or one agent.")
@@ -70,13 +69,18 @@ enum AdherenceRoutes {
     }
 
     @Sendable private static func live(_ call: Call, _ user: Principal) async throws -> UnitAdherence {
-        let ((settings, unit), services, now) = (try await load(call, user), call.services, call.services.now)
-        let (today, known) = (LocalDate(of: now, in: unit.zone), now - lookBack..<now)
+        let (settings, unit) = try await load(call, user)
+        let services = call.services
+        let now = call.services.now
+        let today = LocalDate(of: now, in: unit.zone)
+        let known = now - lookBack..<now
         let agenda = try await Agenda.published(
             for: settings.agents, dates: today..<today + 2, unit, in: services.database)
         let statuses = try await RecordedDemand(services).statuses(of: settings.agents, in: known)
-        let isPlanned = try await !Schedule.published(in: unit.id, during: today - 1..<today + 1, services.database)
-            .isEmpty
+        let isPlanned = try await !ScheduleStore(database: services.database).published(
+            in: unit.id, during: today - 1..<today + 1
+        )
+        .isEmpty
         let agents = try await Staff.names(of: settings.agents, in: services.database).map { agent, name in
             let entries = agenda.entries[agent] ?? []
             let pieces = Adherence.pieces(

@@ -32,12 +32,10 @@ struct Agenda: Sendable {
     /// Reads the time off and the appointments.
     init(
         of agents: [String], dates: Range<LocalDate>, zone: TimeZone, codes: [String: ActivityCode],
-        in database: some SQLExecutor, except booking: String? = nil
+        in database: some SQLExecutor, except source: String? = nil
     ) async throws {
         self.codes = codes
-        for request in try await TimeOffRequest.all(
-            where: "state = 'approved' AND agent = ANY(\(agents)) AND dates && \(sql: dates.array)", in: database)
-        {
+        for request in try await TimeOffStore(database: database).approved(of: agents, during: dates) {
             for date in request.dates where dates.contains(date) {
                 guard let minute = request.from?.minutes else {
                     daysOff[request.agent, default: []].insert(date)
@@ -48,15 +46,14 @@ struct Agenda: Sendable {
                 overlays[request.agent, default: []].append(entry(request.code, date, start, minutes: request.minutes))
             }
         }
-        let rows = try await database.query(
-            "SELECT * FROM bookings WHERE source <> \(booking ?? "") AND agent = ANY(\(agents)) AND starts_at >= \(dates.lowerBound.start(in: zone)) AND starts_at < \(dates.upperBound.start(in: zone))"
-        )
-        for row in rows {
-            let start: Date = try row.get("starts_at")
-            overlays[try row.get("agent"), default: []].append(
-                try AgendaEntry(
-                    date: LocalDate(of: start, in: zone), start: start, end: row.get("ends_at"),
-                    code: ActivityCode.coaching, name: row.get("title"), category: .coaching, link: row.get("link")))
+        let period = dates.lowerBound.start(in: zone)..<dates.upperBound.start(in: zone)
+        for booking in try await BookingStore(database: database).bookings(
+            of: agents, startingIn: period, except: source)
+        {
+            overlays[booking.agent, default: []].append(
+                AgendaEntry(
+                    date: LocalDate(of: booking.startsAt, in: zone), start: booking.startsAt, end: booking.endsAt,
+                    code: ActivityCode.coaching, name: booking.title, category: .coaching, link: booking.link))
         }
         entries = overlays.mapValues { $0.sorted { $0.start < $1.start } }
     }
@@ -64,14 +61,14 @@ struct Agenda: Sendable {
     /// Also reads the day before, whose shifts can reach into the dates.
     static func published(
         for agents: [String], dates: Range<LocalDate>, _ unit: PlanningUnit?, in database: some SQLExecutor,
-        except booking: String? = nil
+        except source: String? = nil
     ) async throws -> Agenda {
         let wider = dates.lowerBound - 1..<dates.upperBound
         return try await Agenda(
             of: agents, dates: wider, zone: unit?.zone ?? .gmt, codes: unit?.codes ?? ActivityCode.builtIn,
-            in: database, except: booking
+            in: database, except: source
         )
-        .adding(Shift.all(where: "is_published AND agent = ANY(\(agents)) AND \(sql: wider.sql)", in: database))
+        .adding(ShiftStore(database: database).published(of: agents, during: wider))
     }
 
     func adding(_ shifts: [Shift]) -> Agenda {
@@ -93,7 +90,8 @@ struct Agenda: Sendable {
                 entries =
                     [overlay]
                     + entries.flatMap { entry in
-                        var (before, after) = (entry, entry)
+                        var before = entry
+                        var after = entry
                         before.end = min(entry.end, overlay.start)
                         after.start = max(entry.start, overlay.end)
                         return [before, after].filter { $0.start < $0.end }

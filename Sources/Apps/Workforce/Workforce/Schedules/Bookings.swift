@@ -74,13 +74,11 @@ package struct Bookings: Sendable {
             throw Problem.conflict(
                 "The agent or the facilitator is not free at that time. Choose one of the offered times.")
         }
-        try await transaction.query(
-            "INSERT INTO bookings SELECT \(source), unnest(\(people)::text[]), \(period.lowerBound), \(period.upperBound), \(title), \(link)"
-        )
+        try await BookingStore(database: transaction).add(period, for: people, source: source, title: title, link: link)
     }
 
     package static func release(_ source: String, in transaction: Transaction) async throws {
-        try await transaction.query("DELETE FROM bookings WHERE source = \(source)")
+        try await BookingStore(database: transaction).delete(source: source)
     }
 
     /// Whoever has a work plan must be at work, and so must the agent. Others are free apart from their appointments.

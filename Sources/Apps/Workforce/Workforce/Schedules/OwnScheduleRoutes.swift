@@ -1,19 +1,10 @@
 import AppCore
 import Cryptography
-import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
 import Planning
 import TandemSDK
-
-/// What an agent would like. The scheduler follows it where that costs next to nothing.
-struct ShiftPreferences: APIModel {
-    static let rules = ["daysOff": FieldRule(count: 0...7, unique: "")]
-    let daysOff: [Weekday]?
-    let earliestStart: ClockTime?
-    let latestEnd: ClockTime?
-}
 
 /// The caller's own published schedule.
 enum OwnScheduleRoutes {
@@ -39,17 +30,17 @@ enum OwnScheduleRoutes {
         let url: String
     }
 
-    private static let (calendarDaysBack, calendarDays) = (14, 112)
+    private static let calendarDaysBack = 14
+    private static let calendarDays = 112
 
     static var routes: [Route] {
-        let (path, own) = ("/my-schedule", Access.permission(.readOwnSchedule))
+        let path = "/my-schedule"
+        let own = Access.permission(.readOwnSchedule)
         return [
             Route(.get, path, "Read your published schedule", access: own, query: Call.periodFields, handler: read),
             Route(.put, "\(path)/preferences", "Set your preferred days off and hours", access: own) {
                 (call, user, input: ShiftPreferences) in
-                try await call.services.database.query(
-                    "INSERT INTO agent_settings VALUES (\(user.id), \(input.encodedText())) ON CONFLICT (agent) DO UPDATE SET preferences = excluded.preferences"
-                )
+                try await AgentSettingsStore(database: call.services.database).setPreferences(input, of: user.id)
                 return input
             },
             Route(
@@ -57,14 +48,12 @@ enum OwnScheduleRoutes {
                 access: own, statuses: [201]
             ) { call, user in
                 let token = Signer.randomID()
-                try await call.services.database.query(
-                    "INSERT INTO agent_settings VALUES (\(user.id), '{}', \(hash(token))) ON CONFLICT (agent) DO UPDATE SET calendar_token = excluded.calendar_token"
-                )
+                try await AgentSettingsStore(database: call.services.database).setCalendarToken(
+                    hash: hash(token), of: user.id)
                 return CalendarLink(url: "\(call.services.settings.baseURL)\(TandemClient.basePath)/calendars/\(token)")
             },
             Route(.delete, "\(path)/calendar-link", "Stop your calendar link", access: own) { call, user in
-                try await call.services.database.query(
-                    "UPDATE agent_settings SET calendar_token = NULL WHERE agent = \(user.id)")
+                try await AgentSettingsStore(database: call.services.database).removeCalendarToken(of: user.id)
                 return NoContent()
             },
             Route(.get, "/calendars/{token}", "Read a schedule as iCalendar", access: .open, output: .bytes) {
@@ -80,11 +69,8 @@ enum OwnScheduleRoutes {
         let unit = try await PlanningUnit.of(agent: user.id, call.services, in: database)
         let timeline = try call.timeline(in: unit?.zone ?? .gmt)
         let agenda = try await Agenda.published(for: [user.id], dates: timeline.dates, unit, in: database)
-        let shifts = try await Shift.all(
-            where: "is_published AND agent = \(user.id) AND \(sql: timeline.dates.sql)", in: database)
-        let settings = try await database.query(
-            "SELECT preferences, calendar_token IS NOT NULL AS has_link FROM agent_settings WHERE agent = \(user.id)"
-        ).first
+        let shifts = try await ShiftStore(database: database).published(of: [user.id], during: timeline.dates)
+        let settings = try await AgentSettingsStore(database: database).settings(of: user.id)
         return try OwnSchedule(
             timeZone: unit?.business.timeZone, today: LocalDate(of: call.services.now, in: timeline.zone),
             weekStart: unit?.business.weekStart ?? .monday, shifts: shifts,
@@ -93,17 +79,16 @@ enum OwnScheduleRoutes {
             paidMinutes: shifts.reduce(0) { $0 + $1.paidMinutes(unit?.codes ?? [:]) },
             timeOffCodes: Activity.list(unit?.codes ?? [:]).filter { $0.category == .timeOff },
             canTrade: user.has(.tradeShifts) && unit?.settings(of: user.id)?.trading.enabled == true,
-            preferences: settings?.json("preferences") ?? ShiftPreferences(json: [:]),
-            hasCalendarLink: settings?.get("has_link") ?? false)
+            preferences: settings?.preferences ?? ShiftPreferences(json: [:]),
+            hasCalendarLink: settings?.hasCalendarLink ?? false)
     }
 
     /// A shift is one event, with its activities in the description. Appointments and time off are events of their own.
     private static func calendar(_ call: Call) async throws -> Response {
         let services = call.services
         guard
-            let agent: String = try await services.database.query(
-                "SELECT agent FROM agent_settings WHERE calendar_token = \(hash(call["token"]))"
-            ).first?.get("agent"),
+            let agent = try await AgentSettingsStore(database: services.database).agent(
+                withCalendarToken: hash(call["token"])),
             try await services.sessions.currentPrincipal(agent)?.has(.readOwnSchedule) == true
         else { throw Problem.notFound("such calendar") }
         let unit = try await PlanningUnit.of(agent: agent, services, in: services.database)
@@ -112,7 +97,8 @@ enum OwnScheduleRoutes {
         let agenda = try await Agenda.published(
             for: [agent], dates: first..<first + calendarDays, unit, in: services.database)
         var file = CalendarFile(name: "Tandem schedule", owner: hash(agent), now: services.now)
-        let (overlays, daysOff) = (agenda.overlays[agent] ?? [], agenda.daysOff[agent] ?? [])
+        let overlays = agenda.overlays[agent] ?? []
+        let daysOff = agenda.daysOff[agent] ?? []
         for date in daysOff.sorted() { file.add(id: "off-\(date)", "Time off", on: date) }
         for overlay in overlays {
             file.add(
@@ -120,10 +106,9 @@ enum OwnScheduleRoutes {
                 during: overlay.start..<overlay.end)
         }
         let clock = Date.ISO8601FormatStyle(timeZone: zone).time(includingFractionalSeconds: false)
-        for shift in try await Shift.all(
-            where: "is_published AND agent = \(agent) AND \(sql: (first..<first + calendarDays).sql)",
-            in: services.database) where !daysOff.contains(shift.date)
-        {
+        let shifts = try await ShiftStore(database: services.database).published(
+            of: [agent], during: first..<first + calendarDays)
+        for shift in shifts where !daysOff.contains(shift.date) {
             let lines = (agenda.entries[agent] ?? []).filter { $0.start < shift.end && $0.end > shift.start }.map {
                 "\(clock.format($0.start).prefix(5)) \($0.name)"
             }

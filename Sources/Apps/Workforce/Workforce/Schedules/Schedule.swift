@@ -15,7 +15,8 @@ struct SolveRequest: APIModel {
             unique: ""),
         "replays": FieldRule(
             .integer(0...6),
-            note: "How often the shifts are replayed and solved again. With 0, the formulas alone decide.", standard: 3),
+            note: "How often the shifts are replayed and solved again. With 0, the formulas alone decide.",
+            standard: 3),
     ]
 
     let generates: Bool
@@ -61,39 +62,9 @@ struct Schedule: APIModel {
 
     var dates: Range<LocalDate> { start..<start + 7 * weeks }
 
-    static func all(where condition: SQL, in database: some SQLExecutor) async throws -> [Schedule] {
-        try await database.query("SELECT *, coalesce(result, 'null') AS outcome FROM schedules WHERE \(sql: condition)")
-            .map {
-                try Schedule(
-                    id: $0.get("id"), businessUnit: $0.get("unit"), start: $0.get("first_day"), weeks: $0.get("weeks"),
-                    description: $0.get("description"),
-                    forecast: $0.optional("forecast"), backlog: $0.json("backlog"), revision: $0.get("revision"),
-                    publishedRevision: $0.optional("published_revision"),
-                    publishedAt: $0.optional("published_at"), checkedRevision: $0.optional("checked_revision"),
-                    percent: $0.get("percent"), step: $0.optional("step"),
-                    error: $0.optional("error"), result: $0.json("outcome"))
-            }
-    }
-
-    static func published(
-        in unit: String, during dates: Range<LocalDate>, _ database: some SQLExecutor
-    ) async throws -> [Schedule] {
-        try await all(
-            where:
-                "unit = \(unit) AND published_at IS NOT NULL AND first_day < \(dates.upperBound) AND first_day + 7 * weeks > \(dates.lowerBound)",
-            in: database)
-    }
-
-    static func read(_ id: Int?, for user: Principal, in database: some SQLExecutor) async throws -> Schedule {
-        guard let found = try await all(where: "id = \(id) AND \(sql: user.ownDivisions)", in: database).first else {
-            throw Problem.notFound("such schedule")
-        }
-        return found
-    }
-
     /// Reads the schedule `{id}` of a request.
     static func load(_ call: Call, _ user: Principal) async throws -> (schedule: Schedule, unit: PlanningUnit) {
-        let schedule = try await read(Int(call["id"]), for: user, in: call.services.database)
+        let schedule = try await ScheduleStore(database: call.services.database).read(Int(call["id"]), for: user)
         return (schedule, try await PlanningUnit(schedule.businessUnit, call.services, in: call.services.database))
     }
 
@@ -104,12 +75,12 @@ struct Schedule: APIModel {
         let (known, unit) = try await load(call, user)
         return try await call.services.database.transaction { transaction in
             try await unit.lock(transaction)
-            let schedule = try await read(known.id, for: user, in: transaction)
+            let schedule = try await ScheduleStore(database: transaction).read(known.id, for: user)
             guard schedule.step == nil else {
                 throw Problem.conflict("The schedule is being solved or checked. Wait, or cancel that.")
             }
             try await body(schedule, unit, transaction)
-            return try await read(known.id, for: user, in: transaction)
+            return try await ScheduleStore(database: transaction).read(known.id, for: user)
         }
     }
 
@@ -121,11 +92,8 @@ struct Schedule: APIModel {
     func demand(
         of unit: PlanningUnit, in database: some SQLExecutor
     ) async throws -> (workloads: [Workload], corrections: [[Double]]) {
-        let source = try await Forecast.all(where: "id = \(forecast)", in: database).first
-        let stored: [String: [Double]] = try await database.query(
-            "SELECT planning_group, corrections FROM schedule_groups WHERE schedule = \(id)"
-        )
-        .reduce(into: [:]) { $0[try $1.get("planning_group")] = try $1.json("corrections", as: [Double].self) }
+        let source = try await ForecastStore(database: database).find(forecast)
+        let stored = try await ScheduleStore(database: database).corrections(of: id)
         return (
             try await unit.workloads(
                 of: source, on: unit.timeline(from: start, weeks: weeks), backlog: backlog, in: database),

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
@@ -70,7 +69,8 @@ enum ShiftRoutes {
     }
 
     static var routes: [Route] {
-        let (path, read) = ("/work-schedules/{id}", Access.permission(.readWorkforce))
+        let path = "/work-schedules/{id}"
+        let read = Access.permission(.readWorkforce)
         let period: [Schema.Field] = [
             .optional("from", LocalDate.schema, "By default the first day."),
             .optional("days", .integer(1...42), "By default 7."),
@@ -103,26 +103,22 @@ enum ShiftRoutes {
     }
 
     @Sendable private static func list(_ call: Call, _ user: Principal) async throws -> ItemList<AgentShifts> {
-        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
+        let (schedule, unit) = try await Schedule.load(call, user)
+        let database = call.services.database
         let dates = try dates(call, schedule, unit)
         // Those who have left the unit are listed while they have shifts.
-        let scheduled: [String] = try await database.query(
-            "SELECT DISTINCT agent FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published"
-        ).map { try $0.get("agent") }
+        let scheduled = try await ShiftStore(database: database).agents(inDraftOf: schedule.id)
         let names = try await Staff.names(of: Array(Set(scheduled).union(unit.members.keys)), in: database)
-        let (wanted, skipped) = (
-            call.query["q"]?.lowercased() ?? "", max(0, call.query["cursor"].flatMap { Int($0) } ?? 0)
-        )
+        let wanted = call.query["q"]?.lowercased() ?? ""
+        let skipped = max(0, call.query["cursor"].flatMap { Int($0) } ?? 0)
         var found = names.filter { id, name in
             call.query["agent"] ?? id == id
                 && (call.query["managementUnit"] ?? unit.members[id]?.unit) == unit.members[id]?.unit
                 && (wanted.isEmpty || "\(id) \(name)".lowercased().contains(wanted))
         }
         if let id = call.query["group"] {
-            let (group, abilities) = (
-                unit.groups.firstIndex { $0.id == id } ?? -1,
-                try await Staff(call.services, division: unit.business.division).abilities(in: unit)
-            )
+            let group = unit.groups.firstIndex { $0.id == id } ?? -1
+            let abilities = try await Staff(call.services, division: unit.business.division).abilities(in: unit)
             found = found.filter { abilities[$0.key]?.contains(group) == true }
         }
         if call.query["warnings"] != nil {
@@ -130,10 +126,8 @@ enum ShiftRoutes {
                 around: schedule, isPublished: false, agents: Array(found.keys), unit, in: database)
             found = found.filter { !all.breaches(of: $0.key).isEmpty }
         }
-        let day = try await Shift.all(
-            where:
-                "schedule = \(schedule.id) AND NOT is_published AND day = \(call.query["byStartOn"].flatMap { LocalDate($0) })",
-            in: database)
+        let day = try await ShiftStore(database: database).draft(
+            of: schedule.id, on: call.query["byStartOn"].flatMap { LocalDate($0) })
         let starts = Dictionary(uniqueKeysWithValues: day.map { ($0.agent, $0.start) })
         let page = found.sorted {
             (starts[$0.key] ?? .distantFuture, $0.value, $0.key) < (starts[$1.key] ?? .distantFuture, $1.value, $1.key)
@@ -141,10 +135,8 @@ enum ShiftRoutes {
         let history = try await WorkHistory(
             around: schedule, isPublished: false, agents: page.map(\.key), unit, in: database)
         let items = page.map { agent, name in
-            let (shifts, daysOff) = (
-                dates.compactMap { history.shifts[agent]?[$0] },
-                dates.filter { history.agenda.daysOff[agent]?.contains($0) == true }
-            )
+            let shifts = dates.compactMap { history.shifts[agent]?[$0] }
+            let daysOff = dates.filter { history.agenda.daysOff[agent]?.contains($0) == true }
             return AgentShifts(
                 agent: agent, name: name, shifts: shifts, daysOff: daysOff,
                 overlays: (history.agenda.overlays[agent] ?? []).filter { dates.contains($0.date) },
@@ -189,37 +181,28 @@ enum ShiftRoutes {
                 if let clash { try expect(false, "start", "overlaps the agent's shift of \(clash.date)") }
                 shifts[shift.agent, default: [:]][shift.date] = shift
             }
-            try await transaction.query(
-                """
-                DELETE FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published
-                    AND (agent, day) IN (SELECT * FROM unnest(\(days.map(\.0))::text[], \(days.map(\.1.description))::date[]))
-                """)
-            try await Shift.insert(input.set, into: schedule.id, isPublished: false, in: transaction)
-            try await transaction.query("UPDATE schedules SET revision = revision + 1 WHERE id = \(schedule.id)")
+            let store = ShiftStore(database: transaction)
+            try await store.delete(days, fromDraftOf: schedule.id)
+            try await store.insert(input.set, into: schedule.id, isPublished: false)
+            try await ScheduleStore(database: transaction).revise(schedule.id)
         }
     }
 
     @Sendable private static func coverage(_ call: Call, _ user: Principal) async throws -> ScheduleCoverage {
-        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
+        let (schedule, unit) = try await Schedule.load(call, user)
+        let database = call.services.database
         let dates = try dates(call, schedule, unit)
-        let (shown, wider) = (
-            Timeline(from: dates.lowerBound, days: dates.count, in: unit.zone), dates.lowerBound - 1..<dates.upperBound
-        )
+        let shown = Timeline(from: dates.lowerBound, days: dates.count, in: unit.zone)
+        let wider = dates.lowerBound - 1..<dates.upperBound
         let first = unit.timeline(from: schedule.start, weeks: schedule.weeks).slot(at: shown.start)
-        let (slots, (workloads, corrections)) = (
-            first..<first + shown.count, try await schedule.demand(of: unit, in: database)
-        )
+        let slots = first..<first + shown.count
+        let (workloads, corrections) = try await schedule.demand(of: unit, in: database)
         let teams = Teams(try await Staff(call.services, division: unit.business.division).abilities(in: unit))
-        let shifts = try await Shift.all(
-            where:
-                "agent = ANY(\(Array(unit.members.keys))) AND \(sql: wider.sql) AND CASE WHEN day < \(schedule.start) THEN is_published ELSE schedule = \(schedule.id) AND NOT is_published END",
-            in: database)
+        let shifts = try await ShiftStore(database: database).planned(
+            in: schedule, of: Array(unit.members.keys), during: wider)
         let agenda = try await Agenda(
             of: Array(unit.members.keys), dates: wider, zone: unit.zone, codes: unit.codes, in: database)
-        let replays: [String: ReplayCounts] = try await database.query(
-            "SELECT planning_group, replay FROM schedule_groups WHERE schedule = \(schedule.id) AND replay IS NOT NULL"
-        )
-        .reduce(into: [:]) { $0[try $1.get("planning_group")] = try $1.json("replay", as: ReplayCounts.self) }
+        let replays = try await ScheduleStore(database: database).replays(of: schedule.id)
         return try await NIOThreadPool.singleton.runIfActive {
             let need = zip(workloads, corrections).map { $0.need(corrections: $1, in: slots) }
             let staffed = teams.coverage(need: need, on: shown, times: agenda.adding(shifts).queueTimes).staffed
@@ -240,8 +223,9 @@ enum ShiftRoutes {
     }
 
     @Sendable private static func export(_ call: Call, _ user: Principal) async throws -> Response {
-        let ((schedule, unit), database) = (try await Schedule.load(call, user), call.services.database)
-        let shifts = try await Shift.all(where: "schedule = \(schedule.id) AND NOT is_published", in: database)
+        let (schedule, unit) = try await Schedule.load(call, user)
+        let database = call.services.database
+        let shifts = try await ShiftStore(database: database).draft(of: schedule.id)
         let names = try await Staff.names(of: Array(Set(shifts.map(\.agent))), in: database)
         let agenda = try await Agenda(
             of: Array(names.keys), dates: schedule.dates, zone: unit.zone, codes: unit.codes, in: database
@@ -250,8 +234,13 @@ enum ShiftRoutes {
         var text = "\u{FEFF}agent,name,date,start,end,activity,paid,work\r\n"
         for (agent, entries) in agenda.entries.sorted(by: { $0.key < $1.key }) {
             for entry in entries {
-                text +=
-                    "\(CSVCell.quoted(agent)),\(CSVCell.quoted(names[agent] ?? agent)),\(entry.date),\(format.format(entry.start)),\(format.format(entry.end)),\(CSVCell.quoted(entry.name)),\(unit.codes[entry.code]?.isPaid ?? false),\(unit.codes[entry.code]?.isWork ?? false)\r\n"
+                let code = unit.codes[entry.code]
+                let cells = [
+                    CSVCell.quoted(agent), CSVCell.quoted(names[agent] ?? agent), "\(entry.date)",
+                    format.format(entry.start), format.format(entry.end), CSVCell.quoted(entry.name),
+                    "\(code?.isPaid ?? false)", "\(code?.isWork ?? false)",
+                ]
+                text += cells.joined(separator: ",") + "\r\n"
             }
         }
         return Response(

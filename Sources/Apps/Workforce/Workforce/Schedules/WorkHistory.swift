@@ -26,13 +26,14 @@ struct WorkHistory: Sendable {
         timeline = unit.timeline(from: schedule.start, weeks: schedule.weeks)
         let dates = schedule.start - 7 * Self.weeksBack..<schedule.dates.upperBound + 7
         agenda = try await Agenda(of: agents, dates: dates, zone: unit.zone, codes: unit.codes, in: database)
-        var sources = try await Schedule.published(in: unit.id, during: dates, database).map { ($0, true) }
+        let schedules = ScheduleStore(database: database)
+        var sources = try await schedules.published(in: unit.id, during: dates).map { ($0, true) }
         if !isPublished {
-            let condition: SQL =
-                "unit = \(unit.id) AND published_at IS NULL AND revision > 1 AND first_day < \(schedule.start) AND first_day >= \(dates.lowerBound) ORDER BY id DESC"
-            sources += try await Schedule.all(where: condition, in: database).map { ($0, false) }
+            sources += try await schedules.drafts(in: unit.id, startingIn: dates.lowerBound..<schedule.start).map {
+                ($0, false)
+            }
         }
-        var weeks: [SQL] = []
+        var weeks: [ShiftStore.Source] = []
         for start in stride(from: dates.lowerBound, to: dates.upperBound, by: 7) {
             guard
                 let (source, isPublished) = ([(schedule, isPublished)] + sources).first(where: {
@@ -40,16 +41,12 @@ struct WorkHistory: Sendable {
                 })
             else { continue }
             knownWeeks.insert(start)
-            weeks.append(
-                "(schedule = \(source.id) AND is_published = \(isPublished) AND \(sql: (start..<start + 7).sql))")
+            weeks.append(ShiftStore.Source(schedule: source.id, isPublished: isPublished, dates: start..<start + 7))
         }
-        let isOwn: SQL = "(\(sql: weeks.joined(" OR ")))"
         // A page at a time, because a large unit has half a million.
         for first in stride(from: 0, to: agents.count, by: 500) {
-            for shift in try await Shift.all(
-                where: "agent = ANY(\(Array(agents[first...].prefix(500)))) AND \(sql: dates.sql) AND \(sql: isOwn)",
-                in: database)
-            {
+            let page = Array(agents[first...].prefix(500))
+            for shift in try await ShiftStore(database: database).shifts(of: page, during: dates, from: weeks) {
                 shifts[shift.agent, default: [:]][shift.date] = shift
             }
         }
@@ -59,9 +56,11 @@ struct WorkHistory: Sendable {
         _ agent: String, until end: LocalDate, since: LocalDate? = nil
     ) -> (record: WorkRecord, breaches: [ScheduleWarning]) {
         guard let member = unit.members[agent], let plan = member.plan else { return (WorkRecord(), []) }
-        let (rules, own) = (unit.rules[plan], shifts[agent] ?? [:])
+        let rules = unit.rules[plan]
+        let own = shifts[agent] ?? [:]
         let origin = (unit.units[member.unit]?.periodStart ?? end).startOfWeek(on: end.weekday)
-        var (record, breaches) = (WorkRecord(), [ScheduleWarning]())
+        var record = WorkRecord()
+        var breaches = [ScheduleWarning]()
         for start in stride(from: timeline.firstDay - 7 * Self.weeksBack, through: end, by: 7) {
             if ((start - origin) / 7).isMultiple(of: rules.periodWeeks) { record = record.startingPeriod() }
             guard start < end else { break }

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import NIOPosix
 import Planning
@@ -7,7 +6,9 @@ import Planning
 /// A schedule's shifts while they are being generated.
 struct ScheduleDraft: Sendable {
     /// Searching stops at this distance from the solver's bound, or after these rounds.
-    private static let (closeEnough, searchRounds, roundAttempts) = (1.003, 10, 100)
+    private static let closeEnough = 1.003
+    private static let searchRounds = 10
+    private static let roundAttempts = 100
 
     let teams: Teams
     private(set) var history: WorkHistory
@@ -18,8 +19,9 @@ struct ScheduleDraft: Sendable {
     let from: LocalDate
 
     init(
-        _ schedule: Schedule, _ request: SolveRequest, _ unit: PlanningUnit, _ staff: Staff, in database: Database
+        _ schedule: Schedule, _ request: SolveRequest, _ unit: PlanningUnit, _ staff: Staff, _ services: Services
     ) async throws {
+        let database = services.database
         let teams = Teams(staff.abilities(in: unit))
         self.teams = teams
         from = max(request.from ?? schedule.start, schedule.start)
@@ -28,10 +30,7 @@ struct ScheduleDraft: Sendable {
         }.sorted()
         history = try await WorkHistory(
             around: schedule, isPublished: false, agents: Array(teams.team.keys), unit, in: database)
-        preferences = try await database.query(
-            "SELECT agent, preferences FROM agent_settings WHERE agent = ANY(\(agents))"
-        )
-        .reduce(into: [:]) { $0[try $1.get("agent")] = try $1.json("preferences", as: ShiftPreferences.self) }
+        preferences = try await AgentSettingsStore(database: database).preferences(of: agents, services)
     }
 
     private var timeline: Timeline { history.timeline }
@@ -96,7 +95,8 @@ struct ScheduleDraft: Sendable {
         let breaking = agents.count { !history.breaches(of: $0).isEmpty }
         if breaking > 0 {
             result.notes.append(
-                "The shifts of \(breaking) \(breaking == 1 ? "agent" : "agents") miss a rule of the work plan. The timeline marks them."
+                "The shifts of \(breaking) \(breaking == 1 ? "agent" : "agents") miss a rule of the work plan. "
+                    + "The timeline marks them."
             )
         }
     }

@@ -39,8 +39,12 @@ struct ScheduleReplay: Sendable {
         let time: Double
     }
 
-    /// Days are replayed together up to this many contacts. Small schedules are replayed several times, to reach the second figure.
-    private static let (chunkContacts, wantedContacts, runLimit, dayLimit) = (25_000.0, 8_000.0, 5, 200_000.0)
+    /// Days are replayed together up to this many contacts. Small schedules are replayed several times, to reach the
+    /// second figure.
+    private static let chunkContacts = 25_000.0
+    private static let wantedContacts = 8_000.0
+    private static let runLimit = 5
+    private static let dayLimit = 200_000.0
     /// The time from an offer to its answer.
     private static let ringSeconds = 3.0
     private static let shortAbandonSeconds = 5.0
@@ -61,7 +65,8 @@ struct ScheduleReplay: Sendable {
         for day in timeline.dates.map(timeline.slots) {
             guard volume(in: day) <= Self.dayLimit else {
                 throw Problem.conflict(
-                    "A day has more than \(Int(Self.dayLimit)) contacts, which is too many to replay. Solve without replays."
+                    "A day has more than \(Int(Self.dayLimit)) contacts, which is too many to replay. Solve without "
+                        + "replays."
                 )
             }
             if let last = chunks.last, volume(in: last.lowerBound..<day.upperBound) <= Self.chunkContacts {
@@ -94,7 +99,9 @@ struct ScheduleReplay: Sendable {
     private func scenario(
         _ slots: Range<Int>, _ agenda: Agenda, _ teams: Teams, _ given: SeededRandom
     ) -> ([Contact], [UInt8]) {
-        var (random, contacts, list) = (given, [Contact](), [UInt8]())
+        var random = given
+        var contacts = [Contact]()
+        var list = [UInt8]()
         func exponential() -> Double { -log(1 - Double.random(in: 0..<1, using: &random)) }
         func seconds(_ value: Double) -> JSONValue { .number(value.rounded(places: 3)) }
         for (index, (_, group)) in unit.groups.enumerated() where setup.queues[group.queue] != nil {
@@ -124,7 +131,8 @@ struct ScheduleReplay: Sendable {
                 }
             }
         }
-        var (controls, present): ([JSONValue], Set<String>) = ([], [])
+        var controls: [JSONValue] = []
+        var present: Set<String> = []
         for (agent, team) in teams.team.sorted(by: { $0.key < $1.key }) where !teams.groups[team].isEmpty {
             let shrinkage = teams.groups[team].map { workloads[$0].shrinkage }.sum / Double(teams.groups[team].count)
             var times = RangeSet<Double>()
@@ -156,9 +164,11 @@ struct ScheduleReplay: Sendable {
                 (result[name]?.list ?? []).compactMap(\.list).map { (Int($0[1].text ?? "") ?? -1, $0[0].number ?? 0) },
                 uniquingKeysWith: min)
         }
-        let (starts, abandons) = (firstTimes("starts"), firstTimes("abandoned"))
+        let starts = firstTimes("starts")
+        let abandons = firstTimes("abandoned")
         for (id, contact) in contacts.enumerated() {
-            let (slot, target) = (Int(contact.time / Timeline.slotSeconds), workloads[contact.group].targetSeconds)
+            let slot = Int(contact.time / Timeline.slotSeconds)
+            let target = workloads[contact.group].targetSeconds
             // Counting only the answered ones of the last hours would flatter the result.
             guard contact.time + target <= end,
                 abandons[id].map({ $0 - contact.time >= Self.shortAbandonSeconds }) ?? true

@@ -5,7 +5,8 @@ import JSONDocuments
 import NIOPosix
 import Planning
 
-/// Generates a schedule's shifts, and corrects the need by replays. Nothing is stored before the end, so a run can be repeated or cancelled.
+/// Generates a schedule's shifts, and corrects the need by replays. Nothing is stored before the end, so a run can be
+/// repeated or cancelled.
 struct SolveJob: Sendable {
     private struct Round {
         let draft: ScheduleDraft
@@ -15,12 +16,22 @@ struct SolveJob: Sendable {
         let paidMinutes: Int
     }
 
+    private struct Outcome {
+        /// Nil if the shifts were only checked.
+        let draft: ScheduleDraft?
+        let corrections: [[Double]]
+        /// Nil without a replay.
+        let counts: [ReplayCounts]?
+    }
+
     static let name = "workforce.solve"
-    private static let (attempts, seconds) = (3, 3 * 3_600.0)
+    private static let attempts = 3
+    private static let seconds = 3 * 3_600.0
     /// Replays vary, so a round must beat its goal by this much to count as meeting it.
     private static let margin = 0.01
 
     let services: Services
+    private var schedules: ScheduleStore { ScheduleStore(database: services.database) }
 
     var kind: JobKind {
         // The further attempts only record the failure.
@@ -38,15 +49,13 @@ struct SolveJob: Sendable {
                     group.addTask {
                         repeat {
                             try await Task.sleep(for: .seconds(1))
-                        } while try await !services.database.query("SELECT FROM schedules WHERE run = \(job.key)")
-                            .isEmpty
+                        } while try await schedules.isRunning(job.key)
                     }
                     try await group.next()
                     group.cancelAll()
                 }
             } catch let problem as Problem where problem.status < 500 {
-                try await services.database.query(
-                    "UPDATE schedules SET run = NULL, step = NULL, error = \(problem.detail) WHERE run = \(job.key)")
+                try await schedules.failRun(job.key, error: problem.detail)
             }
             return .done
         }
@@ -54,14 +63,11 @@ struct SolveJob: Sendable {
 
     private func solve(_ run: String) async throws {
         let database = services.database
-        guard let schedule = try await Schedule.all(where: "run = \(run)", in: database).first,
-            let request: SolveRequest = try await database.query("SELECT request FROM schedules WHERE run = \(run)")
-                .first?.json("request")
-        else { return }
+        guard let (schedule, request) = try await schedules.find(run: run) else { return }
         let unit = try await PlanningUnit(schedule.businessUnit, services, in: database)
         let staff = try await Staff(services, division: unit.business.division)
         let (workloads, stored) = try await schedule.demand(of: unit, in: database)
-        var draft = try await ScheduleDraft(schedule, request, unit, staff, in: database)
+        var draft = try await ScheduleDraft(schedule, request, unit, staff, services)
         let replay = ScheduleReplay(
             unit: unit, setup: staff.setup.keeping(queues: unit.groups.map(\.document.queue)), workloads: workloads,
             timeline: draft.history.timeline)
@@ -69,9 +75,8 @@ struct SolveJob: Sendable {
         func reporter(_ stage: Int, _ step: String) -> (Double) async throws -> Void {
             { share in
                 try Task.checkCancellation()
-                try await database.query(
-                    "UPDATE schedules SET percent = \(Int(100 * (Double(stage) + share) / Double(stages))), step = \(step) WHERE run = \(run)"
-                )
+                try await schedules.setProgress(
+                    percent: Int(100 * (Double(stage) + share) / Double(stages)), step: step, of: run)
             }
         }
         var corrections = request.generates && request.replays == 0 ? stored.map { _ in [] } : stored
@@ -114,32 +119,30 @@ struct SolveJob: Sendable {
             isChecked
             ? try await replay.run(
                 draft.agenda, draft.teams, seed: 0, progress: reporter(stages - 1, "Checking by replay")) : nil
-        try await database.transaction { transaction in
+        let outcome = Outcome(draft: request.generates ? draft : nil, corrections: corrections, counts: counts)
+        try await store(outcome, of: run, schedule, unit)
+    }
+
+    private func store(_ outcome: Outcome, of run: String, _ schedule: Schedule, _ unit: PlanningUnit) async throws {
+        try await services.database.transaction { transaction in
+            let store = ScheduleStore(database: transaction)
             try await unit.lock(transaction)
-            guard let current = try await Schedule.all(where: "run = \(run) FOR UPDATE", in: transaction).first else {
-                return
-            }
+            guard let current = try await store.lock(run: run) else { return }
             guard current.revision == schedule.revision else {
                 throw Problem.conflict("Agents traded shifts during the run. Start it again.")
             }
-            if request.generates {
-                try await transaction.query(
-                    "DELETE FROM shifts WHERE schedule = \(schedule.id) AND NOT is_published AND agent = ANY(\(draft.agents)) AND day >= \(draft.from)"
-                )
-                try await Shift.insert(draft.generated, into: schedule.id, isPublished: false, in: transaction)
-                try await transaction.query(
-                    "UPDATE schedules SET revision = revision + 1, result = \(draft.result.encodedText()) WHERE id = \(schedule.id)"
-                )
+            if let draft = outcome.draft {
+                let shifts = ShiftStore(database: transaction)
+                try await shifts.delete(fromDraftOf: schedule.id, of: draft.agents, from: draft.from)
+                try await shifts.insert(draft.generated, into: schedule.id, isPublished: false)
+                try await store.setResult(draft.result, of: schedule.id)
             }
-            try await transaction.query("DELETE FROM schedule_groups WHERE schedule = \(schedule.id)")
+            try await store.deleteGroups(of: schedule.id)
             for (index, group) in unit.groups.enumerated() {
-                try await transaction.query(
-                    "INSERT INTO schedule_groups VALUES (\(schedule.id), \(group.id), \(corrections[index].map { $0.rounded(places: 2) }.encodedText()), \(counts?[index].encodedText()))"
-                )
+                try await store.addGroup(
+                    group.id, corrections: outcome.corrections[index], replay: outcome.counts?[index], to: schedule.id)
             }
-            try await transaction.query(
-                "UPDATE schedules SET run = NULL, step = NULL, percent = 100, checked_revision = CASE WHEN \(isChecked) THEN revision END WHERE id = \(schedule.id)"
-            )
+            try await store.finishRun(of: schedule.id, isChecked: outcome.counts != nil)
         }
     }
 }
