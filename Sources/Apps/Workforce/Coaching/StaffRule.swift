@@ -65,7 +65,7 @@ extension Principal {
     /// Returns the division of an agent whom the user may manage.
     func division(ofAgent id: String, at pointer: String, _ services: Services) async throws -> String {
         do {
-            let division = try await services.cluster.client(for: self).json("agents/\(id)")["division"]?.text ?? ""
+            let division = try await services.cluster.client(for: self).agent(id).division ?? ""
             if seesAllDivisions || divisions.contains(division) { return division }
         } catch let error as TandemError where error.status == 404 || error.status == 403 {
             // The same refusal as for another division.

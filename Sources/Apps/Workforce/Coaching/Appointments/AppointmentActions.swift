@@ -1,6 +1,7 @@
 import Alerts
 import AppCore
 import Database
+import Foundation
 import JSONDocuments
 import Planning
 import TandemSDK

@@ -111,7 +111,7 @@ struct Analysis {
                 guard !text.isEmpty else { continue }
                 let time = recording.startedAt + Double(offset) / Double(WAV.rate)
                 let agent = conversation.segments.last {
-                    $0.role == "owner" && $0.connectedAt ?? .distantFuture <= time + 1
+                    $0.roleValue == .owner && $0.connectedAt ?? .distantFuture <= time + 1
                 }?.agent
                 var line = TranscriptLine(
                     index == 0 ? .customer : .agent, agent: index == 0 ? nil : agent, time: time, text: text)

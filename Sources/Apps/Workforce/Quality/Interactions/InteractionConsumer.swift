@@ -13,11 +13,11 @@ struct InteractionConsumer: FeedConsumer {
     let services: Services
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let ends = events.filter { $0.type == "com.tandem.conversation.ended.v1" }
+        let ends = events.filter { $0.typeValue == .conversationEnded }
         let store = InteractionStore(services, in: transaction)
         try await store.add(ends.map { (String($0.subject.trimmingPrefix("conversation/")), $0.time) })
-        let handled = events.filter { $0.type == "com.tandem.queue.handled.v1" }.compactMap {
-            $0.document["data"]?["conversation"]?.text
+        let handled = events.filter { $0.typeValue == .queueHandled }.compactMap {
+            $0.document.string(at: "data", "conversation")
         }
         if !handled.isEmpty {
             try await store.wakeNew(conversations: handled)
@@ -31,8 +31,7 @@ struct InteractionConsumer: FeedConsumer {
         let from = max(newest, services.now - Self.catchUpPeriod)
         var cursor: String?
         repeat {
-            let page: Page<Conversation> = try await cluster.get(
-                ["conversations"], query: ["state": "ended", "limit": "500", "cursor": cursor])
+            let page = try await cluster.conversations(state: .ended, after: cursor, limit: 500)
             let ends = page.items.compactMap { one in one.endedAt.flatMap { $0 > from ? (one.id, $0) : nil } }
             try await database.transaction { try await InteractionStore(services, in: $0).add(ends) }
             cursor = page.nextCursor

@@ -22,7 +22,7 @@ struct InteractionFacts {
         self.conversation = conversation
         ended = end
         segments = conversation.segments.filter {
-            $0.role == "owner" && $0.connectedAt.map { $0 > previous ?? .distantPast && $0 <= end + 1 } == true
+            $0.roleValue == .owner && $0.connectedAt.map { $0 > previous ?? .distantPast && $0 <= end + 1 } == true
         }
         // Only these cases need the messages.
         let messages =
@@ -35,15 +35,13 @@ struct InteractionFacts {
             : [messages.first?.time, segments.first?.connectedAt, end].compactMap(\.self).min() ?? end
     }
 
-    var isWrappingUp: Bool { segments.contains { $0.state != "completed" } }
+    var isWrappingUp: Bool { segments.contains { $0.stateValue != .completed } }
 
     static func groups(of agents: [String], _ stores: QualityStores) async throws -> [String] {
         var all: [String] = []
         for agent in agents {
             all += try await groups.value(for: agent, now: stores.services.now) {
-                do {
-                    return try await stores.cluster.json("agents/\(agent)")["groups"]?.list?.compactMap(\.text) ?? []
-                } catch let error as TandemError where error.status == 404 { return [] }
+                try await stores.cluster.ifPresent { try await $0.agent(agent) }?.groups ?? []
             }
         }
         return all
@@ -53,7 +51,7 @@ struct InteractionFacts {
     /// dropped.
     func store(_ stores: QualityStores) async throws {
         let services = stores.services
-        guard conversation.mediaType != "workitem", !segments.isEmpty || hasCustomerMessage else {
+        guard conversation.mediaTypeValue != .workitem, !segments.isEmpty || hasCustomerMessage else {
             try await InteractionStore(services).delete(id)
             return
         }

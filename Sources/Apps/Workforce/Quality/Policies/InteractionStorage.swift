@@ -161,8 +161,6 @@ struct InteractionStorage {
 extension TandemClient {
     fileprivate func hasLegalHold(on customer: String?) async throws -> Bool {
         guard let customer else { return false }
-        do { return try await json("customers/\(customer)/legal-hold")["active"]?.flag == true } catch let error
-            as TandemError where error.status == 404
-        { return false }
+        return try await ifPresent { try await $0.legalHold(onCustomer: customer) }?.active == true
     }
 }

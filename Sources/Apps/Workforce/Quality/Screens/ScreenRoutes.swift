@@ -79,9 +79,9 @@ struct ScreenRoutes: Sendable {
 
     private func plan(for reader: ConversationReader) async throws -> ScreenRecordingPlan {
         let conversation = try await stores.cluster.conversation(reader.conversation)
-        guard conversation.mediaType != "workitem",
+        guard conversation.mediaTypeValue != .workitem,
             let segment = conversation.segments.last(where: {
-                $0.agent == reader.user.id && $0.role == "owner" && ["connected", "wrapUp"].contains($0.state)
+                $0.agent == reader.user.id && $0.roleValue == .owner && [.connected, .wrapUp].contains($0.stateValue)
             })
         else {
             return ScreenRecordingPlan()
@@ -93,7 +93,7 @@ struct ScreenRoutes: Sendable {
         let matched = try await stores.policies(matching: .open(part)).map(\.document)
         let screens =
             matched.contains(where: \.delete)
-            ? [] : matched.compactMap(\.screens).filter { segment.state == "connected" || $0.includesWrapUp }
+            ? [] : matched.compactMap(\.screens).filter { segment.stateValue == .connected || $0.includesWrapUp }
 
         let isPaused =
             if let isSuspended = try await Calls.isRecordingSuspended(in: conversation, services) { isSuspended } else {

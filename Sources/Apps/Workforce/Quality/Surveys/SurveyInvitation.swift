@@ -32,19 +32,17 @@ struct SurveyInvitation {
         self.interaction = interaction
         self.form = form
         self.stores = stores
-        var profile = JSONValue.null
-        do {
-            if conversation.customerId != nil, conversation.customerUnverified != true {
-                profile = try await stores.cluster.json("conversations/\(conversation.id)/customer")
-            }
-        } catch let error as TandemError where error.status == 404 {
-            // The customer is being erased.
+        var profile: Customer?
+        if conversation.customerId != nil, conversation.customerUnverified != true {
+            // A customer who is being erased is not found.
+            profile = try await stores.cluster.ifPresent { try await $0.customer(ofConversation: conversation.id) }
         }
-        let addresses = ["email", "phone"].flatMap {
-            [conversation.customer?[$0], profile[$0 + "s"]?.list?.first?.text]
-        }.compactMap(\.self)
+        let addresses = [
+            conversation.customer?["email"], profile?.emails?.first, conversation.customer?["phone"],
+            profile?.phones?.first,
+        ].compactMap(\.self)
         var values = [Self.linkName: "\(stores.services.settings.baseURL)\(TandemClient.basePath)/survey/\(token)"]
-        values["name"] = profile["name"]?.text ?? conversation.attributes["visitorName"]
+        values["name"] = profile?.name ?? conversation.attributes["visitorName"]
         do {
             message = try await stores.messages.prepare(
                 from: settings.account, toOneOf: addresses, template: settings.template, or: Self.standard,

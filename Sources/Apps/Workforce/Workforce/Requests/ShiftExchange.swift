@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import Planning
 
 /// The exchange of a matched trade's shifts.
 struct ShiftExchange {
