@@ -30,7 +30,7 @@ struct AssignmentStore {
     }
 
     func find(_ id: Int?, for user: Principal) async throws -> LearningAssignment? {
-        try await rows("id = \(id) AND \(sql: isVisible(to: user))").first?.decode()
+        try await rows("id = \(id) AND \(sql: isVisible(to: user))").first?.decode(LearningAssignment.self)
     }
 
     func page(

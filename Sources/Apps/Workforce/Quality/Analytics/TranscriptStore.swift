@@ -23,7 +23,7 @@ struct TranscriptStore {
     /// Returns an empty transcript if none is stored.
     func read(_ interaction: Int) async throws -> Transcript {
         try await database.query("SELECT transcript FROM quality_transcripts WHERE interaction = \(interaction)").first?
-            .decode("transcript") ?? Transcript()
+            .decode("transcript", as: Transcript.self) ?? Transcript()
     }
 
     func read(_ interactions: [Int]) async throws -> [Int: Transcript] {

@@ -75,7 +75,7 @@ struct EvaluationStore {
     }
 
     func calibration(_ id: String) async throws -> CalibrationSummary? {
-        try await calibrationRows("calibration = \(id)", before: .max, limit: 1).first?.decode()
+        try await calibrationRows("calibration = \(id)", before: .max, limit: 1).first?.decode(CalibrationSummary.self)
     }
 
     func evaluations(inCalibration id: String, for user: Principal) async throws -> [StoredEvaluation] {
@@ -98,7 +98,7 @@ struct EvaluationStore {
             FROM (SELECT \(new.agent)::text AS agent) AS given ON CONFLICT DO NOTHING RETURNING id
             """)
         guard let id: Int = try added.first?.get("id") else { return nil }
-        return try await rows("id = \(id)").first?.decode()
+        return try await rows("id = \(id)").first?.decode(EvaluationSummary.self)
     }
 
     func saveDraft(_ sheet: ScoreSheet, state: EvaluationSummary.State, of id: Int) async throws {

@@ -48,7 +48,7 @@ struct FormVersionStore {
     }
 
     func latest(of id: String) async throws -> EvaluationFormVersion? {
-        try await rows("form = \(id)", limit: 1).first?.decode()
+        try await rows("form = \(id)", limit: 1).first?.decode(EvaluationFormVersion.self)
     }
 
     func list(of id: String) async throws -> [EvaluationFormVersion] {

@@ -93,14 +93,18 @@ struct InteractionStore {
 
     // MARK: Reading
 
-    func find(_ id: Int) async throws -> QualityInteraction? { try await rows("id = \(id)").first?.decode() }
+    func find(_ id: Int) async throws -> QualityInteraction? {
+        try await rows("id = \(id)").first?.decode(QualityInteraction.self)
+    }
 
     /// Returns nil for an unreadable interaction too, so that it does not stop a batch.
     func findReadable(_ id: Int) async throws -> QualityInteraction? {
         try await rows("id = \(id)").decodeReadable(QualityInteraction.self, services).first
     }
 
-    func lock(_ id: Int) async throws -> QualityInteraction? { try await rows("id = \(id) FOR UPDATE").first?.decode() }
+    func lock(_ id: Int) async throws -> QualityInteraction? {
+        try await rows("id = \(id) FOR UPDATE").first?.decode(QualityInteraction.self)
+    }
 
     /// - Throws: a 404 ``Problem`` unless the user may see it.
     func read(_ id: Int?, for user: Principal) async throws -> QualityInteraction {
@@ -115,7 +119,7 @@ struct InteractionStore {
             """
             SELECT \(sql: Self.columns), is_new, revision, analysed, exported FROM quality_interactions WHERE id = \(id)
             """
-        ).first?.decode()
+        ).first?.decode(Progress.self)
     }
 
     func list(conversation: String, for user: Principal) async throws -> [QualityInteraction] {
@@ -282,7 +286,7 @@ struct InteractionStore {
     func lockIfArchivingIsDue(_ id: Int) async throws -> QualityInteraction.Storage? {
         try await database.query(
             "SELECT storage FROM quality_interactions WHERE id = \(id) AND archive_at <= \(services.now) FOR UPDATE"
-        ).first?.decode("storage")
+        ).first?.decode("storage", as: QualityInteraction.Storage.self)
     }
 
     func delete(_ id: Int) async throws {

@@ -39,7 +39,7 @@ struct ScreenStore {
             SELECT * FROM screen_parts
             WHERE id = \(id) AND conversation = \(conversation) AND agent = \(agent) FOR UPDATE
             """
-        ).first?.decode()
+        ).first?.decode(ScreenPart.self)
     }
 
     func addPart(to conversation: String, agent: String, monitor: Int, startedAt: Date) async throws -> ScreenPart {

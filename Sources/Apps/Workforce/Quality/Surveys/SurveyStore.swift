@@ -52,7 +52,9 @@ struct SurveyStore {
         database = transaction ?? services.database
     }
 
-    func find(token: String) async throws -> Survey? { try await rows("token = \(token.digest)").first?.decode() }
+    func find(token: String) async throws -> Survey? {
+        try await rows("token = \(token.digest)").first?.decode(Survey.self)
+    }
 
     func response(to interaction: Int) async throws -> SurveyResponse? {
         try await responses(in: rows("interaction = \(interaction)"), limit: 1).items.first

@@ -32,16 +32,16 @@ struct ForecastStore {
         return try row.decode()
     }
 
-    func find(_ id: Int?) async throws -> Forecast? { try await rows("id = \(id)").first?.decode() }
+    func find(_ id: Int?) async throws -> Forecast? { try await rows("id = \(id)").first?.decode(Forecast.self) }
 
     func find(_ id: Int, in unit: String) async throws -> Forecast? {
-        try await rows("id = \(id) AND unit = \(unit)").first?.decode()
+        try await rows("id = \(id) AND unit = \(unit)").first?.decode(Forecast.self)
     }
 
     func newest(in unit: String, covering date: LocalDate) async throws -> Forecast? {
         try await rows(
             "unit = \(unit) AND first_day <= \(date) AND first_day + 7 * weeks > \(date) ORDER BY id DESC LIMIT 1"
-        ).first?.decode()
+        ).first?.decode(Forecast.self)
     }
 
     func page(

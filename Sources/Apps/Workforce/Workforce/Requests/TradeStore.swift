@@ -17,10 +17,10 @@ struct TradeStore {
         database = transaction ?? services.database
     }
 
-    func find(_ id: Int) async throws -> ShiftTrade? { try await rows("id = \(id)").first?.decode() }
+    func find(_ id: Int) async throws -> ShiftTrade? { try await rows("id = \(id)").first?.decode(ShiftTrade.self) }
 
     func find(_ id: Int?, for user: Principal) async throws -> ShiftTrade? {
-        try await rows("id = \(id) AND \(sql: isVisible(to: user))").first?.decode()
+        try await rows("id = \(id) AND \(sql: isVisible(to: user))").first?.decode(ShiftTrade.self)
     }
 
     func page(

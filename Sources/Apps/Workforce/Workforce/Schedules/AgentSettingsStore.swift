@@ -19,7 +19,9 @@ struct AgentSettingsStore {
 
     let database: any SQLExecutor
 
-    func settings(of agent: String) async throws -> AgentSettings? { try await rows(of: [agent]).first?.decode() }
+    func settings(of agent: String) async throws -> AgentSettings? {
+        try await rows(of: [agent]).first?.decode(AgentSettings.self)
+    }
 
     func preferences(of agents: [String], _ services: Services) async throws -> [String: ShiftPreferences] {
         try await rows(of: agents).decodeReadable(AgentSettings.self, key: "agent", services).reduce(into: [:]) {

@@ -138,10 +138,14 @@ struct ScheduleStore {
     }
 
     func find(run: String) async throws -> (schedule: Schedule, request: SolveRequest)? {
-        try await rows("run = \(run)").first.map { try ($0.decode(), $0.decode("request")) }
+        try await rows("run = \(run)").first.map {
+            try ($0.decode(Schedule.self), $0.decode("request", as: SolveRequest.self))
+        }
     }
 
-    func lock(run: String) async throws -> Schedule? { try await rows("run = \(run) FOR UPDATE").first?.decode() }
+    func lock(run: String) async throws -> Schedule? {
+        try await rows("run = \(run) FOR UPDATE").first?.decode(Schedule.self)
+    }
 
     func setProgress(percent: Int, step: String, of run: String) async throws {
         try await database.query("UPDATE schedules SET percent = \(percent), step = \(step) WHERE run = \(run)")

@@ -88,7 +88,7 @@ struct ShiftStore {
             WHERE own.schedule = \(schedule.id) AND NOT own.is_published AND other.is_published
                 AND unit <> \(schedule.businessUnit) LIMIT 1
             """
-        ).first?.decode()
+        ).first?.decode(AgentDay.self)
     }
 
     /// Returns each agent's first day that differs.
