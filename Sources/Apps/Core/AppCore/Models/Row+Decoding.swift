@@ -10,7 +10,10 @@ extension Row {
     /// An `SQLResult` is read as such, an enum by its raw string, and any other type from JSON.
     /// - Throws: `UnreadableData`, which names the model and the column.
     package func decode<Model: Decodable>(_ type: Model.Type = Model.self) throws -> Model {
-        try Model(from: RowDecoder(row: self, model: type))
+        if let optional = type as? any OptionalValue.Type, let model = try decode(optional.wrapped) as? Model {
+            return model
+        }
+        return try Model(from: RowDecoder(row: self, model: type))
     }
 
     /// Decodes one column, as `decode(_:)` does for a property.
@@ -45,6 +48,15 @@ extension [Row] {
             page.decodeReadable(Item.self, key: key, services), nextCursor: count > limit ? page.last?.get(cursor) : nil
         )
     }
+}
+
+/// In `rows.first?.decode()`, Swift infers an `Optional` as the type to decode.
+private protocol OptionalValue {
+    static var wrapped: any Decodable.Type { get }
+}
+
+extension Optional: OptionalValue where Wrapped: Decodable {
+    fileprivate static var wrapped: any Decodable.Type { Wrapped.self }
 }
 
 private struct RowDecoder: Decoder {
@@ -84,16 +96,17 @@ private struct RowDecoder: Decoder {
 
     private static func parse<Value: Decodable>(_ text: String) throws -> Value {
         if Value.self == String.self, let value = text as? Value { return value }
-        if let type = Value.self as? any SQLResult.Type {
-            guard let value = type.init(sqlText: text) as? Value else { throw unknownValue }
+        let plain: any Decodable.Type = (Value.self as? any OptionalValue.Type)?.wrapped ?? Value.self
+        if let type = plain as? any SQLResult.Type {
+            guard let parsed = type.init(sqlText: text), let value = parsed as? Value else { throw unknownValue }
             return value
         }
-        if let type = Value.self as? any RawRepresentable<String>.Type {
-            guard let value = type.init(rawValue: text) as? Value else { throw unknownValue }
+        if let type = plain as? any RawRepresentable<String>.Type {
+            guard let parsed = type.init(rawValue: text), let value = parsed as? Value else { throw unknownValue }
             return value
         }
         // The parser keeps the order of members, which a decoder would lose.
-        if Value.self == JSONValue.self, let value = try JSONParser.parse(Array(text.utf8)) as? Value { return value }
+        if plain == JSONValue.self, let value = try JSONParser.parse(Array(text.utf8)) as? Value { return value }
         return try TandemJSON.decode(from: Array(text.utf8))
     }
 
@@ -114,7 +127,9 @@ private struct Columns<Key: CodingKey>: KeyedDecodingContainerProtocol {
         try decoder.value(in: column(key))
     }
 
-    func nestedContainer<Nested: CodingKey>(keyedBy type: Nested.Type, forKey key: Key) throws
+    func nestedContainer<Nested: CodingKey>(
+        keyedBy type: Nested.Type, forKey key: Key
+    ) throws
         -> KeyedDecodingContainer<Nested>
     { throw decoder.mismatch }
 
