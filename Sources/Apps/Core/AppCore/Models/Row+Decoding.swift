@@ -32,9 +32,16 @@ extension [Row] {
     package func decodeReadable<Model: Decodable>(
         _ type: Model.Type = Model.self, key: String = "id", _ services: Services
     ) throws -> [Model] {
+        try decodeReadable(key: key, services) { try $0.decode(type) }
+    }
+
+    /// Does the same for a model that `decode` builds from its row.
+    package func decodeReadable<Model>(
+        key: String = "id", _ services: Services, with decode: (Row) throws -> Model
+    ) throws -> [Model] {
         try compactMap { row in
             let id = try row.get(key, as: String.self)
-            return services.decodeOrReport("\(type) \(id)") { try row.decode(type) }
+            return services.decodeOrReport("\(Model.self) \(id)") { try decode(row) }
         }
     }
 
