@@ -30,7 +30,8 @@ package enum Dashboards: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.routes +=
-            SavedRoutes<SavedView>().routes + SavedRoutes<Dashboard>().routes + SavedRoutes<TaskView>().routes
-        registry.routes += SavedRoutes<ListeningView>().routes
+            SavedRoutes<SavedView>(services).routes + SavedRoutes<Dashboard>(services).routes
+            + SavedRoutes<TaskView>(services).routes
+        registry.routes += SavedRoutes<ListeningView>(services).routes
     }
 }

@@ -1,4 +1,3 @@
-import Alerts
 import AppCore
 import Database
 
@@ -48,18 +47,14 @@ package enum ReportExports: Feature {
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
-        let rows = try await transaction.query("DELETE FROM report_schedules WHERE owner = \(id) RETURNING id")
-        let schedules: [String] = try rows.map { try $0.get("id") }
-        try await services.jobs.delete(ScheduleJob.name, keys: schedules, in: transaction)
-        for schedule in schedules {
-            try await AlertInbox(services).resolve(ScheduleJob.alertKey(schedule), in: transaction)
-        }
+        try await ScheduleStore(services: services).deleteAll(of: id, in: transaction)
         try await ExportStore(services: services).expireAll(of: id, in: transaction)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let store = ExportStore(services: services)
-        registry.routes += ExportRoutes(store: store).routes + ScheduleRoutes(services: services).routes
+        registry.routes +=
+            ExportRoutes(store: store).routes + ScheduleRoutes(store: ScheduleStore(services: services)).routes
         registry.jobs += [ExportRun.job(store), store.expiryJob, ScheduleJob(store: store).kind]
     }
 }

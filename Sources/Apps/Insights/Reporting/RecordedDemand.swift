@@ -5,7 +5,7 @@ import Foundation
 /// The contacts of queues and the statuses of agents, for planning.
 package struct RecordedDemand: Sendable {
     /// All of them count at the contact's arrival.
-    package struct Counts: Sendable {
+    package struct Counts: Decodable, Sendable {
         package var offered = 0.0
         package var handled = 0.0
         package var handleSeconds = 0.0
@@ -16,10 +16,11 @@ package struct RecordedDemand: Sendable {
         package init() {}
 
         package mutating func add(_ other: Counts) {
-            (offered, handled, handleSeconds) = (
-                offered + other.offered, handled + other.handled, handleSeconds + other.handleSeconds
-            )
-            (rated, inTarget) = (rated + other.rated, inTarget + other.inTarget)
+            offered += other.offered
+            handled += other.handled
+            handleSeconds += other.handleSeconds
+            rated += other.rated
+            inTarget += other.inTarget
         }
     }
 
@@ -33,6 +34,21 @@ package struct RecordedDemand: Sendable {
         package var isOnQueue: Bool { activity == "onQueue" }
     }
 
+    private struct Quarter: Decodable {
+        let start: Date
+        let queue: String
+        let media: String
+        let skills: String
+    }
+
+    private struct StoredStatus: Decodable {
+        let agent: String
+        let began: Date
+        let ended: Date?
+        let busy: Bool
+        let activity: String
+    }
+
     private let services: Services
 
     package init(_ services: Services) { self.services = services }
@@ -40,25 +56,24 @@ package struct RecordedDemand: Sendable {
     package func quarters(
         in period: Range<Date>, queues: [String]
     ) async throws -> [(start: Date, queue: String, mediaType: String, skills: [String], counts: Counts)] {
-        try await services.database.query(
+        let range: SQL = "tstzmultirange(tstzrange(\(period.lowerBound), \(period.upperBound)))"
+        return try await services.database.query(
             """
-            SELECT date_bin('15 minutes', offered, 'epoch') AS start, queue, CASE WHEN converted THEN 'callback' ELSE media END AS media, array_to_string(skills, ' ') AS skills, count(*) AS offered,
-                count(handled) AS handled, coalesce(sum(coalesce(talk, 0) + coalesce(hold, 0) + coalesce(wrapup, 0)) FILTER (WHERE handled IS NOT NULL), 0) / 1000 AS seconds,
+            SELECT date_bin('15 minutes', offered, 'epoch') AS start, queue,
+                CASE WHEN converted THEN 'callback' ELSE media END AS media, array_to_string(skills, ' ') AS skills,
+                count(*) AS offered, count(handled) AS handled,
+                coalesce(sum(coalesce(talk, 0) + coalesce(hold, 0) + coalesce(wrapup, 0))
+                    FILTER (WHERE handled IS NOT NULL), 0) / 1000 AS handle_seconds,
                 count(exited) FILTER (WHERE target IS NOT NULL AND NOT (\(raw: Metric.isShortAbandon))) AS rated,
                 count(*) FILTER (WHERE outcome = 'answered' AND wait <= target) AS in_target
-            FROM \(sql: FactSource.legs.rows(in: "tstzmultirange(tstzrange(\(period.lowerBound), \(period.upperBound)))"))
-            WHERE offered >= \(period.lowerBound) AND offered < \(period.upperBound) AND queue = ANY(\(queues)) GROUP BY 1, 2, 3, 4
+            FROM \(sql: FactSource.legs.rows(in: range))
+            WHERE offered >= \(period.lowerBound) AND offered < \(period.upperBound) AND queue = ANY(\(queues))
+            GROUP BY 1, 2, 3, 4
             """
         ).map { row in
-            var counts = Counts()
-            (counts.offered, counts.handled, counts.handleSeconds) = try (
-                row.get("offered"), row.get("handled"), row.get("seconds")
-            )
-            (counts.rated, counts.inTarget) = try (row.get("rated"), row.get("in_target"))
-            return try (
-                row.get("start"), row.get("queue"), row.get("media"),
-                row.get("skills", as: String.self).split(separator: " ").map(String.init), counts
-            )
+            let quarter = try row.decode(Quarter.self)
+            let skills = quarter.skills.split(separator: " ").map(String.init)
+            return (quarter.start, quarter.queue, quarter.media, skills, try row.decode(Counts.self))
         }
     }
 
@@ -71,20 +86,22 @@ package struct RecordedDemand: Sendable {
 
     /// Returns each agent's statuses in order, cut to the period and to the present.
     package func statuses(of agents: [String], in period: Range<Date>) async throws -> [String: [Status]] {
-        let (from, to) = (period.lowerBound, period.upperBound)
+        let from = period.lowerBound
+        let to = period.upperBound
         let rows = try await services.database.query(
             """
-            SELECT agent, began, ended, busy, CASE status WHEN 'offQueue' THEN presence WHEN 'notResponding' THEN status ELSE 'onQueue' END AS activity
+            SELECT agent, began, ended, busy,
+                CASE status WHEN 'offQueue' THEN presence WHEN 'notResponding' THEN status ELSE 'onQueue' END
+                    AS activity
             FROM report_statuses WHERE agent = ANY(\(agents)) AND began < \(to)
-                AND (began >= \(from - 3_600) OR ended IS NULL OR ended - began > '1 hour' AND tstzrange(began, ended, '[]') @> \(from)::timestamptz)
+                AND (began >= \(from - 3_600) OR ended IS NULL OR ended - began > '1 hour'
+                    AND tstzrange(began, ended, '[]') @> \(from)::timestamptz)
             ORDER BY began
             """)
-        return try rows.reduce(into: [:]) { statuses, row in
-            let began: Date = try row.get("began")
-            let own = (began..<max(began, try row.optional("ended") ?? services.now)).clamped(to: period)
+        return try rows.decode(StoredStatus.self).reduce(into: [:]) { statuses, row in
+            let own = (row.began..<max(row.began, row.ended ?? services.now)).clamped(to: period)
             if !own.isEmpty {
-                try statuses[row.get("agent"), default: []].append(
-                    Status(period: own, activity: row.get("activity"), isBusy: row.get("busy")))
+                statuses[row.agent, default: []].append(Status(period: own, activity: row.activity, isBusy: row.busy))
             }
         }
     }

@@ -1,12 +1,13 @@
+import AppCore
 import Database
 import Foundation
 
 /// The contacts of some queues and the agents' shifts in a period, for a replay. Times are seconds from an origin.
 package struct RecordedWork: Sendable {
-    package enum Outcome: String, Sendable { case answered, abandoned, flowOut, removed }
+    package enum Outcome: String, CaseIterable, Decodable, Sendable { case answered, abandoned, flowOut, removed }
 
     /// One entry into a queue.
-    package struct Entry: Sendable {
+    package struct Entry: Decodable, Sendable {
         package var time: Double
         package let queue: String
         package let mediaType: String
@@ -44,55 +45,54 @@ package struct RecordedWork: Sendable {
         in database: some SQLExecutor
     ) async throws {
         func seconds(_ time: SQL) -> SQL { "extract(epoch FROM \(sql: time) - \(origin)::timestamptz)" }
-        let (from, to) = (period.lowerBound, period.upperBound)
+        let from = period.lowerBound
+        let to = period.upperBound
         entries = try await database.query(
             """
-            SELECT \(sql: seconds("entered")) AS time, queue, media, priority, role = 'owner' AS is_routed, outcome,
-                array_to_string(coalesce(terms, skills), ' ') AS skills, nullif(agent, '') AS agent,
-                entered - lag(ended) OVER (PARTITION BY conversation ORDER BY ticket) < '1 minute' AS follows,
-                \(sql: seconds("exited")) AS wait_end, \(sql: seconds("overflowed")) AS overflowed, target / 1000 AS target,
-                coalesce((talk + hold) / 1000, extract(epoch FROM ended - answered)) AS talk, wrapup / 1000 AS wrapup,
-                (SELECT sum(coalesce(ring / 1000, extract(epoch FROM ended - alerted))) FROM report_legs
+            SELECT \(sql: seconds("entered")) AS time, queue, media AS media_type, priority,
+                role = 'owner' AS is_routed, nullif(agent, '') AS agent,
+                CASE WHEN outcome = ANY(\(Outcome.allCases.map(\.rawValue))) THEN outcome END AS outcome,
+                to_json(array_remove(string_to_array(array_to_string(coalesce(terms, skills), ' '), ' '), ''))
+                    AS skills,
+                (entered - lag(ended) OVER (PARTITION BY conversation ORDER BY ticket) < '1 minute') IS TRUE
+                    AS follows_previous,
+                \(sql: seconds("exited")) AS wait_end, \(sql: seconds("overflowed")) AS overflowed,
+                target / 1000 AS target, coalesce((talk + hold) / 1000, extract(epoch FROM ended - answered)) AS talk,
+                coalesce(wrapup / 1000, 0) AS after_contact,
+                (SELECT coalesce(sum(coalesce(ring / 1000, extract(epoch FROM ended - alerted))), 0) FROM report_legs
                  WHERE conversation = leg.conversation AND ticket = leg.ticket) AS ring
             FROM report_legs AS leg,
-                LATERAL (SELECT CASE role WHEN 'owner' THEN coalesce(requeued, offered) ELSE answered END AS entered) AS start
+                LATERAL (SELECT CASE role WHEN 'owner' THEN coalesce(requeued, offered) ELSE answered END AS entered)
+                    AS start
             WHERE began >= \(enteredSince) AND began < \(to) AND entered < \(to) AND part = 0
-                AND coalesce(answered, ended, 'infinity') >= \(from) AND queue = ANY(\(queues)) AND division = ANY(\(divisions))
+                AND coalesce(answered, ended, 'infinity') >= \(from) AND queue = ANY(\(queues))
+                    AND division = ANY(\(divisions))
             ORDER BY conversation, ticket LIMIT \(limit)
             """
-        ).map(Self.entry)
+        ).decode()
         let periods = try await database.query(
             """
             SELECT agent, \(sql: seconds("lower(shift)")) AS began, \(sql: seconds("upper(shift)")) AS ended FROM (
-                SELECT agent, unnest(range_agg(tstzrange(began, ended) * tstzrange(\(from), \(to)))) AS shift FROM report_statuses
+                SELECT agent, unnest(range_agg(tstzrange(began, ended) * tstzrange(\(from), \(to)))) AS shift
+                FROM report_statuses
                 WHERE status NOT IN ('offQueue', 'notResponding') AND division = ANY(\(divisions))
                     AND (began >= \(from - 3_600) AND began < \(to) OR ended IS NULL
                         OR ended - began > '1 hour' AND tstzrange(began, ended, '[]') @> \(from)::timestamptz)
                 GROUP BY agent) AS shifts
             """)
         for row in periods {
-            let (began, ended): (Double, Double) = (try row.get("began"), try row.get("ended"))
+            let began: Double = try row.get("began")
+            let ended: Double = try row.get("ended")
             shifts[try row.get("agent"), default: RangeSet()].insert(contentsOf: began..<ended)
         }
         let others = try await database.query(
-            "SELECT DISTINCT agent FROM report_legs WHERE began >= \(from) AND began < \(to) AND queue <> ALL(\(queues))"
+            """
+            SELECT DISTINCT agent FROM report_legs WHERE began >= \(from) AND began < \(to) AND queue <> ALL(\(queues))
+            """
         )
         agentsWithOtherWork = Set(try others.map { try $0.get("agent") })
         let gaps = try await database.query(
             "SELECT FROM report_gaps WHERE began < \(to) AND coalesce(ended, 'infinity') > \(origin) LIMIT 1")
         hasGaps = !gaps.isEmpty
-    }
-
-    private static func entry(_ row: Row) throws -> Entry {
-        let skills: String = try row.get("skills")
-        let outcome: String = try row.optional("outcome") ?? ""
-        return try Entry(
-            time: row.get("time"), queue: row.get("queue"), mediaType: row.get("media"),
-            skills: skills.components(separatedBy: " ").filter { !$0.isEmpty }, priority: row.get("priority"),
-            isRouted: row.get("is_routed"), followsPrevious: row.optional("follows") ?? false,
-            outcome: Outcome(rawValue: outcome), waitEnd: row.optional("wait_end"),
-            overflowed: row.optional("overflowed"),
-            target: row.optional("target"), agent: row.optional("agent"), ring: row.optional("ring") ?? 0,
-            talk: row.optional("talk"), afterContact: row.optional("wrapup") ?? 0)
     }
 }

@@ -18,7 +18,8 @@ struct ReportRoutes {
     let rollUps: RollUps
 
     var routes: [Route] {
-        let (read, manage) = (Access.permission(.readReports), Access.permission(.manageRollUps))
+        let read = Access.permission(.readReports)
+        let manage = Access.permission(.manageRollUps)
         return [
             Route(.get, "/reports/views", "List the report views with their metrics", access: read, handler: views),
             Route(.post, "/reports/query", "Run a report", access: read, handler: query),
@@ -56,9 +57,8 @@ struct ReportRoutes {
             try await Timeline.detail(of: id, $0, sources: sources)
         }
         guard let detail else { throw Problem.notFound("interaction with this id") }
-        let response = try? await call.services.cluster.client(for: user)
-            .send("GET", "\(TandemClient.basePath)/conversations/\(id)/explanations")
-        let receipts = response.flatMap { try? JSONParser.parse($0.body)["items"] }
+        let cluster = call.services.cluster.client(for: user)
+        let receipts = try? await cluster.document(.explanations(conversation: id))["items"]
         return Response(200, try detail.json().setting("receipts", to: receipts).encoded)
     }
 

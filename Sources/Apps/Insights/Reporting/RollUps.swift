@@ -39,7 +39,8 @@ struct RollUps: Sendable {
             let marks: SQL = """
                 WITH rolled_up AS NOT MATERIALIZED (\(raw: rolledUp))
                 INSERT INTO report_stale_quarters SELECT \(table), quarter, 'epoch' FROM generate_series(
-                    date_trunc('day', least((SELECT min(began) FROM \(raw: table)), (SELECT min(quarter) FROM rolled_up))),
+                    date_trunc('day', least((SELECT min(began) FROM \(raw: table)),
+                        (SELECT min(quarter) FROM rolled_up))),
                     \(services.now), '1 day') AS day, generate_series(day, day + '23:45', '15 minutes') AS quarter
                 WHERE EXISTS (SELECT FROM rolled_up WHERE quarter >= day AND quarter < day + '1 day' OFFSET 0)
                     OR EXISTS (SELECT FROM \(sql: source.rows(in: "tstzmultirange(tstzrange(day, day + '1 day'))")))
@@ -89,7 +90,8 @@ struct RollUps: Sendable {
                 WITH removed AS (
                     DELETE FROM \(raw: rollUp.table) USING \(sql: Subtotals.each(periods))
                     WHERE \(raw: Subtotals.isInPeriod("quarter")))
-                INSERT INTO \(raw: rollUp.table) (quarter, \(raw: columns), \(raw: measures.map(\.name).joined(separator: ", ")))
+                INSERT INTO \(raw: rollUp.table) (quarter, \(raw: columns),
+                    \(raw: measures.map(\.name).joined(separator: ", ")))
                 SELECT start, \(raw: columns), \(raw: measures.map(\.overSubtotals).joined(separator: ", "))
                 FROM (\(sql: parts.joined(" UNION ALL "))) AS part GROUP BY start, \(raw: columns)
                 """, timeout: Self.timeLimit)

@@ -10,7 +10,7 @@ struct LiveAgent: APIModel {
         let state: String
     }
 
-    struct List: Decodable {
+    struct List {
         let items: [LiveAgent]
         let total: Int
     }
@@ -31,6 +31,15 @@ struct LiveAgent: APIModel {
     var status: String { StatusTimes.status(presence: presence, routingStatus: routingStatus) }
 
     static func read(_ client: TandemClient, queue: String? = nil) async throws -> List {
-        try await client.get(["activity", "agents"], query: ["queue": queue])
+        let activity = try await client.agentActivity(queue: queue)
+        let agents = activity.items.map { agent in
+            LiveAgent(
+                id: agent.id, name: agent.name, queues: agent.queues, presence: agent.presence.rawValue,
+                routingStatus: agent.routingStatus.rawValue,
+                inHand: agent.inHand.map {
+                    LiveWork(conversation: $0.conversation, mediaType: $0.mediaType, state: $0.state)
+                })
+        }
+        return List(items: agents, total: activity.total)
     }
 }

@@ -33,10 +33,9 @@ struct LiveQueue: APIModel {
     static func read(
         _ client: TandemClient, queue: String? = nil, mediaType: String?, from: String? = nil, agents: LiveAgent.List?
     ) async throws -> [LiveQueue] {
-        var queues = try await client.get(
-            ["activity", "queues"], query: ["queue": queue, "mediaType": mediaType, "from": from],
-            as: ItemList<LiveQueue>.self
-        ).items
+        var queues = try await client.queueActivity(
+            queue: queue, mediaType: mediaType.map(MediaType.init), from: from
+        ).map { try LiveQueue($0) }
         guard let agents, agents.items.count == agents.total else { return queues }
         var staff: [String: Int] = [:]
         for agent in agents.items where !["offQueue", "notResponding"].contains(agent.routingStatus) {
@@ -44,5 +43,21 @@ struct LiveQueue: APIModel {
         }
         for index in queues.indices { queues[index].agentsOnQueue = staff[queues[index].id] ?? 0 }
         return queues
+    }
+}
+
+extension LiveQueue {
+    private init(_ queue: QueueActivity) throws {
+        let row = queue.statistics
+        guard let offered = row.offered, let answered = row.answered, let leftQueue = row.leftQueue else {
+            throw Problem.unavailable("The cluster returned no counts for the queue \(queue.id).")
+        }
+        self.init(
+            id: queue.id, name: queue.name, division: queue.division, waiting: queue.waiting,
+            connected: queue.connected, longestWaitSeconds: queue.longestWaitSeconds, complete: queue.complete,
+            statistics: LiveStatistics(
+                offered: offered, answered: answered, leftQueue: leftQueue, serviceLevel: row.serviceLevel,
+                abandonRate: row.abandonRate, averageSpeedOfAnswerSeconds: row.averageSpeedOfAnswerSeconds,
+                averageHandleSeconds: row.averageHandleSeconds))
     }
 }

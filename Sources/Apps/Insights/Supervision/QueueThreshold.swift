@@ -6,11 +6,6 @@ import TandemSDK
 
 /// Limits for one figure of some queues.
 package struct QueueThreshold: ConfigurationKind {
-    private struct Queue: Decodable {
-        let name: String?
-        let division: String?
-    }
-
     package static let info = KindInfo(
         path: "queue-thresholds", title: "Queue thresholds", singular: "queue threshold",
         description: "Limits that colour the wallboard and raise alerts.", read: .manageThresholds,
@@ -85,7 +80,7 @@ package struct QueueThreshold: ConfigurationKind {
         var problems: [FieldProblem] = []
         for (index, id) in (queues ?? []).enumerated() {
             // A queue without a name is a refused entry of the same batch, which has its own error.
-            if let queue: Queue = try await client.referencedDocument("queues", id),
+            if let queue: DocumentScope = try await client.referencedDocument("queues", id),
                 queue.name == nil || division == nil || queue.division == division
             {
                 continue

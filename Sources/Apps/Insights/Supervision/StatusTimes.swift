@@ -47,7 +47,8 @@ struct StatusTimes: FeedConsumer {
         try await transaction.query(
             """
             INSERT INTO agent_status_times SELECT * FROM unnest(
-                \(times.map(\.key))::text[], \(times.map(\.value.status))::text[], \(times.map(\.value.since.sqlText))::timestamptz[])
+                \(times.map(\.key))::text[], \(times.map(\.value.status))::text[],
+                    \(times.map(\.value.since.sqlText))::timestamptz[])
             ON CONFLICT (agent) DO UPDATE SET status = excluded.status, since = excluded.since
             """)
     }

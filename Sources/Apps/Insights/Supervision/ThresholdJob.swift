@@ -4,7 +4,8 @@ import Database
 import Foundation
 import TandemSDK
 
-/// Compares the queues with their thresholds, and raises and resolves alerts. It recurs while any threshold raises alerts.
+/// Compares the queues with their thresholds, and raises and resolves alerts.
+/// It recurs while any threshold raises alerts.
 struct ThresholdJob: Sendable {
     static let name = "supervision.thresholds"
     private static let interval: TimeInterval = 10

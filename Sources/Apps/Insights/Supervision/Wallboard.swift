@@ -26,7 +26,9 @@ struct Wallboard: APIModel {
         return Route(.get, "/wallboard", "Read the queues and agents now", access: .permission(.readLive), query: query)
         {
             (call: Call, user: Principal) -> Wallboard in
-            let (services, queue, mediaType) = (call.services, call.query["queue"], call.query["mediaType"])
+            let services = call.services
+            let queue = call.query["queue"]
+            let mediaType = call.query["mediaType"]
             let client = services.cluster.client(for: user)
             let key: [[String]] = [user.clusterRoles.map(\.rawValue), user.divisions, [queue ?? ""]]
             let agents = try await readings.value(for: key, now: services.now) {

@@ -5,8 +5,8 @@ import Foundation
 import JSONDocuments
 import TandemSDK
 
-/// Alerts supervisors to escalations, SLA breaches and arrivals in their workbins. Events of one cause and one worktype or
-/// workbin are counted in one alert.
+/// Alerts supervisors to escalations, SLA breaches and arrivals in their workbins. Events of one cause and one worktype
+/// or workbin are counted in one alert.
 struct WorkAlerts: FeedConsumer {
     private enum Cause: String {
         case escalated, breached, arrived

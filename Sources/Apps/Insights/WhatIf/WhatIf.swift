@@ -43,7 +43,7 @@ package enum WhatIf: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        registry.routes += WhatIfRoutes(services: services).routes
+        registry.routes += WhatIfRoutes(store: WhatIfStore(services: services)).routes
         registry.jobs.append(ReplayJob(services: services).kind)
     }
 }

@@ -69,7 +69,8 @@ struct Funnel {
                 }
                 return number
             }
-            let (from, to) = (try node(connector.from, "from"), try node(connector.to, "to"))
+            let from = try node(connector.from, "from")
+            let to = try node(connector.to, "to")
             guard !edges.contains(where: { $0 == (from, to) }) else {
                 throw Problem.invalid(pointer, "repeats a connector")
             }

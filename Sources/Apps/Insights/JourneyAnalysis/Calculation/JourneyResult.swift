@@ -42,13 +42,20 @@ struct JourneyResult: APIModel {
     let hasGap: Bool
 
     init(_ run: Calculation, _ funnel: Funnel) {
-        let (counts, journey) = (run.counts, funnel.journey)
+        let counts = run.counts
+        let journey = funnel.journey
         func percent(_ part: Int, of whole: Int) -> Double? { whole == 0 ? nil : Double(part * 100) / Double(whole) }
         let entered = counts.daily[journey.nodes.count]
         let shown = (entered.firstIndex { $0 > 0 } ?? entered.count)...
-        (calculatedAt, firstDay, lastDay) = (run.startedAt, run.days[0], run.days[run.days.count - 1])
-        (customers, days, daily) = (counts.entered, Array(run.days[shown]), Array(entered[shown]))
-        (outcomes, truncatedCustomers, hasGap) = (counts.outcomes, run.truncated, run.hasGap)
+        calculatedAt = run.startedAt
+        firstDay = run.days[0]
+        lastDay = run.days[run.days.count - 1]
+        customers = counts.entered
+        days = Array(run.days[shown])
+        daily = Array(entered[shown])
+        outcomes = counts.outcomes
+        truncatedCustomers = run.truncated
+        hasGap = run.hasGap
         let counted = zip(funnel.paths, counts.paths)
         nodes = journey.nodes.enumerated().map { index, node in
             let reached: Int = counted.first { $0.0.nodes == [index] }?.1 ?? 0

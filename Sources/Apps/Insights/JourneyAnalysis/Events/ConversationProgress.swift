@@ -70,7 +70,9 @@ struct ConversationProgress: Codable, Sendable {
             finish(data["endReason"]?.text)
             emit(.customerEndEvent, fields("endReason"))
             isOpen = false
-        case .reopened: (isOpen, stage) = (false, nil)
+        case .reopened:
+            isOpen = false
+            stage = nil
         }
         return events
     }

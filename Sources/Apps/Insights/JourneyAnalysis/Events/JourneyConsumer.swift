@@ -48,7 +48,8 @@ struct JourneyConsumer: FeedConsumer {
         if !erased.isEmpty { try await JourneyData().erase(customers: erased, in: transaction) }
     }
 
-    /// Missed events cannot be reconstructed, so results report the gap. Customers are looked up again when they are next used.
+    /// Missed events cannot be reconstructed, so results report the gap.
+    /// Customers are looked up again when they are next used.
     func resynchronize(in database: Database) async throws {
         try await database.query("DELETE FROM journey_customers WHERE merged_into IS NULL")
         try await services.jobs.schedule(JourneyData.pruneKind, key: "all", at: services.now + 86_400, in: database)

@@ -70,7 +70,8 @@ struct JourneyData: PersonalData {
 
     private static func items(where condition: SQL, limit: Int) -> SQL {
         """
-        SELECT json_build_object('type', type, 'time', time, 'conversation', conversation, 'properties', properties) AS item
+        SELECT json_build_object('type', type, 'time', time, 'conversation', conversation,
+            'properties', properties) AS item
         FROM journey_events WHERE \(sql: condition) ORDER BY time, id LIMIT \(limit)
         """
     }

@@ -4,10 +4,13 @@ import TandemSDK
 
 /// Stores each event under its person: the primary record of its customer, or its conversation while that is anonymous.
 package enum JourneyEventStore {
+    /// Properties are suggested from this many recent events of each type.
+    private static let sampleSize = 2_000
     /// The person of the row `event`.
     private static let person: SQL = """
         (SELECT coalesce((SELECT merged_into FROM journey_customers WHERE id = linked), linked, event.conversation)
-         FROM coalesce((SELECT customer FROM journey_conversations WHERE id = event.conversation), event.customer) linked)
+         FROM coalesce((SELECT customer FROM journey_conversations WHERE id = event.conversation),
+             event.customer) linked)
         """
 
     /// Adds events and returns how many were new. Those of erased conversations are dropped.
@@ -22,10 +25,12 @@ package enum JourneyEventStore {
             """
             INSERT INTO journey_events (person, customer, conversation, division, type, time, properties, source_key)
             SELECT \(sql: person), customer, conversation, division, type, time,
-                coalesce((SELECT progress->'context' FROM journey_conversations WHERE id = conversation), '{}') || properties,
+                coalesce((SELECT progress->'context' FROM journey_conversations WHERE id = conversation),
+                    '{}') || properties,
                 md5(key)::uuid
             FROM json_to_recordset(\(kept.jsonText())) AS event(
-                customer text, conversation text, division text, type text, time timestamptz, properties jsonb, key text)
+                customer text, conversation text, division text, type text, time timestamptz, properties jsonb,
+                    key text)
             ON CONFLICT DO NOTHING RETURNING id
             """
         ).count
@@ -46,6 +51,27 @@ package enum JourneyEventStore {
             found[try row.get("id")] = try row.json("progress", as: ConversationProgress.self)
         }
         return found
+    }
+
+    static func knownCustomers(_ ids: [String], in database: some SQLExecutor) async throws -> Set<String> {
+        let rows = try await database.query("SELECT id FROM journey_customers WHERE id = ANY(\(ids))")
+        return Set(try rows.map { try $0.get("id") })
+    }
+
+    static func recentProperties(visibleTo user: Principal, _ services: Services) async throws -> [AnalysisProperty] {
+        try await services.database.query(
+            """
+            SELECT kind AS type, key AS name, to_json((array_agg(value ORDER BY uses DESC, value))[:20]) AS "values"
+            FROM (
+                SELECT kind, key, value, count(*) AS uses
+                FROM unnest(\(AnalysisEvent.Kind.allCases.map(\.rawValue))::text[]) kind,
+                    LATERAL (
+                        SELECT * FROM journey_events WHERE type = kind ORDER BY time DESC LIMIT \(sampleSize)) recent,
+                    jsonb_each_text(properties)
+                WHERE \(user.seesAllDivisions) OR division = ANY(\(user.divisions)) GROUP BY 1, 2, 3) counted
+            GROUP BY kind, key ORDER BY sum(uses) DESC, key LIMIT 500
+            """
+        ).decodeReadable(key: "name", services)
     }
 
     /// Stores conversations and customers, and moves their events to the right person. Needs the exclusive lock.
@@ -72,7 +98,8 @@ package enum JourneyEventStore {
             """
             UPDATE journey_events event SET person = \(sql: person)
             WHERE person <> \(sql: person) AND (customer = ANY(\(customers)) OR conversation = ANY(
-                \(kept.map(\.id))::text[] || ARRAY(SELECT id FROM journey_conversations WHERE customer = ANY(\(customers)))))
+                \(kept.map(\.id))::text[] || ARRAY(SELECT id FROM journey_conversations
+                    WHERE customer = ANY(\(customers)))))
             """)
     }
 }

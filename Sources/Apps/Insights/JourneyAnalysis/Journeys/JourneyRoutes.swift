@@ -1,19 +1,14 @@
 import AppCore
-import Database
 
 /// Starts a journey's calculation and returns its result.
 struct JourneyRoutes: Sendable {
     private struct JourneyCalculation: APIModel {
-        enum State: String, Choice {
-            case idle, calculating, failed
-        }
-
         static let rules = [
             "progress": FieldRule(note: "An estimate from 0 to 1, during a long calculation."),
             "result": FieldRule(
                 note: "The last finished calculation. Absent after a change to what the journey counts."),
         ]
-        let state: State
+        let state: CalculationStatus.State
         let progress: Double?
         let result: JourneyResult?
     }
@@ -25,7 +20,8 @@ struct JourneyRoutes: Sendable {
         return [
             Route(.get, path, "Read a journey's last result", access: .permission(.readJourneys), handler: read),
             Route(
-                .post, path, "Calculate a journey", access: .permission(.editJourneys), statuses: [202], handler: start),
+                .post, path, "Calculate a journey", access: .permission(.editJourneys), statuses: [202],
+                handler: start),
         ]
     }
 
@@ -36,18 +32,12 @@ struct JourneyRoutes: Sendable {
     }
 
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> JourneyCalculation {
-        let (id, database) = (call["id"], call.services.database)
+        let id = call["id"]
+        let database = call.services.database
         guard let journey = try await store.document(id, in: database),
             user.seesAllDivisions || journey.division.map(user.divisions.contains) ?? false,
-            let row = try await database.query(
-                """
-                SELECT to_json(state) AS state, coalesce(run, 'null') AS run, coalesce(result, 'null') AS result
-                FROM journey_results WHERE journey = \(id)
-                """
-            ).first
+            let status = try await CalculationStatus.read(journey: id, in: database)
         else { throw Problem.notFound("journey '\(id)'") }
-        return JourneyCalculation(
-            state: try row.json("state"), progress: try row.json("run", as: Calculation?.self)?.progress,
-            result: try row.json("result", as: JourneyResult?.self))
+        return JourneyCalculation(state: status.state, progress: status.run?.progress, result: status.result)
     }
 }

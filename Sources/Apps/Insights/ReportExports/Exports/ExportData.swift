@@ -24,7 +24,8 @@ struct ExportData: PersonalData {
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "reportExports": """
-            SELECT json_build_object('conversation', conversation, 'export', id, 'user', owner, 'time', created_at) AS item
+            SELECT json_build_object('conversation', conversation, 'export', id, 'user', owner,
+                'time', created_at) AS item
             FROM report_exports JOIN report_export_conversations ON export = id
             WHERE conversation = ANY(\(conversations)) GROUP BY id, conversation ORDER BY number LIMIT \(limit)
             """

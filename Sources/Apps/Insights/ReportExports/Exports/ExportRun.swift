@@ -45,7 +45,8 @@ struct ExportRun {
                 """)
             guard let row = rows.first else { return nil }
             try await store.discardFile(id, in: transaction)
-            return ExportRun(store: store, export: try ReportExport(row), owner: try row.json("rights"), run: run)
+            let stored = try row.decode(StoredExport.self)
+            return ExportRun(store: store, export: ReportExport(stored), owner: stored.rights, run: run)
         }
     }
 
@@ -63,7 +64,8 @@ struct ExportRun {
     }
 
     private func write() async throws {
-        let (reports, deadline) = (Reports(services), ContinuousClock.now + .seconds(Self.minuteLimit * 60))
+        let reports = Reports(services)
+        let deadline = ContinuousClock.now + .seconds(Self.minuteLimit * 60)
         var query = export.query
         query.limit = Self.pageSize
         query.cursor = nil
@@ -88,7 +90,8 @@ struct ExportRun {
 
     private func checkLimits(rows: Int, deadline: ContinuousClock.Instant) throws {
         try Task.checkCancellation()
-        let (format, advice) = (export.format, "Shorten the period or add a filter.")
+        let format = export.format
+        let advice = "Shorten the period or add a filter."
         guard rows <= format.rowLimit else {
             let limit = "the limit for \(format.rawValue.uppercased()) is \(Double(format.rowLimit).grouped)"
             throw Problem.tooLarge("The report has \(Double(rows).grouped) rows, and \(limit). \(advice)")

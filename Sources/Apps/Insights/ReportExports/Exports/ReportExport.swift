@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Reporting
 
@@ -40,20 +39,35 @@ struct ReportExport: APIModel {
     let createdAt: Date
     let expiresAt: Date
 
-    init(_ row: Row) throws {
-        let request: NewReportExport = try row.json("request")
-        name = request.name
-        format = request.format
-        query = request.query
-        id = try row.get("id")
-        schedule = try row.optional("schedule")
-        error = try row.optional("error")
-        state = State(rawValue: try row.get("state")) ?? .failed
-        rowsWritten = try row.get("rows_written")
-        rowCount = try row.optional("row_count")
-        fileName = try row.optional("file_name")
-        size = try row.optional("size")
-        createdAt = try row.get("created_at")
-        expiresAt = createdAt + ExportStore.lifetime
+    init(_ stored: StoredExport) {
+        id = stored.id
+        name = stored.request.name
+        format = stored.request.format
+        query = stored.request.query
+        schedule = stored.schedule
+        state = stored.state
+        rowsWritten = stored.rowsWritten
+        rowCount = stored.rowCount
+        fileName = stored.fileName
+        size = stored.size
+        error = stored.error
+        createdAt = stored.createdAt
+        expiresAt = stored.createdAt + ExportStore.lifetime
     }
+}
+
+/// A row of `report_exports`.
+struct StoredExport: Decodable {
+    let id: String
+    /// The principal as whom the query runs.
+    let rights: Principal
+    let request: NewReportExport
+    let schedule: String?
+    let state: ReportExport.State
+    let rowsWritten: Int
+    let rowCount: Int?
+    let fileName: String?
+    let size: Int?
+    let error: String?
+    let createdAt: Date
 }

@@ -64,7 +64,8 @@ struct PDFPages {
         y += pdf_text(canvas, outline.name.printable, title, Self.margin, y, Self.width).height + 6
         // The facts share 24 lines, so that the table always starts on the first page.
         let value = Self.style(lines: Int32(max(1, 24 / outline.facts.count)))
-        let (x, width) = (Self.margin + Self.labelWidth, Self.width - Self.labelWidth)
+        let x = Self.margin + Self.labelWidth
+        let width = Self.width - Self.labelWidth
         for fact in outline.facts {
             pdf_text(canvas, fact.label, Self.style(grey: 0.4), Self.margin, y, Self.labelWidth)
             y += pdf_text(canvas, fact.text.printable, value, x, y, width).height + 1
@@ -87,7 +88,8 @@ struct PDFPages {
             }
             var x = Self.margin + padding.width
             for column in columns {
-                let (style, width) = (cellStyle(row: row, column), widths[column] + spare)
+                let style = cellStyle(row: row, column)
+                let width = widths[column] + spare
                 pdf_text(canvas, table[row][column], style, x, y + padding.height, width - 2 * padding.width)
                 x += width
             }

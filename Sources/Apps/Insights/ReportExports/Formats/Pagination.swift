@@ -3,7 +3,9 @@ enum Pagination {
     /// Splits lengths into consecutive runs that fit a space. A length that fits nowhere gets a run of its own.
     /// - Parameter used: the part of the first run's space that is already taken.
     static func runs(of lengths: ArraySlice<Double>, in space: Double, used: Double = 0) -> [Range<Int>] {
-        var (runs, start, used) = ([Range<Int>](), lengths.startIndex, used)
+        var runs = [Range<Int>]()
+        var start = lengths.startIndex
+        var used = used
         for index in lengths.indices {
             if index > start, used + lengths[index] > space {
                 runs.append(start..<index)

@@ -89,7 +89,9 @@ final class XLSXWriter: ReportWriter {
 
     private func write(_ values: [ReportValue], _ styles: [Style], row: Int, of sheet: Sheet) throws {
         for (index, value) in values.enumerated() {
-            let (row, column, style) = (lxw_row_t(row), lxw_col_t(index), styles[index])
+            let row = lxw_row_t(row)
+            let column = lxw_col_t(index)
+            let style = styles[index]
             switch value {
             case .text(let text): try check(worksheet_write_string(sheet, row, column, text.printable, style))
             case .time(let time):

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 import Reporting
@@ -42,11 +41,4 @@ struct ReportSchedule: APIModel {
     let settings: ReportScheduleSettings
     let nextRunAt: Date?
     let error: String?
-
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        settings = try row.json("settings")
-        nextRunAt = try row.optional("next_run_at")
-        error = try row.optional("error")
-    }
 }

@@ -27,13 +27,15 @@ struct ScheduleJob: Sendable {
         let owner = try await services.sessions.currentPrincipal(ownerID)
         return try await services.database.transaction { transaction in
             guard let row = try await transaction.query("\(sql: select) FOR UPDATE").first else { return nil }
-            let (schedule, now) = (try ReportSchedule(row), services.now)
+            let schedule = try row.decode(ReportSchedule.self)
+            let now = services.now
             guard let due = schedule.nextRunAt, due <= now else { return schedule.nextRunAt }
             guard let owner, owner.has(.readReports) else {
                 try await pause(schedule, of: ownerID, in: transaction)
                 return nil
             }
-            let (settings, next) = (schedule.settings, try schedule.settings.nextRun(after: now))
+            let settings = schedule.settings
+            let next = try schedule.settings.nextRun(after: now)
             try await store.add(
                 NewReportExport(name: settings.name, format: settings.format, query: settings.query),
                 id: Signer.randomID(), schedule: id, as: owner, in: transaction)
@@ -46,7 +48,8 @@ struct ScheduleJob: Sendable {
         let reason = "When it was due, your account was disabled or could not read reports."
         try await transaction.query(
             """
-            UPDATE report_schedules SET settings = settings || '{"isPaused": true}', next_run_at = NULL, error = \(reason)
+            UPDATE report_schedules SET settings = settings || '{"isPaused": true}', next_run_at = NULL,
+                error = \(reason)
             WHERE id = \(schedule.id)
             """)
         let alert = Alert(

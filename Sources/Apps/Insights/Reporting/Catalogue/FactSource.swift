@@ -65,7 +65,8 @@ package struct FactSource: Sendable {
             """
             INSERT INTO report_stale_quarters
             SELECT \(table), quarter, greatest(quarter + '15 minutes', \(now)) + '1 minute'
-            FROM unnest(\(quarters.sorted().map(String.init))::bigint[]) AS number, to_timestamp(number * 900) AS quarter
+            FROM unnest(\(quarters.sorted().map(String.init))::bigint[]) AS number,
+                to_timestamp(number * 900) AS quarter
             ON CONFLICT (source, quarter) DO UPDATE SET due = report_stale_quarters.due
             """)
     }

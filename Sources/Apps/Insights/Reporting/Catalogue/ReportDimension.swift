@@ -51,7 +51,8 @@ package struct ReportDimension: Sendable {
         items: String? = nil, labels: [String: String] = [:], references: String? = nil
     ) {
         description = Description(
-            id: id, title: title, references: references ?? names.flatMap { Names.paths[$0] }, choices: choices)
+            id: id, title: title, references: references ?? names.flatMap { Names.kinds[$0]?.rawValue },
+            choices: choices)
         self.column = column ?? id
         self.names = names
         self.items = items
@@ -65,8 +66,8 @@ package struct ReportDimension: Sendable {
 
     /// Stores the name of one of a feature's own documents. It outlives the document.
     package func setName(_ name: String, of id: String, division: String?, in transaction: Transaction) async throws {
-        let document = Names.Document(id: id, name: name, kind: nil, division: division)
-        try await Names.store([document], as: names ?? self.id, in: transaction)
+        let entry = Names.Entry(id: id, name: name, kind: nil, division: division)
+        try await Names.store(entries: [entry], as: names ?? self.id, in: transaction)
     }
 
     /// Returns SQL for the name of a value.

@@ -1,3 +1,4 @@
+import AppCore
 import Foundation
 import JSONDocuments
 
@@ -6,7 +7,7 @@ extension ConversationFacts {
     /// Applies the state that an item had at a time. An older or repeated state changes nothing.
     /// - Parameter outcome: set if the item ended at that time.
     mutating func applyToTask(_ fields: JSONValue, division: String, at time: Date, outcome: String?) {
-        guard let created = fields.time("createdAt") else { return }
+        guard let created = fields.time(at: "createdAt") else { return }
         if tasks.last.map({ created > $0.began }) ?? true {
             var task = TaskFact(
                 conversation: id, number: tasks.count, began: created, updated: created, seen: created,
@@ -40,9 +41,9 @@ extension ConversationFacts {
 
     /// Applies an item of the cluster's list. Everything from `limit` on still arrives through the feed.
     mutating func applyListedTask(_ item: JSONValue, before limit: Date) {
-        guard item.time("createdAt") ?? limit < limit else { return }
+        guard item.time(at: "createdAt") ?? limit < limit else { return }
         let division = item["division"]?.text ?? ""
-        guard let ended = item.time("endedAt"), ended < limit else {
+        guard let ended = item.time(at: "endedAt"), ended < limit else {
             return applyToTask(item, division: division, at: limit, outcome: nil)
         }
         let agent = item["segments"]?.list?.last { $0["connectedAt"] != nil }?["agent"]

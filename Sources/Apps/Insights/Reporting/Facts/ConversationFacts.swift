@@ -37,7 +37,8 @@ package struct ConversationFacts: Encodable {
         }
         for (index, leg) in legs.enumerated() {
             guard let found = interaction(of: leg.ticket, at: leg.began + Self.clockTolerance) else { continue }
-            (legs[index].interaction, legs[index].channel) = (found, interactions[found].channel)
+            legs[index].interaction = found
+            legs[index].channel = interactions[found].channel
             if interactions[found].events?.contains(where: {
                 $0.type == "callbackAgreed" && $0.time <= leg.ended ?? .distantFuture
             }) == true {
@@ -56,7 +57,8 @@ package struct ConversationFacts: Encodable {
     }
 
     private mutating func applyToLeg(_ event: FactEvent) {
-        let (ticket, time) = (event.ticket, event.time)
+        let ticket = event.ticket
+        let time = event.time
         var index = legs.lastIndex { $0.ticket == ticket && $0.part == 0 && $0.began <= time }
         if event.name == "waiting", index.map({ time > legs[$0].ended ?? .distantFuture }) ?? true {
             index = legs.count
@@ -94,7 +96,10 @@ package struct ConversationFacts: Encodable {
             conversation: id, number: interactions.count, first: ticket, last: ticket, began: time, updated: time)
         if let previous = interactions.last {
             guard let ended = previous.ended, time > ended || (time == ended && ticket > previous.last) else { return }
-            if ticket > 1 { (new.dormant, new.posted) = (time.milliseconds(since: ended), previous.posted) }
+            if ticket > 1 {
+                new.dormant = time.milliseconds(since: ended)
+                new.posted = previous.posted
+            }
         }
         interactions.append(new)
     }

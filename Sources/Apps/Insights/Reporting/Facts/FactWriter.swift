@@ -28,8 +28,10 @@ struct FactWriter {
         let oldTasks = Dictionary(grouping: hasTasks ? try await TaskFact.read(wanted, in: transaction) : []) {
             $0.conversation
         }
-        var (tasks, backlog) = (Changes<TaskFact>(), [BacklogChange]())
-        var (interactions, legs) = (Changes<Interaction>(), Changes<Leg>())
+        var tasks = Changes<TaskFact>()
+        var backlog = [BacklogChange]()
+        var interactions = Changes<Interaction>()
+        var legs = Changes<Leg>()
         var messages = Changes<MessageFact>()
         for id in ids {
             var old = ConversationFacts(id: id)
@@ -62,11 +64,13 @@ struct FactWriter {
             """
             UPDATE report_messages SET failed = is_failed FROM (
                 SELECT DISTINCT ON (id, posted) id, posted, time, state = 'failed' AS is_failed
-                FROM unnest(\(events.map(\.subject))::text[], \(numbers)::integer[], \(states)::text[], \(times)::timestamptz[])
+                FROM unnest(\(events.map(\.subject))::text[], \(numbers)::integer[], \(states)::text[],
+                    \(times)::timestamptz[])
                     WITH ORDINALITY AS change (id, posted, state, time, position)
                 ORDER BY id, posted, position DESC) AS latest
             WHERE conversation = id AND number = posted AND failed <> is_failed AND interaction = (
-                SELECT max(interaction) FROM report_messages WHERE conversation = id AND number = posted AND began <= time)
+                SELECT max(interaction) FROM report_messages WHERE conversation = id AND number = posted
+                    AND began <= time)
             RETURNING began
             """)
         let quarters = try rows.map { try $0.get("began", as: Date.self).quarter }
@@ -91,7 +95,8 @@ struct FactWriter {
     /// Adds each change to its quarter-hour, and subtracts it from its group's row at infinity.
     private func add(_ changes: [BacklogChange]) async throws {
         guard !changes.isEmpty else { return }
-        let (dimensions, measures) = (BacklogChange.dimensions, Metric.ofBacklog.measures.map(\.name))
+        let dimensions = BacklogChange.dimensions
+        let measures = Metric.ofBacklog.measures.map(\.name)
         let values: [String] =
             dimensions.indices.map { "keys[\($0 + 1)]" } + measures.indices.map { "sum(sign * amounts[\($0 + 1)])" }
         let sums = measures.map { "\($0) = report_backlog.\($0) + excluded.\($0)" }

@@ -45,7 +45,9 @@ struct Interaction: Fact {
     /// Counts a posted message and returns its row, unless the event is a repetition.
     mutating func count(_ event: FactEvent) -> MessageFact? {
         guard event.time >= updated, ended == nil, event.integer("number") > posted else { return nil }
-        (updated, messages, posted) = (event.time, messages + 1, event.integer("number"))
+        updated = event.time
+        messages = messages + 1
+        posted = event.integer("number")
         let sender = event["from"] ?? ""
         var response: Double?
         if sender == "customer" { unanswered = unanswered ?? updated }
@@ -64,15 +66,21 @@ struct Interaction: Fact {
         updated = event.time
         switch event.name {
         case "waiting", "leased":
-            (division, queue, last) = (event.division, event["queue"] ?? "", max(last, event.ticket))
-            (channel, direction) = (event["channel"] ?? channel, event["direction"] ?? direction)
+            division = event.division
+            queue = event["queue"] ?? ""
+            last = max(last, event.ticket)
+            channel = event["channel"] ?? channel
+            direction = event["direction"] ?? direction
             if media.isEmpty { media = event["mediaType"] ?? "" }
         case "connected": queue = event["queue"] ?? queue
-        case "ended": (ended, reason) = (updated, event["endReason"] ?? "")
+        case "ended":
+            ended = updated
+            reason = event["endReason"] ?? ""
         default: break
         }
         guard Timeline.sentences[event.name] != nil else { return }
-        let (known, new) = (events ?? [], Event(time: updated, type: event.name, agent: event["agent"]))
+        let known = events ?? []
+        let new = Event(time: updated, type: event.name, agent: event["agent"])
         if known.count < Self.eventLimit, !known.contains(new) { events = known + [new] }
     }
 }

@@ -82,13 +82,18 @@ struct Leg: Fact {
             if event["outcome"] == "declined", event.integer("attempt") > attempt { alert(event) }
             if event.integer("attempt") == attempt { return withdraw(as: event["outcome"]) }
         case "scheduled": return withdraw(as: "withdrawn")
-        case "handedOver": (counted, offered, exited) = (true, updated, updated)
+        case "handedOver":
+            counted = true
+            offered = updated
+            exited = updated
         case "flowedOut": overflowed = updated
         case "closed":
-            (ended, transferred) = (updated, event["outcome"] == "transferred" && counted)
+            ended = updated
+            transferred = event["outcome"] == "transferred" && counted
             if answered == nil { endWait(at: updated, as: event["outcome"] ?? "removed") }
         case "handled":
-            (handled, code) = (updated, event["code"] ?? code)
+            handled = updated
+            code = event["code"] ?? code
             talk = event.milliseconds("talkSeconds")
             hold = event.milliseconds("holdSeconds")
             wrapup = event.milliseconds("afterContactWorkSeconds")
@@ -105,12 +110,15 @@ struct Leg: Fact {
     }
 
     mutating func endWait(at time: Date, as outcome: String) {
-        (self.outcome, wait) = (outcome, time.milliseconds(since: requeued ?? began))
+        self.outcome = outcome
+        wait = time.milliseconds(since: requeued ?? began)
         if counted { exited = time }
     }
 
     private mutating func alert(_ event: FactEvent) {
-        (agent, attempt, alerted) = (event["agent"] ?? "", event.integer("attempt"), updated)
+        agent = event["agent"] ?? ""
+        attempt = event.integer("attempt")
+        alerted = updated
     }
 
     private mutating func route(_ event: FactEvent) {

@@ -4,7 +4,7 @@ import TandemSDK
 
 /// A copy of the names of queues, agents, skills, wrap-up codes, worktypes and workbins, which outlives their deletion.
 struct Names {
-    struct Document: Codable {
+    struct Entry: Encodable {
         let id: String
         let name: String
         /// Of a skill: `skill` or `language`.
@@ -12,10 +12,10 @@ struct Names {
         let division: String?
     }
 
-    /// The cluster's list route of each kind.
-    static let paths = [
-        "queue": "queues", "agent": "agents", "skill": "skills", "wrapUpCode": "wrap-up-codes", "worktype": "worktypes",
-        "workbin": "workbins",
+    /// The cluster's kind for each kind in the table.
+    static let kinds: [String: DocumentKind] = [
+        "queue": .queues, "agent": .agents, "skill": .skills, "wrapUpCode": .wrapUpCodes, "worktype": .worktypes,
+        "workbin": .workbins,
     ]
     private static let jobName = "reports.readName"
 
@@ -29,8 +29,9 @@ struct Names {
     var job: JobKind {
         JobKind(Self.jobName, .atLeastOnce(attempts: 100), ownSlots: 4) { job in
             let key = job.key.split(separator: "/").map(String.init)
+            guard let kind = Self.kinds[key[0]] else { return .done }
             do {
-                let document: Document = try await services.reportingClient.get([Self.paths[key[0]] ?? "", key[1]])
+                let document: DocumentSummary = try await services.reportingClient.configuration(kind, key[1])
                 try await Self.store([document], as: key[0], in: services.database)
             } catch let error as TandemError where error.status == 404 {
                 // It has been deleted since.
@@ -40,15 +41,21 @@ struct Names {
     }
 
     func scheduleRead(_ kind: String, _ id: String, in transaction: Transaction) async throws {
-        guard Self.paths[kind] != nil else { return }
+        guard Self.kinds[kind] != nil else { return }
         try await services.jobs.schedule(Self.jobName, key: "\(kind)/\(id)", at: services.now, in: transaction)
     }
 
-    static func store(_ documents: [Document], as kind: String, in database: some SQLExecutor) async throws {
-        let json = String(decoding: try TandemJSON.encode(documents), as: UTF8.self)
+    static func store(_ documents: [DocumentSummary], as kind: String, in database: some SQLExecutor) async throws {
+        let entries = documents.map { Entry(id: $0.id, name: $0.name, kind: $0.kind, division: $0.division) }
+        try await store(entries: entries, as: kind, in: database)
+    }
+
+    static func store(entries: [Entry], as kind: String, in database: some SQLExecutor) async throws {
+        let json = String(decoding: try TandemJSON.encode(entries), as: UTF8.self)
         try await database.query(
             """
-            INSERT INTO report_names SELECT \(kind), id, name, kind IS NOT DISTINCT FROM 'language', nullif(division, '')
+            INSERT INTO report_names SELECT \(kind), id, name,
+                kind IS NOT DISTINCT FROM 'language', nullif(division, '')
             FROM json_populate_recordset(NULL::report_names, \(json))
             ON CONFLICT (kind, id) DO UPDATE
             SET name = excluded.name, is_language = excluded.is_language, division = excluded.division

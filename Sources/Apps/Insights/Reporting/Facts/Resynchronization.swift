@@ -4,7 +4,8 @@ import Foundation
 import JSONDocuments
 import TandemSDK
 
-/// Catches up without a feed position: exactly from the events that the cluster retains, and by estimate from its lists.
+/// Catches up without a feed position: exactly from the events that the cluster retains, and by estimate from its
+/// lists.
 struct Resynchronization {
     private static let pageSize = 500
 
@@ -28,10 +29,15 @@ struct Resynchronization {
         if oldestEvent > known + 1 { try await endStatuses(at: known) }
         try await estimateConversations(since: known)
         // An older cluster has no worktypes.
-        let hasTasks = try await cluster.send("GET", "\(TandemClient.basePath)/worktypes?limit=1").status != 404
+        let hasTasks =
+            try await cluster.ifPresent { try await $0.configurations(.worktypes, limit: 1, as: DocumentSummary.self) }
+            != nil
         if hasTasks, oldestEvent > known + 1 { try await estimateTasks() }
-        for (kind, path) in Names.paths where hasTasks || !kind.hasPrefix("work") {
-            try await eachPage(path) { (documents: [Names.Document]) in
+        for (kind, documentKind) in Names.kinds where hasTasks || !kind.hasPrefix("work") {
+            try await eachPage {
+                try await cluster.configurations(
+                    documentKind, after: $0, limit: Self.pageSize, as: DocumentSummary.self)
+            } perform: { documents in
                 try await Names.store(documents, as: kind, in: database)
                 for agent in documents where kind == "agent" { try await readStatus(of: agent) }
             }
@@ -46,7 +52,8 @@ struct Resynchronization {
 
     /// Returns the time of the oldest retained event.
     private func replayFeed() async throws -> Date {
-        var (position, oldest) = (String?.none, start)
+        var position = String?.none
+        var oldest = start
         while true {
             let page = try await cluster.feed(after: position, limit: Self.pageSize)
             try await database.transaction {
@@ -78,7 +85,9 @@ struct Resynchronization {
             SELECT least(min(began), \(known)) AS began FROM report_interactions
             WHERE conversation IN (SELECT conversation FROM report_interactions WHERE ended IS NULL)
             """)[0].get("began")
-        try await eachPage("conversations", from: from) { (page: [ListedConversation]) in
+        try await eachPage {
+            try await cluster.conversations(from: from, after: $0, limit: Self.pageSize)
+        } perform: { page in
             let listed = Dictionary(grouping: page.filter { $0.createdAt < start }) { $0.id }
             try await database.transaction { transaction in
                 try await FactWriter(transaction: transaction, now: start).change(conversations: Array(listed.keys)) {
@@ -90,13 +99,10 @@ struct Resynchronization {
 
     /// Takes each item's present state. Its changes during the gap count at the gap's end, or at the item's.
     private func estimateTasks() async throws {
-        var cursor: String? = ""
-        while let position = cursor {
-            let response = try await cluster.send(
-                "GET", "\(TandemClient.basePath)/workitems?includeTerminated=true&limit=\(Self.pageSize)\(position)")
-            guard response.status == 200 else { throw TandemError(response) }
-            let page = try JSONParser.parse(response.body, valueLimit: response.body.count)
-            let typed = (page["items"]?.list ?? []).filter { $0["worktype"] != nil }
+        var cursor: String?
+        repeat {
+            let page = try await cluster.workItemDocuments(after: cursor, limit: Self.pageSize)
+            let typed = page.items.filter { $0["worktype"] != nil }
             let items = Dictionary(grouping: typed) { $0["id"]?.text ?? "" }
             try await database.transaction { transaction in
                 try await FactWriter(transaction: transaction, now: start).change(conversations: Array(items.keys)) {
@@ -104,12 +110,12 @@ struct Resynchronization {
                     if let item = items[facts.id]?.first { facts.applyListedTask(item, before: start) }
                 }
             }
-            cursor = page["nextCursor"]?.text.map { "&cursor=\($0)" }
-        }
+            cursor = page.nextCursor
+        } while cursor != nil
     }
 
-    private func readStatus(of document: Names.Document) async throws {
-        let agent: Agent = try await cluster.get(["agents", document.id])
+    private func readStatus(of document: DocumentSummary) async throws {
+        let agent = try await cluster.agent(document.id)
         let period = StatusPeriod(
             agent: agent.id, division: document.division ?? "", began: start, presence: agent.presence,
             status: agent.routingStatus, busy: agent.inHand.contains { $0.state != "alerting" && $0.state != "parked" })
@@ -117,12 +123,11 @@ struct Resynchronization {
     }
 
     private func eachPage<Item: Decodable & Sendable>(
-        _ path: String, from: Date? = nil, _ body: ([Item]) async throws -> Void
+        _ read: (_ cursor: String?) async throws -> Page<Item>, perform body: ([Item]) async throws -> Void
     ) async throws {
         var cursor: String?
         repeat {
-            let page: Page<Item> = try await cluster.get(
-                [path], query: ["limit": "\(Self.pageSize)", "cursor": cursor, "from": from.map(TandemJSON.text)])
+            let page = try await read(cursor)
             try await body(page.items)
             cursor = page.nextCursor
         } while cursor != nil

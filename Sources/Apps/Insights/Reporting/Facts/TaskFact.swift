@@ -1,6 +1,6 @@
+import AppCore
 import Foundation
 import JSONDocuments
-import TandemSDK
 
 /// A row of `report_tasks`: a work item with a worktype, with its latest values. An empty text means "none".
 struct TaskFact: Fact {
@@ -53,17 +53,30 @@ struct TaskFact: Fact {
     mutating func adopt(_ fields: JSONValue, at time: Date, outcome: String?) {
         // PostgreSQL refuses NUL.
         func text(_ name: String) -> String { String((fields[name]?.text ?? "").unicodeScalars.filter { $0 != "\0" }) }
-        (worktype, queue, workbin, agent) = (text("worktype"), text("queue"), text("workbin"), text("assignee"))
-        (source, segment, category, status) = (text("source"), text("segment"), text("category"), text("status"))
-        (priority, escalations) = (Int(fields["priority"]?.integer ?? 0), Int(fields["escalations"]?.integer ?? 0))
+        worktype = text("worktype")
+        queue = text("queue")
+        workbin = text("workbin")
+        agent = text("assignee")
+        source = text("source")
+        segment = text("segment")
+        category = text("category")
+        status = text("status")
+        priority = Int(fields["priority"]?.integer ?? 0)
+        escalations = Int(fields["escalations"]?.integer ?? 0)
         band = Self.bands.first { priority <= $0.key }?.value ?? ""
         value = fields["businessValue"]?.number ?? 0
-        (due, deadline, breached) = (fields.time("dueDate"), fields.time("slaDeadline"), fields.time("breachedAt"))
+        due = fields.time(at: "dueDate")
+        deadline = fields.time(at: "slaDeadline")
+        breached = fields.time(at: "breachedAt")
         breached = breached.map { max($0, began) }
         if escalations > 0 { escalated = escalated ?? time }
         if fields["statusCategory"] != "closed" { paused = fields["paused"]?.flag == true ? paused ?? time : nil }
-        if let outcome { (ended, self.outcome) = (time, outcome) }
-        (seen, updated) = (time, [breached, escalated, ended].compactMap { $0 }.max() ?? began)
+        if let outcome {
+            ended = time
+            self.outcome = outcome
+        }
+        seen = time
+        updated = [breached, escalated, ended].compactMap { $0 }.max() ?? began
     }
 }
 
@@ -87,8 +100,4 @@ struct BacklogChange: Encodable, Equatable {
         let counts: [Bool] = [true, task.due ?? .distantFuture <= task.seen, task.breached != nil, task.paused != nil]
         amounts = counts.map { $0 ? sign : 0 } + [sign * task.value]
     }
-}
-
-extension JSONValue {
-    func time(_ name: String) -> Date? { self[name]?.text.flatMap { try? TandemJSON.date(from: $0) } }
 }

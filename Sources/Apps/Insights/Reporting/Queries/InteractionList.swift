@@ -141,7 +141,8 @@ struct InteractionList {
         let isOwnEnough = ofLegs.allSatisfy { $0.dimension.column == "division" }
         return """
             \(sql: rows) AND \(sql: plan.filters.filter { own.contains($0.dimension.column) }.sql)
-                AND (\(sql: isOwnEnough ? ofLegs.sql : "false") OR EXISTS (SELECT FROM \(raw: Self.legs) AND \(sql: ofLegs.sql)))
+                AND (\(sql: isOwnEnough ? ofLegs.sql : "false")
+                    OR EXISTS (SELECT FROM \(raw: Self.legs) AND \(sql: ofLegs.sql)))
             """
     }
 
@@ -165,12 +166,16 @@ struct InteractionList {
             throw QueryPlan.invalidCursor
         }
         return """
-            (began, conversation, number) \(raw: comparison) (to_timestamp(\(Int(time)) / 1000.0), \(words[2]), \(Int(number)))
+            (began, conversation, number) \(raw: comparison) (to_timestamp(\(Int(time)) / 1000.0), \(words[2]),
+                \(Int(number)))
             """
     }
 
     private static func messages(if condition: String) -> String {
-        "(SELECT count(*) FROM report_messages WHERE conversation = i.conversation AND interaction = i.number AND \(condition))"
+        """
+        (SELECT count(*) FROM report_messages WHERE conversation = i.conversation AND interaction = i.number
+            AND \(condition))
+        """
     }
 
     private static func joined(_ dimension: ReportDimension) -> String {

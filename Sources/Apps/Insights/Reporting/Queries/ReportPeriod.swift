@@ -77,7 +77,9 @@ struct ReportPeriod {
     ) async throws -> Date {
         do {
             let seconds: Int = try await transaction.query(
-                "SELECT \(raw: rounded)(date_part('epoch', (\(sql: value))::timestamptz) / 900)::bigint * 900 AS seconds"
+                """
+                SELECT \(raw: rounded)(date_part('epoch', (\(sql: value))::timestamptz) / 900)::bigint * 900 AS seconds
+                """
             )[0].get("seconds")
             return Date(timeIntervalSince1970: Double(seconds))
         } catch DatabaseError.refused(let code, _) where code.hasPrefix("22") {

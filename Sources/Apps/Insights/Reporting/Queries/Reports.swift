@@ -6,7 +6,8 @@ import Synchronization
 
 /// Runs report queries with the rights of a user. This is the store's interface for other features.
 package struct Reports: Sendable {
-    /// Plans over periods have no useful estimates: without this, PostgreSQL compiles the smallest query and scans whole tables.
+    /// Plans over periods have no useful estimates: without this, PostgreSQL compiles the smallest query and scans
+    /// whole tables.
     static let plannerSettings = "SET LOCAL jit = off; SET LOCAL work_mem = '64MB'; SET LOCAL random_page_cost = 1.1"
     private static let snapshotSettings =
         "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY; \(plannerSettings)"

@@ -42,7 +42,8 @@ struct Subtotals {
                 SELECT start \(raw: group), false \(raw: each { _ in "0" })
                 FROM (SELECT DISTINCT is_change \(raw: group) FROM change) AS known, (
                     SELECT DISTINCT \(raw: start) AS start
-                    FROM generate_series(\(period.from)::timestamptz, \(min(period.to - 1, now)), '15 minutes') AS began) AS begun)
+                    FROM generate_series(\(period.from)::timestamptz, \(min(period.to - 1, now)), '15 minutes')
+                        AS began) AS begun)
             SELECT start \(raw: group + values) FROM (
                 SELECT start \(raw: group), bool_or(is_change) AS is_change \(raw: levels)
                 FROM (TABLE change UNION ALL TABLE grid) AS step GROUP BY start \(raw: group)

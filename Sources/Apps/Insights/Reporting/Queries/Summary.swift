@@ -57,7 +57,8 @@ struct Summary {
     /// The total of a level is its value in the last interval.
     private func statement(over queries: [SQL], _ metrics: [Metric], offset: Int) -> SQL {
         let levels = plan.view.parts.filter(\.source.hasLevels).flatMap(\.metrics).map(\.column.id)
-        var (values, totals) = ([String](), [String]())
+        var values = [String]()
+        var totals = [String]()
         for column in plan.columns.dropFirst(keys.count) {
             let value = metrics.first { $0.column.id == column.id }?.sql ?? "max(NULL::float8)"
             let last = "(SELECT \(value) FROM subtotal GROUP BY start ORDER BY start DESC LIMIT 1)"
@@ -65,7 +66,8 @@ struct Summary {
             totals.append("\(levels.contains(column.id) ? last : value) AS \"\(column.id)\"")
         }
         let start = ReportRow.text(ofTime: "start")
-        var (labels, grouping) = ("\(start) AS \"interval\", \(start) AS \"key.interval\"", "start")
+        var labels = "\(start) AS \"interval\", \(start) AS \"key.interval\""
+        var grouping = "start"
         var order = plan.sort.map { "\"\($0.column)\" \($0.isDescending ? "DESC" : "") NULLS LAST, start" } ?? "start"
         var tables: [SQL] = ["subtotal"]
         for group in plan.groups {

@@ -30,7 +30,8 @@ struct Timeline {
     ) async throws -> InteractionDetail? {
         let rows = try await InteractionList(run: run).rows(of: id)
         guard !rows.isEmpty else { return nil }
-        let (access, numbers) = (run.plan.access, rows.compactMap { $0.key["number"] })
+        let access = run.plan.access
+        let numbers = rows.compactMap { $0.key["number"] }
         let legs = try await Leg.read(
             "conversation = \(id) AND \(sql: access.sql) ORDER BY began, ticket, part", in: run.transaction)
         let interactions = try await Interaction.read(
@@ -43,7 +44,10 @@ struct Timeline {
         }
         let ids: [String] = legs.flatMap { [$0.queue, $0.agent, $0.code] } + events.compactMap(\.agent)
         let names = try await run.query(
-            "SELECT coalesce(json_object_agg(kind || '/' || id, name), '{}') AS names FROM report_names WHERE id = ANY(\(ids))"
+            """
+            SELECT coalesce(json_object_agg(kind || '/' || id, name), '{}') AS names FROM report_names
+            WHERE id = ANY(\(ids))
+            """
         )
         var timeline = Timeline(names: try names[0].json("names"))
         for item in interactions { timeline.add(item.began, "started", item.dormant == nil ? "Started" : "Reopened") }
@@ -62,7 +66,8 @@ struct Timeline {
     }
 
     private mutating func add(_ leg: Leg) {
-        let (agent, queue) = (name("agent", leg.agent) ?? "", name("queue", leg.queue) ?? "")
+        let agent = name("agent", leg.agent) ?? ""
+        let queue = name("queue", leg.queue) ?? ""
         if leg.part == 0, leg.role == "pulled" {
             add(leg.began, "queued", "Taken from a workbin")
         } else if leg.part == 0 {

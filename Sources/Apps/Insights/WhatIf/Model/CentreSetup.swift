@@ -25,7 +25,7 @@ package struct CentreSetup: Sendable {
         queues = byID("queues").filter { division == nil || $0.value["division"]?.text == division }
         agents = byID("agents")
         members = byID("members").mapValues { $0["items"]?.list ?? [] }
-        groups = byID("groups").mapValues { $0.texts("members") }
+        groups = byID("groups").mapValues { $0.strings(at: "members") }
         skills = Set(byID("skills").keys)
         utilization = documents["utilization"]?.list?.first
     }
@@ -34,16 +34,14 @@ package struct CentreSetup: Sendable {
     package static func documents(from cluster: TandemClient) async throws -> JSONValue {
         var documents: JSONValue = [:]
         for kind in kinds {
-            var (items, cursor) = ([JSONValue](), "")
+            var items = [JSONValue]()
+            var cursor: String?
             for number in 1... {
                 guard number <= pageLimit else { throw Problem.conflict("There are too many \(kind).") }
-                let response = try await cluster.send(
-                    "GET", "/api/v1/configuration/documents?kind=\(kind)&limit=500\(cursor)")
-                guard response.status == 200 else { throw TandemError(response) }
-                let page = try JSONParser.parse(response.body, valueLimit: response.body.count)
-                items += page["items"]?.list ?? []
-                guard let next = page["nextCursor"]?.text else { break }
-                cursor = "&cursor=\(next)"
+                let page = try await cluster.exportedDocuments(kind: kind, after: cursor)
+                items += page.items
+                cursor = page.nextCursor
+                if cursor == nil { break }
             }
             documents = documents.setting(kind, to: .list(items))
         }
@@ -64,8 +62,8 @@ package struct CentreSetup: Sendable {
     var usedGroups: Set<String> {
         var used: Set<String> = []
         for routing in queues.values.compactMap({ $0["routing"] }) {
-            for ring in routing["rings"]?.list ?? [] { used.formUnion(ring.texts("addGroups")) }
-            for rule in routing["conditionalGroups"]?.list ?? [] { used.formUnion(rule.texts("groups")) }
+            for ring in routing["rings"]?.list ?? [] { used.formUnion(ring.strings(at: "addGroups")) }
+            for rule in routing["conditionalGroups"]?.list ?? [] { used.formUnion(rule.strings(at: "groups")) }
         }
         return used
     }
@@ -82,8 +80,6 @@ package struct CentreSetup: Sendable {
 }
 
 extension JSONValue {
-    func texts(_ name: String) -> [String] { (self[name]?.list ?? []).compactMap(\.text) }
-
     /// Returns this object with only the named members.
     func keeping(_ names: [String]) -> JSONValue { .object((members ?? []).filter { names.contains($0.name) }) }
 }

@@ -42,7 +42,8 @@ extension DayModel {
     }
 
     private mutating func apply(_ change: WhatIfChange, during window: Range<Double>) throws {
-        let (agent, queue) = (change.agent ?? "", change.queue ?? "")
+        let agent = change.agent ?? ""
+        let queue = change.queue ?? ""
         let hours = change.from == nil && change.until == nil ? nil : RangeSet(window)
         if let name = setup.agents[agent]?["name"]?.text, shifts[agent] == nil,
             change.kind != .copyAgent || hours == nil
@@ -93,7 +94,8 @@ extension DayModel {
         return id
     }
 
-    /// Adds agents who have each skill at the level of the queue's best member, and by default work while any member did.
+    /// Adds agents who have each skill at the level of the queue's best member, and by default work while any member
+    /// did.
     private mutating func addAgents(_ count: Int, to queue: String, hours: RangeSet<Double>?) {
         var levels: [String: Double] = [:]
         var staffed = RangeSet<Double>()
@@ -137,7 +139,8 @@ extension DayModel {
         while affected.count < count {
             var arrival = affected[affected.count % times.count].arrival
             let quarter = (arrival.time / Self.quarterHour).rounded(.down) * Self.quarterHour
-            let (low, high) = (max(first, quarter), min(last, quarter + Self.quarterHour))
+            let low = max(first, quarter)
+            let high = min(last, quarter + Self.quarterHour)
             arrival.time = low + (high - low) * random.fraction()
             arrival.ring = 0
             affected.append(estimates.complete(Contact(arrival: arrival), &random))

@@ -33,7 +33,8 @@ struct DayModel {
         let missing = work.entries.count { $0.isRouted && $0.outcome == .answered && !staff.contains($0.agent ?? "") }
         if missing > 0 {
             warnings.append(
-                "Agents who no longer serve these queues, or whom you cannot see, answered \(missing) of the contacts. The replay lacks those agents."
+                "Agents who no longer serve these queues, or whom you cannot see, "
+                    + "answered \(missing) of the contacts. The replay lacks those agents."
             )
         }
         if !setup.outsideQueues.isEmpty || !work.agentsWithOtherWork.isDisjoint(with: staff) {

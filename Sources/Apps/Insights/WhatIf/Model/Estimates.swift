@@ -39,12 +39,14 @@ struct Estimates {
                 warnings.append(
                     count == 0
                         ? "No \(medium) customer gave up on this day, so in the replay they wait without limit."
-                        : "Only \(count) of the \(medium) customers gave up on this day, so their patience is a rough estimate."
+                        : "Only \(count) of the \(medium) customers gave up on this day, "
+                            + "so their patience is a rough estimate."
                 )
             }
             if handlings[medium] == nil {
                 warnings.append(
-                    "No \(medium) contact was handled on this day. The replay uses the queue's assumed handle time, or 5 minutes."
+                    "No \(medium) contact was handled on this day. The replay uses the queue's assumed handle time, "
+                        + "or 5 minutes."
                 )
             }
         }
@@ -54,7 +56,8 @@ struct Estimates {
     /// Returns the contact with its missing times drawn.
     func complete(_ recorded: Contact, _ random: inout SeededRandom) -> Contact {
         var contact = recorded
-        let (groups, medium) = (Self.groups(of: contact), contact.arrival.mediaType)
+        let groups = Self.groups(of: contact)
+        let medium = contact.arrival.mediaType
         if contact.patience == nil, contact.arrival.isRouted {
             let group = groups.first { curves[$0]?.abandons ?? 0 >= Self.enough } ?? medium
             contact.patience = curves[group]?.patience(beyond: contact.waited, chance: random.fraction())

@@ -2,8 +2,8 @@ import Foundation
 
 /// The Kaplan-Meier estimate of how long customers wait before they give up.
 ///
-/// An abandon shows a customer's patience, and any other wait is a lower bound. Beyond the longest wait, customers give up
-/// at the sample's average rate.
+/// An abandon shows a customer's patience, and any other wait is a lower bound. Beyond the longest wait, customers give
+/// up at the sample's average rate.
 package struct PatienceCurve: Sendable {
     /// The share of customers who still wait after each abandon.
     private var steps: [(time: Double, share: Double)] = []
@@ -38,7 +38,8 @@ package struct PatienceCurve: Sendable {
     }
 
     private func firstStep(where isReached: ((time: Double, share: Double)) -> Bool) -> Int {
-        var (low, high) = (0, steps.count)
+        var low = 0
+        var high = steps.count
         while low < high {
             let middle = (low + high) / 2
             if isReached(steps[middle]) { high = middle } else { low = middle + 1 }

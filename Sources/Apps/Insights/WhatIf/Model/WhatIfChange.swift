@@ -62,7 +62,8 @@ struct WhatIfChange: APIModel {
         for name in given where name != "kind" && !(required + optional).contains(name) {
             problems.append(FieldProblem("/\(name)", "does not apply to \(kind.rawValue)"))
         }
-        let (start, end) = (LocalDay.minutes(from ?? "00:00"), LocalDay.minutes(until ?? "24:00"))
+        let start = LocalDay.minutes(from ?? "00:00")
+        let end = LocalDay.minutes(until ?? "24:00")
         if start == nil { problems.append(FieldProblem("/from", "must be a time such as 09:30")) }
         if end == nil { problems.append(FieldProblem("/until", "must be a time such as 17:00")) }
         if let start, let end, end <= start { problems.append(FieldProblem("/until", "must be after the start")) }

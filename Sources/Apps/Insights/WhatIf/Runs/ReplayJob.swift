@@ -29,7 +29,8 @@ struct ReplayJob: Sendable {
                 try await services.database.query(
                     """
                     WITH dropped AS (DELETE FROM what_if_setups WHERE run = \(job.key))
-                    UPDATE what_ifs SET state = 'failed', error = \(problem.detail) WHERE id = \(job.key) AND state <> 'done'
+                    UPDATE what_ifs SET state = 'failed', error = \(problem.detail)
+                    WHERE id = \(job.key) AND state <> 'done'
                     """)
                 return .done
             }
@@ -40,14 +41,15 @@ struct ReplayJob: Sendable {
         let rows = try await services.database.query(
             """
             UPDATE what_ifs SET state = 'running' WHERE id = \(id) AND state IN ('queued', 'running')
-            RETURNING \(sql: WhatIfRun.columns), (SELECT setup FROM what_if_setups WHERE run = id)
+            RETURNING \(sql: WhatIfStore.columns(for: nil)), (SELECT setup FROM what_if_setups WHERE run = id)
             """)
         guard let row = rows.first else { return .done }
         guard let documents = try row.optional("setup", as: String.self) else {
             throw Problem.conflict("A restore from a backup interrupted this what-if. Start it again.")
         }
-        let run = try WhatIfRun(row, for: nil)
-        let (request, end) = (run.request, run.to.timeIntervalSince(run.from))
+        let run = try row.decode(WhatIfRun.self)
+        let request = run.request
+        let end = run.to.timeIntervalSince(run.from)
         let setup = CentreSetup(
             try JSONParser.parse(Array(documents.utf8), valueLimit: .max), division: request.division)
         let work = try await record(for: run, setup)
@@ -63,9 +65,11 @@ struct ReplayJob: Sendable {
         var warnings = run.warnings
         if run.seedsDone == 0 {
             counts["recorded"] = Counts.intervals(of: work, until: end)
-            let before = unchanged.texts("warnings")
+            let before = unchanged.strings(at: "warnings")
             warnings = notes + before
-            warnings += changed.texts("warnings").filter { !before.contains($0) }.map { "With the changes: \($0)" }
+            warnings += changed.strings(at: "warnings").filter { !before.contains($0) }.map {
+                "With the changes: \($0)"
+            }
         }
         try await store(counts, Array(warnings.prefix(Self.warningLimit)), of: run, queues: Array(setup.queues.keys))
         return .again(at: services.now)

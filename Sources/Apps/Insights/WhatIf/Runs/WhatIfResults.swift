@@ -30,7 +30,8 @@ struct WhatIfResults: APIModel {
             let rows = try await database.query(
                 """
                 SELECT sum(gap * weight) / sum(weight) AS deviation FROM (
-                    SELECT max(value) - min(value) AS gap, sum(base) FILTER (WHERE version = 'recorded') AS weight FROM (
+                    SELECT max(value) - min(value) AS gap, sum(base) FILTER (WHERE version = 'recorded') AS weight
+                    FROM (
                         SELECT queue, start, version, sum(\(identifier: ratio.base)) AS base,
                             avg(\(identifier: ratio.sum) / \(identifier: ratio.base)) AS value
                         FROM what_if_counts
@@ -52,14 +53,16 @@ struct WhatIfResults: APIModel {
         }
         let rows = try await database.query(
             """
-            SELECT \(sql: key) AS key, version || seed AS sample, sum(offered - "leftQueue") AS waiting, \(sql: sums.joined(", "))
+            SELECT \(sql: key) AS key, version || seed AS sample, sum(offered - "leftQueue") AS waiting,
+                \(sql: sums.joined(", "))
             FROM what_if_counts WHERE \(sql: condition) GROUP BY 1, 2
             """)
         var samples: [String: WhatIfRow.Samples] = [:]
         for row in rows {
             var counts = Counts()
             for name in Counts.names + ["waiting"] { counts.sums[name] = try row.optional(name) }
-            let (key, sample): (String, String) = (try row.get("key"), try row.get("sample"))
+            let key: String = try row.get("key")
+            let sample: String = try row.get("sample")
             samples[key, default: [:]][sample] = counts
         }
         return samples

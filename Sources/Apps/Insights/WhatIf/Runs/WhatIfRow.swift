@@ -43,7 +43,8 @@ struct WhatIfRow: APIModel {
             func values(_ version: String) -> [Double?] {
                 (1...seeds).map { samples["\(version)\($0)", default: Counts()].value(of: metric) }
             }
-            let (before, after) = (values("unchanged"), values("changed"))
+            let before = values("unchanged")
+            let after = values("changed")
             var differences: [Double] = []
             for case (let old?, let new?) in zip(before, after) { differences.append(new - old) }
             recorded[metric] = values("recorded")[0]

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 
@@ -32,8 +31,6 @@ struct WhatIfRequest: APIModel {
 struct WhatIfRun: APIModel {
     enum State: String, Choice { case queued, running, done, failed }
 
-    static let columns: SQL = "*, to_json(warnings) AS warning_list, to_json(divisions) AS division_list"
-
     let id: String
     let request: WhatIfRequest
     let createdBy: String
@@ -46,20 +43,4 @@ struct WhatIfRun: APIModel {
     let seedsDone: Int
     let warnings: [String]
     let error: String?
-
-    init(_ row: Row, for user: Principal?) throws {
-        id = try row.get("id")
-        request = try row.json("request")
-        createdBy = try row.get("owner_name")
-        createdAt = try row.get("created_at")
-        let owner: String = try row.get("owner")
-        canDelete = user.map { $0.id == owner || $0.clusterRoles.contains(.admin) } ?? false
-        from = try row.get("starts_at")
-        to = try row.get("ends_at")
-        divisions = try row.json("division_list")
-        state = State(rawValue: try row.get("state")) ?? .failed
-        seedsDone = try row.get("seeds_done")
-        warnings = try row.json("warning_list")
-        error = try row.optional("error")
-    }
 }

@@ -1,35 +1,10 @@
 import Foundation
+import TandemSDK
 
-/// A conversation in the cluster's list, from which facts are estimated when its events are gone.
+/// Estimates facts from a conversation in the cluster's list, when its events are gone.
 ///
 /// The list has no moves between queues, holds, after-contact work or service level targets.
-struct ListedConversation: Decodable {
-    struct Skill: Decodable {
-        let skill: String
-    }
-
-    struct Segment: Decodable {
-        let queue: String
-        let agent: String
-        let role: String
-        let state: String
-        let offeredAt: Date
-        let connectedAt: Date?
-        let endedAt: Date?
-        let wrapUpCode: String?
-    }
-
-    let id: String
-    let division: String
-    let queue: String
-    let mediaType: String
-    let direction: String
-    let skills: [Skill]
-    let createdAt: Date
-    let endedAt: Date?
-    let endReason: String?
-    let segments: [Segment]
-
+extension Conversation {
     /// Adds what the store has missed. Everything from `limit` on still arrives through the feed.
     func complete(_ facts: inout ConversationFacts, before limit: Date) {
         if facts.interactions.isEmpty {
@@ -47,20 +22,22 @@ struct ListedConversation: Decodable {
         interaction.reason = endReason ?? ""
         facts.interactions[interaction.number] = interaction
         var waitStart = interaction.began
-        for segment in segments where segment.role == "owner" && segment.state != "withdrawn" {
+        for segment in segments where segment.roleValue == .owner && segment.stateValue != .withdrawn {
             guard let connected = segment.connectedAt, connected >= interaction.began else { continue }
+            let offeredAt = segment.offeredAt ?? connected
             let end = segment.endedAt ?? endedAt
             defer { waitStart = end }
             if facts.legs.contains(where: { $0.agent == segment.agent && $0.handled ?? .distantPast > connected }) {
                 continue
             }
-            finishLeg(in: &facts, segment.queue, from: min(waitStart, segment.offeredAt), to: end) { leg in
+            finishLeg(in: &facts, segment.queue, from: min(waitStart, offeredAt), to: end) { leg in
                 leg.agent = segment.agent
                 leg.code = segment.wrapUpCode ?? ""
-                leg.alerted = max(leg.began, segment.offeredAt)
+                leg.alerted = max(leg.began, offeredAt)
                 leg.answer(at: leg.answered ?? max(leg.began, connected))
                 guard leg.counted else { return }
-                (leg.handled, leg.transferred) = (leg.ended, end < endedAt || endReason == "transferredOut")
+                leg.handled = leg.ended
+                leg.transferred = end < endedAt || endReason == "transferredOut"
                 leg.talk = end.milliseconds(since: connected)
                 leg.hold = 0
                 leg.wrapup = 0
@@ -83,8 +60,13 @@ struct ListedConversation: Decodable {
         if open == nil {
             var leg = Leg(
                 conversation: id, number: facts.legs.count, ticket: ticket, division: division, queue: queue,
-                began: start, updated: start, media: mediaType, skills: skills.map(\.skill).sorted())
-            if direction == "outbound" { (leg.role, leg.counted) = (direction, false) } else { leg.offered = start }
+                began: start, updated: start, media: mediaType, skills: (skills ?? []).map(\.skill).sorted())
+            if direction == "outbound" {
+                leg.role = direction
+                leg.counted = false
+            } else {
+                leg.offered = start
+            }
             facts.legs.append(leg)
         }
         let index = open ?? facts.legs.count - 1
