@@ -25,7 +25,8 @@ struct CallbackOutbox {
     private static let alertAttempts = 6
     /// The most rows that one early retry or pruning changes.
     private static let changeLimit = 10_000
-    private static let (alertCause, pruneKind) = ("callbacks", "caseSystems.prune")
+    private static let alertCause = "callbacks"
+    private static let pruneKind = "caseSystems.prune"
 
     let link: SystemLink
 
@@ -44,7 +45,8 @@ struct CallbackOutbox {
             try await transaction.query(
                 """
                 INSERT INTO case_callbacks (system, subject, lane, assignment, event, queued_at)
-                VALUES (\(link.id), \(subject), \(lane), \(message.assignment), \(event(message, about: subject)), \(services.now))
+                VALUES (\(link.id), \(subject), \(lane), \(message.assignment), \(event(message, about: subject)),
+                    \(services.now))
                 """)
         }
         let due = messages.contains { $0.assignment != nil } ? services.now - Self.retryPeriod : services.now
@@ -55,14 +57,30 @@ struct CallbackOutbox {
 
     func skip(assignment: String, of subject: String, in transaction: Transaction) async throws {
         try await transaction.query(
-            "UPDATE case_callbacks SET state = 'skipped' WHERE \(sql: pending) AND subject = \(subject) AND assignment = \(assignment)"
+            """
+            UPDATE case_callbacks SET state = 'skipped' WHERE \(sql: pending) AND subject = \(subject)
+                AND assignment = \(assignment)
+            """
         )
     }
 
     func callback(assigning assignment: String, of subject: String) async throws -> CaseCallback? {
         try await services.database.query(
-            "SELECT * FROM case_callbacks WHERE system = \(link.id) AND subject = \(subject) AND assignment = \(assignment)"
+            """
+            SELECT * FROM case_callbacks WHERE system = \(link.id) AND subject = \(subject)
+                AND assignment = \(assignment)
+            """
         ).first.map(CaseCallback.init)
+    }
+
+    func page(about subject: String?, before cursor: Int, limit: Int) async throws -> ItemList<CaseCallback> {
+        let about: SQL = subject.map { "subject = \($0)" } ?? "true"
+        let rows = try await services.database.query(
+            """
+            SELECT * FROM case_callbacks WHERE system = \(link.id) AND \(sql: about) AND id < \(cursor)
+            ORDER BY id DESC LIMIT \(limit + 1)
+            """)
+        return try ItemList(rows: rows, limit: limit, services) { try CaseCallback($0) }
     }
 
     func hasPending(about subject: String) async throws -> Bool {
@@ -98,7 +116,8 @@ struct CallbackOutbox {
             let rows = try await services.database.query(
                 """
                 SELECT * FROM case_callbacks candidate WHERE \(sql: pending) AND lane = \(lane) AND NOT EXISTS (
-                    SELECT FROM case_callbacks WHERE \(sql: pending) AND subject = candidate.subject AND id < candidate.id)
+                    SELECT FROM case_callbacks WHERE \(sql: pending) AND subject = candidate.subject
+                        AND id < candidate.id)
                 ORDER BY due_at, id LIMIT 1
                 """)
             guard let row = rows.first else { return nil }
@@ -149,7 +168,8 @@ struct CallbackOutbox {
         } else if number >= Self.alertAttempts {
             try await link.raiseAlert(
                 Self.alertCause, "does not accept callbacks",
-                "Its requests and presence may be out of date. Tandem retries for three days. Cause: \(attempt.summary)",
+                "Its requests and presence may be out of date. Tandem retries for three days. "
+                    + "Cause: \(attempt.summary)",
                 in: services.database)
         }
         return attempt.isSuccess

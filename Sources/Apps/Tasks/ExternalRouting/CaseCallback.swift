@@ -10,6 +10,21 @@ struct CaseCallback: APIModel {
         case pending, delivered, skipped, failed
     }
 
+    private struct Stored: Decodable {
+        let id: String
+        let subject: String
+        let event: String
+        let state: State
+        let queuedAt: Date
+        let attempts: Int
+        let lastAttempt: DeliveryAttempt?
+    }
+
+    private struct Envelope: Decodable {
+        let id: String
+        let type: String
+    }
+
     static let rules = [
         "messageId": FieldRule(note: "The header webhook-id, the same in every attempt."),
         "state": FieldRule(note: "An assignment that ends before it is delivered is skipped."),
@@ -26,21 +41,16 @@ struct CaseCallback: APIModel {
     let lastAttempt: DeliveryAttempt?
 
     init(_ row: Row) throws {
-        let event = try row.document("event")
-        messageId = event["id"]?.text ?? ""
-        type = event["type"]?.text ?? ""
-        id = try row.get("id")
-        subject = try row.get("subject")
-        body = try row.get("event")
-        state = State(rawValue: try row.get("state")) ?? .pending
-        queuedAt = try row.get("queued_at")
-        attempts = try row.get("attempts")
-        lastAttempt = try row.lastAttempt()
-    }
-}
-
-extension Row {
-    func lastAttempt() throws -> DeliveryAttempt? {
-        try optional("last_attempt", as: String.self).map { _ in try json("last_attempt") }
+        let stored = try row.decode(Stored.self)
+        let event = try row.decode("event", as: Envelope.self)
+        id = stored.id
+        messageId = event.id
+        type = event.type
+        subject = stored.subject
+        body = stored.event
+        state = stored.state
+        queuedAt = stored.queuedAt
+        attempts = stored.attempts
+        lastAttempt = stored.lastAttempt
     }
 }

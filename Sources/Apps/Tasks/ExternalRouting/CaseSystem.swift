@@ -36,10 +36,6 @@ struct CaseSystem: ConfigurationKind {
         let status: AgentStatus
     }
 
-    private struct Referenced: Decodable {
-        let division: String?
-    }
-
     static let info = KindInfo(
         path: "case-systems", title: "Case systems", singular: "case system",
         description: "Route the chats and cases of another system to the agents who work in it.",
@@ -104,7 +100,7 @@ struct CaseSystem: ConfigurationKind {
         }
         let cluster = services.cluster.client(forChannel: SystemLink.channel)
         for (pointer, kind, id) in references {
-            let found: Referenced? = try await cluster.referencedDocument("\(kind)s", id)
+            let found: DocumentScope? = try await cluster.referencedDocument("\(kind)s", id)
             if let found, found.division.map(covers) ?? true { continue }
             let scope = division.map { " in the division \($0)" } ?? ""
             problems.append(FieldProblem(pointer, "there is no \(kind) \"\(id)\"\(scope)"))
@@ -117,7 +113,8 @@ struct CaseSystem: ConfigurationKind {
     ) async throws {
         guard let new else { return try await delete(id, services, in: transaction) }
         guard new.secret != nil else { throw Problem.invalid("/secret", "is required, and \(SigningSecret.rule)") }
-        let (link, agents) = (SystemLink(id: id, system: new, services: services), new.agents.map(\.agent))
+        let link = SystemLink(id: id, system: new, services: services)
+        let agents = new.agents.map(\.agent)
         try await transaction.query("INSERT INTO case_systems VALUES (\(id)) ON CONFLICT DO NOTHING")
         try await transaction.query("DELETE FROM case_agents WHERE system = \(id) AND agent <> ALL(\(agents))")
         try await transaction.query(

@@ -10,7 +10,8 @@ struct ChangeConsumer: FeedConsumer {
     let services: Services
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        var (conversations, agents): (Set<String>, Set<String>) = ([], [])
+        var conversations: Set<String> = []
+        var agents: Set<String> = []
         for event in events {
             let id = String(event.subject.drop { $0 != "/" }.dropFirst())
             if event.subject.hasPrefix("agent/") { agents.insert(id) }
@@ -30,7 +31,10 @@ struct ChangeConsumer: FeedConsumer {
 
     private func refreshRequests(where condition: SQL, in database: any SQLExecutor) async throws {
         let rows = try await database.query(
-            "SELECT system || '/' || number AS key FROM case_requests WHERE \(sql: condition) AND state = ANY(\(RequestState.open))"
+            """
+            SELECT system || '/' || number AS key FROM case_requests
+            WHERE \(sql: condition) AND state = ANY(\(RequestState.open))
+            """
         )
         try await SystemJob.request.schedule(rows.map { try $0.get("key") }, services, in: database)
     }

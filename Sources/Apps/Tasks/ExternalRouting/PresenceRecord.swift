@@ -29,7 +29,9 @@ struct PresenceRecord: APIModel, Equatable {
     }
 
     /// A pause doubles from the shortest to the longest while each follows the last within `pauseMemory`.
-    private static let (shortestPause, longestPause, pauseMemory) = (2.0, 300.0, 600.0)
+    private static let shortestPause = 2.0
+    private static let longestPause = 300.0
+    private static let pauseMemory = 600.0
     /// An expected presence that has not appeared in this time is taken to have failed.
     private static let expectationLifetime: TimeInterval = 15
 
@@ -60,7 +62,10 @@ struct PresenceRecord: APIModel, Equatable {
         // A pause leaves the name unchanged, so that the agent's own choice of another presence ends it.
         let name = system.name(
             of: pause == .active ? .onQueue : status, preferring: isExpected ? expected : reported?.presence)
-        if isExpected { (expected, expectedUntil) = (nil, nil) }
+        if isExpected {
+            expected = nil
+            expectedUntil = nil
+        }
         var next = MappedPresence(
             agent: system.name(ofAgent: agent) ?? agent, tandemAgent: agent, presence: name, status: status,
             paused: pause == .active, version: reported?.version ?? 0)

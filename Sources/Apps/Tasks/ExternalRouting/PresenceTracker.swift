@@ -16,11 +16,10 @@ struct PresenceTracker {
 
     /// Returns nil if the agent was deleted or has left the system's division.
     func status() async throws -> AgentStatus? {
-        guard let live = try await link.writer.find("agents/\(agent)") else { return nil }
-        guard live["onQueue"] == true else {
-            return AgentStatus(rawValue: live["presence"]?.text ?? "offline") ?? .away
-        }
-        return live["routingStatus"] == "notResponding" ? .notResponding : .onQueue
+        guard let live = try await link.writer.ifPresent({ try await $0.agent(agent) }) else { return nil }
+        // The cluster has more presences than a case system can map. The others count as away.
+        guard live.onQueue else { return AgentStatus(rawValue: live.presence) ?? .away }
+        return live.routingStatusValue == .notResponding ? .notResponding : .onQueue
     }
 
     /// Applies the case system's presence. The name that the agent already has changes nothing, which ends any echo.
@@ -66,6 +65,13 @@ struct PresenceTracker {
         return nil
     }
 
+    static func reportedPresences(of link: SystemLink) async throws -> [MappedPresence] {
+        try await link.services.database.query(
+            "SELECT agent, record FROM case_agents WHERE system = \(link.id) ORDER BY agent"
+        ).decodeReadable(key: "agent", link.services) { try $0.decode("record", as: PresenceRecord.self) }
+            .compactMap(\.reported)
+    }
+
     static func pausedAgents(of link: SystemLink) -> SQL {
         "SELECT FROM case_agents WHERE system = \(link.id) AND record->>'pause' IS NOT NULL"
     }
@@ -90,7 +96,8 @@ struct PresenceTracker {
         for _ in 0..<SystemLink.refreshAttempts {
             let rows = try await services.database.query("SELECT * FROM case_agents WHERE \(sql: identity)")
             guard let row = rows.first else { return nil }
-            let (old, revision): (PresenceRecord, Int) = (try row.json("record"), try row.get("revision"))
+            let old: PresenceRecord = try row.json("record")
+            let revision: Int = try row.get("revision")
             let status = try await status() ?? .offline
             var new = old
             edit(&new, status)
@@ -116,7 +123,8 @@ struct PresenceTracker {
         if new.pause != nil, new.pause != old.pause {
             try await link.raiseAlert(
                 Self.alertCause, "cannot receive assignments",
-                "The work is back in its queue. The affected agents are off queue until the case system responds again.",
+                "The work is back in its queue. "
+                    + "The affected agents are off queue until the case system responds again.",
                 in: transaction)
         }
         if new.pause == nil, old.pause != nil { try await Self.resolveAlert(link, in: transaction) }

@@ -33,20 +33,20 @@ enum RequestAction: String, CaseIterable {
     }
 
     func perform(_ input: RequestInput, on reading: RequestTracker.Reading, _ link: SystemLink) async throws {
-        let (request, name) = (reading.request, input["agent"] ?? "")
+        let request = reading.request
+        let name = input["agent"] ?? ""
         let agent = try link.system.agent(named: name)
         let cluster = link.client(agent, .agent)
-        let segments = reading.live.ownerSegments.filter { segment in
-            segment["agent"]?.text == agent
-                && (input["assignment"] == nil || segment["id"]?.text == input["assignment"])
+        let segments = reading.live?.ownerSegments.filter { segment in
+            segment.agent == agent && (input["assignment"] == nil || segment.id == input["assignment"])
         }
-        guard let segment = segments.last, let id = segment["id"]?.text else {
+        guard let segment = segments?.last else {
             throw Problem.conflict("The request is \(request.state.rawValue), and \(name) has no such assignment.")
         }
-        let isCurrent = id == request.assignment
+        let isCurrent = segment.id == request.assignment
         switch self {
         case .accept where isCurrent && request.state != .alerting: return
-        case .reject where segment["state"] == "declined": return
+        case .reject where segment.stateValue == .declined: return
         case .accept, .reject:
             guard isCurrent,
                 let offer = try await cluster.offers(to: agent).first(where: { $0.conversation == request.conversation }
@@ -54,29 +54,37 @@ enum RequestAction: String, CaseIterable {
             else {
                 throw Problem(410, "gone", "Too late", "The assignment to \(name) no longer rings. Nothing changed.")
             }
-            try await cluster.post(["offers", offer.offerId, self == .accept ? "accept" : "decline"], as: Empty.self)
-        case .wrapUp: try await cluster.wrapUp(segment: id, code: input["code"] ?? "")
-        case .transfer where segment["connectedAt"] != nil:
+            if self == .accept {
+                _ = try await cluster.acceptOffer(offer.offerId)
+            } else {
+                try await cluster.declineOffer(offer.offerId)
+            }
+        case .wrapUp: try await cluster.wrapUp(segment: segment.id, code: input["code"] ?? "")
+        case .transfer where segment.connectedAt != nil:
             let target = try Self.target(input, link.system)
             // Once the request has left the agent, a repetition must not take it from the next one.
             if !isCurrent, request.state.isOpen { return }
-            try await cluster.command("\(request.conversationPath)/transfer", target)
+            try await cluster.transferConversation(request.conversationID(), document: target)
         default:
             guard isCurrent else { throw Problem.conflict("\(name) no longer has the request. Nothing changed.") }
-            if let path = try path(for: request) { try await cluster.command(path) }
+            try await changeState(of: request, cluster)
         }
     }
 
-    /// Returns the cluster's route, or nil if the request is already in the resulting state.
-    private func path(for request: RoutingRequest) throws -> String? {
+    /// Does nothing if the request is already in the resulting state.
+    private func changeState(of request: RoutingRequest, _ cluster: TandemClient) async throws {
+        let id = try request.conversationID()
         let isCase = request.kind == .case
         switch (self, request.state) {
-        case (.hold, .held), (.park, .parked), (.resume, .accepted), (.close, .closed): return nil
-        case (_, .alerting), (_, .closed):
+        case (.hold, .held), (.park, .parked), (.resume, .accepted), (.close, .closed): return
+        case (_, .alerting), (_, .closed), (.accept, _), (.reject, _), (.transfer, _), (.wrapUp, _):
             throw Problem.conflict("The request is \(request.state.rawValue). Nothing changed.")
-        case (.resume, let state): return request.workPath + (state == .parked && !isCase ? "/unpark" : "/resume")
-        case (.close, _): return request.workPath + (isCase ? "/complete" : "/end")
-        default: return "\(request.conversationPath)/\(rawValue)"
+        case (.resume, _) where isCase: try await cluster.perform(.resume, onWorkItem: id)
+        case (.resume, let state): try await cluster.perform(state == .parked ? .unpark : .resume, onConversation: id)
+        case (.close, _) where isCase: try await cluster.perform(.complete(), onWorkItem: id)
+        case (.close, _): try await cluster.endConversation(id)
+        case (.hold, _): try await cluster.perform(.hold, onConversation: id)
+        case (.park, _): try await cluster.perform(.park, onConversation: id)
         }
     }
 

@@ -20,7 +20,8 @@ struct RequestData: PersonalData {
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "routingRequests": """
-            SELECT request AS item FROM case_requests WHERE conversation = ANY(\(conversations)) ORDER BY number LIMIT \(limit)
+            SELECT request AS item FROM case_requests WHERE conversation = ANY(\(conversations))
+            ORDER BY number LIMIT \(limit)
             """
         ]
     }

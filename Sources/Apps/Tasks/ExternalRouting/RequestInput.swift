@@ -1,5 +1,6 @@
 import AppCore
 import JSONDocuments
+import TandemSDK
 
 /// The body of a call that creates or changes a request, and its translation for the cluster.
 struct RequestInput {
@@ -75,7 +76,9 @@ struct RequestInput {
         } catch let problem as Problem {
             var problems = problem.fields
             for (index, item) in (body["skills"]?.list ?? []).enumerated() {
-                guard let skill = item["skill"]?.text, try await link.reader.find("skills/\(skill)") == nil else {
+                guard let skill = item["skill"]?.text,
+                    try await link.reader.documentIfPresent(.configuration(.skills, skill)) == nil
+                else {
                     continue
                 }
                 problems.append(FieldProblem("/skills/\(index)/skill", "there is no skill \"\(skill)\""))

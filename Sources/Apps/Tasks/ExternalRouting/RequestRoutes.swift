@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import JSONDocuments
 import TandemSDK
@@ -9,8 +8,10 @@ struct RequestRoutes: Sendable {
     let store: ConfigurationStore<CaseSystem>
 
     var routes: [Route] {
-        let (all, one) = ("/case-systems/{id}/requests", "/case-systems/{id}/requests/{externalId}")
-        let (reader, client) = (store.access(.readCaseSystems), store.access(.routeForCaseSystems))
+        let all = "/case-systems/{id}/requests"
+        let one = "/case-systems/{id}/requests/{externalId}"
+        let reader = store.access(.readCaseSystems)
+        let client = store.access(.routeForCaseSystems)
         let filters: [Schema.Field] = [
             .optional("state", .choice(["open"] + RequestState.allCases.map(\.rawValue))),
             .optional("externalId", RequestInput.name),
@@ -42,56 +43,36 @@ struct RequestRoutes: Sendable {
 
     @Sendable private func create(_ call: Call, _ link: SystemLink) async throws -> RoutingRequest {
         let input = try await RequestInput(call, RequestInput.creation)
-        let id = input["externalId"] ?? ""
-        let isNew = try await row(id, link) == nil ? await insert(id, input, link) : false
-        guard let row = try await row(id, link) else { throw SystemLink.contended }
+        guard let id = input["externalId"] else { throw Problem.invalid("/externalId", "is required") }
+        let requests = RequestStore(link: link)
+        let isNew = try await requests.number(of: id) == nil ? await insert(id, input, link) : false
+        guard let stored = try await requests.find(id) else { throw SystemLink.contended }
         call.status = isNew ? 201 : 200
         do {
             return shown(
-                try await RequestTracker(link: link, number: row.get("number")).refresh(reportsRefusal: false), link)
+                try await RequestTracker(link: link, number: stored.number).refresh(reportsRefusal: false), link)
         } catch is TandemError {
             call.status = 202
-            return try row.json("request")
+            return stored.request
         }
     }
 
-    /// Stores the request before the cluster has it, with a job that completes the creation after a crash.
     private func insert(_ id: String, _ input: RequestInput, _ link: SystemLink) async throws -> Bool {
-        let (kind, now) = (RequestKind(rawValue: input["kind"] ?? "") ?? .case, link.services.now)
+        guard let kind = input["kind"].flatMap(RequestKind.init) else { throw Problem.invalid("/kind", "is required") }
+        let now = link.services.now
         let submission = try await input.submission(kind, link)
         var request = RoutingRequest(
             externalId: id, kind: kind, createdAt: now, queue: input["queue"],
             tandemQueue: submission["queue"]?.text ?? "")
         request.expiresAt = link.system.timeToLiveSeconds.map { now + TimeInterval($0) }
-        return try await link.services.database.transaction { transaction in
-            let keys: [String] = try await transaction.query(
-                """
-                INSERT INTO case_requests (system, external_id, submission, request)
-                VALUES (\(link.id), \(id), \(submission.encodedText), \(try request.json().encodedText))
-                ON CONFLICT DO NOTHING RETURNING system || '/' || number AS key
-                """
-            ).map { try $0.get("key") }
-            try await SystemJob.request.schedule(
-                keys, after: RequestTracker.recheckDelay, link.services, in: transaction)
-            return !keys.isEmpty
-        }
+        return try await RequestStore(link: link).add(request, submission: submission)
     }
 
     @Sendable private func list(_ call: Call, _ link: SystemLink) async throws -> ItemList<RoutingRequest> {
         let states: [String] =
             call.query["state"].map { $0 == "open" ? RequestState.open : [$0] } ?? RequestState.allCases.map(\.rawValue)
-        let named: SQL = call.query["externalId"].map { "external_id = \($0)" } ?? "true"
-        // One subquery for each state, so that the index by state can supply the order.
-        let rows = try await link.services.database.query(
-            """
-            SELECT page.* FROM unnest(\(states)::text[]) AS wanted, LATERAL (
-                SELECT number, request FROM case_requests
-                WHERE system = \(link.id) AND state = wanted AND number < \(try call.descendingCursor()) AND \(sql: named)
-                ORDER BY number DESC LIMIT \(call.limit + 1)) AS page
-            ORDER BY number DESC LIMIT \(call.limit + 1)
-            """)
-        let cursor: String = try rows.prefix(call.limit).last?.get("number") ?? ""
-        return ItemList(try rows.map { try $0.json("request") }, limit: call.limit) { _ in cursor }
+        return try await RequestStore(link: link).page(
+            states: states, externalID: call.query["externalId"], before: call.descendingCursor(), limit: call.limit)
     }
 
     @Sendable private func read(_ call: Call, _ link: SystemLink) async throws -> RoutingRequest {
@@ -103,20 +84,28 @@ struct RequestRoutes: Sendable {
         return try await change(call, link, queue: input["queue"]) { request, live in
             // The cluster merges the attributes of an item with a worktype, and replaces all others.
             let needsMerge = input.body["attributes"] != nil && request.conversation?.hasPrefix("w-") == false
-            let fields = try await input.fields(link, textAttributes: needsMerge ? live["attributes"] : nil)
-            let target = "\(TandemClient.basePath)/\(request.workPath)"
-            let response = try await link.writer.send("PATCH", target, body: fields.encoded)
-            guard response.status < 300 else { throw TandemError(response) }
+            let present = live.map { JSONValue.object($0.attributes.sorted(by: <).map { .init($0, .text($1)) }) }
+            let fields = try await input.fields(link, textAttributes: needsMerge ? present : nil)
+            if request.kind == .case {
+                try await link.writer.changeWorkItem(request.conversationID(), document: fields)
+            } else {
+                try await link.writer.changeConversation(request.conversationID(), document: fields)
+            }
         }
     }
 
     @Sendable private func cancel(_ call: Call, _ link: SystemLink) async throws -> RoutingRequest {
         try await change(call, link) { request, _ in
             guard request.state.isOpen else { return }
+            let id = try request.conversationID()
+            guard request.kind != .case else {
+                try await link.writer.perform(.cancel, onWorkItem: id)
+                return
+            }
             do {
-                try await link.writer.command(request.workPath + (request.kind == .case ? "/cancel" : "/abandon"))
-            } catch let error as TandemError where error.status == 409 && request.kind != .case {
-                try await link.writer.command("\(request.workPath)/end")
+                try await link.writer.abandonConversation(id)
+            } catch let error as TandemError where error.status == 409 {
+                try await link.writer.endConversation(id)
             }
         }
     }
@@ -135,22 +124,16 @@ struct RequestRoutes: Sendable {
 
     private func shown(_ reading: RequestTracker.Reading, _ link: SystemLink) -> RoutingRequest {
         var (request, live) = reading
-        if !link.system.covers(division: live["division"]?.text ?? "") { live = .null }
-        request.position = live["position"]?.integer.map { Int($0) }
-        request.attributes = live["attributes"]?.members?.reduce(into: [:]) { $0[$1.name] = $1.value.text }
+        if !link.system.covers(division: live?.division ?? "") { live = nil }
+        request.position = live?.position
+        request.attributes = live?.attributes
         return request
     }
 
     private func tracker(_ call: Call, _ link: SystemLink) async throws -> RequestTracker {
-        guard let row = try await row(call["externalId"], link) else {
+        guard let number = try await RequestStore(link: link).number(of: call["externalId"]) else {
             throw Problem.notFound("request '\(call["externalId"])'")
         }
-        return RequestTracker(link: link, number: try row.get("number"))
-    }
-
-    private func row(_ id: String, _ link: SystemLink) async throws -> Row? {
-        try await link.services.database.query(
-            "SELECT number, request FROM case_requests WHERE system = \(link.id) AND external_id = \(id)"
-        ).first
+        return RequestTracker(link: link, number: number)
     }
 }

@@ -7,7 +7,8 @@ import TandemSDK
 /// Keeps one stored request in step with its conversation.
 struct RequestTracker {
     /// A request with the conversation from which it was read. That is null if the cluster has none.
-    typealias Reading = (request: RoutingRequest, live: JSONValue)
+    /// `live` is nil if the cluster no longer has the conversation.
+    typealias Reading = (request: RoutingRequest, live: Conversation?)
 
     /// The time after which a job repeats a step that has shown no effect.
     static let recheckDelay: TimeInterval = 5
@@ -31,15 +32,16 @@ struct RequestTracker {
             if new.conversation == nil {
                 new.conversation = try await submit(old, row.document("submission"), reportsRefusal)
             }
-            let live = try await link.reader.find(new.conversationPath) ?? .null
+            let id = try new.conversationID()
+            let live = try await link.reader.ifPresent { try await $0.conversation(id) }
             guard old.state.isOpen else { return (old, live) }
             new.queue = queue ?? old.queue
-            if live == .null {
-                new.fail("lost", at: services.now)
-            } else {
+            if let live {
                 new.observe(live, link.system, now: services.now)
+                if new.state == .alerting, new.alertUntil == nil { new.alertUntil = try await alertEnd(new, live) }
+            } else {
+                new.fail("lost", at: services.now)
             }
-            if new.state == .alerting, new.alertUntil == nil { new.alertUntil = try await alertEnd(new, live) }
             if new == old { return (old, live) }
             new.version = services.now.version(after: old.version)
             if try await store(new, replacing: old, live) { return (new, live) }
@@ -59,7 +61,7 @@ struct RequestTracker {
         guard request.state.isOpen else { return nil }
         if let expiry = request.expiresAt, expiry <= services.now {
             do {
-                try await link.reader.command("\(request.conversationPath)/abandon")
+                try await link.reader.abandonConversation(request.conversationID())
             } catch let error as TandemError where error.status == 409 {
                 // An agent has just accepted it, which the next run sees.
             }
@@ -71,8 +73,7 @@ struct RequestTracker {
     /// Returns the conversation's id. A refusal deletes the request, so that a corrected one can use its external id.
     private func submit(_ request: RoutingRequest, _ body: JSONValue, _ reportsRefusal: Bool) async throws -> String {
         do {
-            let path = request.kind == .case ? "workitems" : "conversations"
-            let id = try await link.writer.json(path, posting: body)["id"]?.text ?? ""
+            let id = try await create(request.kind, from: body)
             try await services.database.transaction { transaction in
                 try await ErasedConversations.refuse(id, in: transaction)
                 try await transaction.query(
@@ -88,14 +89,23 @@ struct RequestTracker {
                     "DELETE FROM case_requests WHERE number = \(number) AND conversation IS NULL RETURNING number")
                 guard reportsRefusal, !deleted.isEmpty else { return }
                 try await CallbackOutbox(link: link)
-                    .add(failed.callbacks(since: request, .null), about: request.subject, in: transaction)
+                    .add(failed.callbacks(since: request, nil), about: request.subject, in: transaction)
             }
             throw Problem(error)
         }
     }
 
+    private func create(_ kind: RequestKind, from body: JSONValue) async throws -> String {
+        guard kind == .case else { return try await link.writer.createConversation(document: body).id }
+        guard let id = try await link.writer.createWorkItem(document: body).item.string(at: "id") else {
+            throw Problem.unavailable("The cluster returned a work item without an id.")
+        }
+        return id
+    }
+
     /// Returns false if another refresh came first.
-    private func store(_ new: RoutingRequest, replacing old: RoutingRequest, _ live: JSONValue) async throws -> Bool {
+    private func store(_ new: RoutingRequest, replacing old: RoutingRequest, _ live: Conversation?) async throws -> Bool
+    {
         try await services.database.transaction { transaction in
             let changed = try await transaction.query(
                 """
@@ -116,10 +126,10 @@ struct RequestTracker {
     }
 
     /// Computed from the queue, because reading the agent's offers would count as the agent's heartbeat.
-    private func alertEnd(_ request: RoutingRequest, _ live: JSONValue) async throws -> Date? {
-        let queue = try await link.reader.find("queues/\(request.tandemQueue)")
-        guard let seconds = queue?["alertSeconds"]?[live["mediaType"]?.text ?? ""]?.number else { return nil }
-        return live.ownerSegments.last?.date("offeredAt")?.addingTimeInterval(seconds)
+    private func alertEnd(_ request: RoutingRequest, _ live: Conversation) async throws -> Date? {
+        let queue = try await link.reader.ifPresent { try await $0.queue(request.tandemQueue) }
+        guard let seconds = queue?.alertSeconds?[live.mediaType] else { return nil }
+        return live.ownerSegments.last?.offeredAt?.addingTimeInterval(seconds)
     }
 
     /// Pauses the agent if the assignment is overdue, which withdraws the offer. Returns when to check again.
@@ -137,17 +147,18 @@ struct RequestTracker {
     }
 
     /// Ends the not-responding status of agents whose offer timed out undelivered, as when the applications were down.
-    private func excuseTimeouts(_ request: RoutingRequest, _ live: JSONValue) async throws {
-        let timeouts = live.ownerSegments.filter { $0["state"] == "unanswered" }
-        guard let newest = timeouts.last?["id"]?.text else { return }
+    private func excuseTimeouts(_ request: RoutingRequest, _ live: Conversation?) async throws {
+        let timeouts = live?.ownerSegments.filter { $0.stateValue == .unanswered } ?? []
+        guard let newest = timeouts.last?.id else { return }
         let checked: String? = try await services.database.query(
             "SELECT checked_timeout FROM case_requests WHERE number = \(number)"
         ).first?.optional("checked_timeout")
         for segment in timeouts.reversed() {
-            guard let id = segment["id"]?.text, let agent = segment["agent"]?.text, id != checked else { break }
+            let id = segment.id
+            guard id != checked else { break }
             guard try await CallbackOutbox(link: link).callback(assigning: id, of: request.subject)?.state != .delivered
             else { continue }
-            let presence = PresenceTracker(link: link, agent: agent)
+            let presence = PresenceTracker(link: link, agent: segment.agent)
             if try await presence.status() == .notResponding { try await presence.pause() }
         }
         try await services.database.query(

@@ -49,40 +49,44 @@ struct RoutingRequest: APIModel, Equatable {
     var attributes: [String: String]?
 
     var subject: String { "request/\(externalId)" }
-    var conversationPath: String { "conversations/\(conversation ?? "")" }
-    var workPath: String { kind == .case ? "workitems/\(conversation ?? "")" : conversationPath }
     /// The assignment that rings at a user of the case system.
     var ringing: String? { state == .alerting && agent != nil ? assignment : nil }
 
+    /// Returns the id of the conversation, which a request has from its first refresh on.
+    func conversationID() throws -> String {
+        guard let conversation else { throw SystemLink.contended }
+        return conversation
+    }
+
     /// Adopts the state of the cluster's conversation.
-    mutating func observe(_ live: JSONValue, _ system: CaseSystem, now: Date) {
+    mutating func observe(_ live: Conversation, _ system: CaseSystem, now: Date) {
         let segments = live.ownerSegments
-        tandemQueue = live["queue"]?.text ?? tandemQueue
+        tandemQueue = live.queue
         queue = system.name(ofQueue: tandemQueue, preferring: queue)
-        priority = Int(live["priority"]?.integer ?? 0)
-        skills = (live["skills"]?.list ?? []).compactMap { $0["skill"]?.text }
-        acceptedAt = acceptedAt ?? segments.compactMap { $0.date("connectedAt") }.first
+        priority = live.priority ?? 0
+        skills = (live.skills ?? []).map(\.skill)
+        acceptedAt = acceptedAt ?? segments.compactMap(\.connectedAt).first
         if acceptedAt != nil { expiresAt = nil }
-        endedAt = live.date("endedAt")
-        endReason = live["endReason"]?.text
+        endedAt = live.endedAt
+        endReason = live.endReason
         state =
-            switch live["state"]?.text {
-            case "alerting": .alerting
-            case "connected", "dialing": .accepted
-            case "held": .held
-            case "parked": .parked
-            case "ended": finalState(at: now)
+            switch live.stateValue {
+            case .alerting: .alerting
+            case .connected, .dialing: .accepted
+            case .held: .held
+            case .parked: .parked
+            case .ended: finalState(at: now)
             default: .queued
             }
-        let current: JSONValue? =
+        let current: Segment? =
             switch state {
-            case .alerting: segments.last { $0["state"] == "alerting" }
-            case .accepted, .held, .parked, .closed: segments.last { $0["connectedAt"] != nil }
+            case .alerting: segments.last { $0.stateValue == .alerting }
+            case .accepted, .held, .parked, .closed: segments.last { $0.connectedAt != nil }
             default: nil
             }
-        if state != .alerting || assignment != current?["id"]?.text { alertUntil = nil }
-        assignment = current?["id"]?.text
-        tandemAgent = live["owner"]?.text ?? current?["agent"]?.text
+        if state != .alerting || assignment != current?.id { alertUntil = nil }
+        assignment = current?.id
+        tandemAgent = live.owner ?? current?.agent
         agent = system.name(ofAgent: tandemAgent)
     }
 
@@ -104,13 +108,13 @@ struct RoutingRequest: APIModel, Equatable {
     }
 
     /// Returns the callbacks that lead from `old` to this state.
-    func callbacks(since old: RoutingRequest, _ live: JSONValue) throws -> [CallbackOutbox.Message] {
+    func callbacks(since old: RoutingRequest, _ live: Conversation?) throws -> [CallbackOutbox.Message] {
         let data: JSONValue = ["request": try json()]
         var messages: [CallbackOutbox.Message] = []
         if let ended = old.ringing, ended != assignment {
-            let segment = live.ownerSegments.first { $0["id"]?.text == ended }
+            let segment = live?.ownerSegments.first { $0.id == ended }
             let reasons = ["declined": "rejected", "unanswered": "unanswered"]
-            let reason = reasons[segment?["state"]?.text ?? ""] ?? (state.isOpen ? "requeued" : state.rawValue)
+            let reason = reasons[segment?.state ?? ""] ?? (state.isOpen ? "requeued" : state.rawValue)
             let details: JSONValue = [
                 "assignment": .text(ended), "agent": .text(old.agent ?? ""), "reason": .text(reason),
             ]
@@ -123,9 +127,7 @@ struct RoutingRequest: APIModel, Equatable {
     }
 }
 
-extension JSONValue {
-    /// A conversation's segments without consults and supervision, oldest first.
-    var ownerSegments: [JSONValue] { (self["segments"]?.list ?? []).filter { $0["role"] == "owner" } }
-
-    func date(_ name: String) -> Date? { self[name]?.text.flatMap { try? TandemJSON.date(from: $0) } }
+extension Conversation {
+    /// The segments without consults and supervision, oldest first.
+    var ownerSegments: [Segment] { segments.filter { $0.roleValue == .owner } }
 }

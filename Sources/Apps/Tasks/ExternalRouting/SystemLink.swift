@@ -59,7 +59,8 @@ extension SystemLink {
 }
 
 extension ConfigurationStore<CaseSystem> {
-    /// Requires the permission and the system's division. Routing also requires the system's own client or its administrator.
+    /// Requires the permission and the system's division.
+    /// Routing also requires the system's own client or its administrator.
     func access(_ permission: Permission) -> Access<SystemLink> {
         Access(.permission(permission)) { call in
             let user = try await call.principal()
@@ -72,19 +73,6 @@ extension ConfigurationStore<CaseSystem> {
                 throw Problem.forbidden("Only the API client \(link.system.client) may act for this case system.")
             }
             return link
-        }
-    }
-}
-
-extension TandemClient {
-    func command(_ path: String, _ body: JSONValue = [:]) async throws { _ = try await json(path, posting: body) }
-
-    /// Returns nil after a 404.
-    func find(_ path: String) async throws -> JSONValue? {
-        do {
-            return try await json(path)
-        } catch let error as TandemError where error.status == 404 {
-            return nil
         }
     }
 }

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import JSONDocuments
 import Webhooks
 
@@ -11,23 +10,14 @@ struct SystemRoutes: Sendable {
         let presence: String
     }
 
-    private struct CaseSystemHealth: APIModel {
-        let waiting: Int
-        let withAgents: Int
-        let pendingCallbacks: Int
-        let pausedAgents: Int
-        let lastAttempt: DeliveryAttempt?
-    }
-
-    private static let countLimit = 10_000
-
     private let store: ConfigurationStore<CaseSystem>
     private let tests = RateLimiter(30, per: 60, of: "connection tests")
 
     init(_ store: ConfigurationStore<CaseSystem>) { self.store = store }
 
     var routes: [Route] {
-        let (path, reader) = ("/case-systems/{id}", store.access(.readCaseSystems))
+        let path = "/case-systems/{id}"
+        let reader = store.access(.readCaseSystems)
         let subject = Schema.Field.optional("subject", .text(1...100), "As request/EXTERNAL-ID or agent/TANDEM-ID.")
         return [
             Route(
@@ -48,9 +38,7 @@ struct SystemRoutes: Sendable {
     }
 
     @Sendable private func presences(_ call: Call, _ link: SystemLink) async throws -> ItemList<MappedPresence> {
-        let rows = try await link.services.database.query(
-            "SELECT record FROM case_agents WHERE system = \(link.id) ORDER BY agent")
-        return ItemList(try rows.compactMap { try $0.json("record", as: PresenceRecord.self).reported })
+        ItemList(try await PresenceTracker.reportedPresences(of: link))
     }
 
     @Sendable private func setPresence(
@@ -60,28 +48,12 @@ struct SystemRoutes: Sendable {
     }
 
     @Sendable private func health(_ call: Call, _ link: SystemLink) async throws -> CaseSystemHealth {
-        func count(_ rows: SQL) async throws -> Int {
-            try await link.services.database.query(
-                "SELECT count(*) FROM (\(sql: rows) LIMIT \(Self.countLimit)) AS found")[0]
-                .get("count")
-        }
-        let requests: SQL = "SELECT FROM case_requests WHERE system = \(link.id) AND state IN"
-        let rows = try await link.services.database.query("SELECT last_attempt FROM case_systems WHERE id = \(link.id)")
-        return try await CaseSystemHealth(
-            waiting: count("\(sql: requests) ('requested', 'queued', 'alerting')"),
-            withAgents: count("\(sql: requests) ('accepted', 'held', 'parked')"),
-            pendingCallbacks: count("SELECT FROM case_callbacks WHERE \(sql: CallbackOutbox(link: link).pending)"),
-            pausedAgents: count(PresenceTracker.pausedAgents(of: link)), lastAttempt: rows.first?.lastAttempt())
+        try await CaseSystemHealth.read(link)
     }
 
     @Sendable private func callbacks(_ call: Call, _ link: SystemLink) async throws -> ItemList<CaseCallback> {
-        let about: SQL = call.query["subject"].map { "subject = \($0)" } ?? "true"
-        let rows = try await link.services.database.query(
-            """
-            SELECT * FROM case_callbacks WHERE system = \(link.id) AND \(sql: about) AND id < \(try call.descendingCursor())
-            ORDER BY id DESC LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map(CaseCallback.init), limit: call.limit, cursor: \.id)
+        try await CallbackOutbox(link: link)
+            .page(about: call.query["subject"], before: call.descendingCursor(), limit: call.limit)
     }
 
     @Sendable private func test(_ call: Call, _ link: SystemLink) async throws -> DeliveryTest {

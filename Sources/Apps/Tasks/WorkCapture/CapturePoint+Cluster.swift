@@ -5,15 +5,19 @@ import TandemSDK
 extension CapturePoint {
     static let missingWorktype = "The capture point's worktype is gone, or has moved to another division."
 
-    /// Reads `kind/id` as a pending configuration batch will leave it. Returns nil if the capture point cannot use it.
+    /// Reads a document as a pending configuration batch will leave it. Returns nil if the capture point cannot use it.
     /// - Parameter isVersioned: reads the latest published version.
-    func document(_ name: String, isVersioned: Bool = false, _ cluster: TandemClient) async throws -> JSONValue? {
+    func document(
+        _ kind: DocumentKind, _ id: String, isVersioned: Bool = false, _ cluster: TandemClient
+    ) async throws -> JSONValue? {
         var found: JSONValue?
-        if let planned = cluster.plannedChanges.first(where: { $0.name == name }) {
+        if let planned = cluster.plannedChanges.first(where: { $0.name == "\(kind.rawValue)/\(id)" }) {
             if planned.outcome != .deleted { found = planned.document ?? [:] }
         } else {
             do {
-                found = try await isVersioned ? cluster.json("\(name)/versions/latest")["document"] : cluster.json(name)
+                found =
+                    try await isVersioned
+                    ? cluster.document(.version(kind, id))["document"] : cluster.document(.configuration(kind, id))
             } catch let error as TandemError where error.status == 404 || error.status == 409 {
                 return nil
             }

@@ -20,7 +20,7 @@ struct CapturePointCheck {
     }
 
     mutating func run() async throws -> [FieldProblem] {
-        let worktype = try await point.document("worktypes/\(point.worktype)", cluster)
+        let worktype = try await point.document(.worktypes, point.worktype, cluster)
         shape = worktype.map { TaskShape(worktype: $0, columns: []) }
         if shape == nil { refuse("/worktype", "must be a worktype of the capture point's division, or a shared one") }
         if TimeZone(identifier: point.timeZone) == nil { refuse("/timeZone", "must be a zone such as Europe/Berlin") }
@@ -83,7 +83,7 @@ struct CapturePointCheck {
     }
 
     private mutating func checkTable(_ id: String, at pointer: String) async throws {
-        guard let table = try await point.document("decision-tables/\(id)", isVersioned: true, cluster) else {
+        guard let table = try await point.document(.decisionTables, id, isVersioned: true, cluster) else {
             return refuse(pointer, "must be a published decision table of this division, or a shared one")
         }
         for name in table["inputs"]?.list?.compactMap({ $0["attribute"]?.text }) ?? [] {

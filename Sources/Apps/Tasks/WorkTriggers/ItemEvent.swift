@@ -6,8 +6,8 @@ import TandemSDK
 struct ItemEvent {
     private static let subjectPrefix = "trigger:"
     private static let itemFields = """
-        version queue workbin status statusCategory priority assignee dueDate slaDeadline breachedAt escalations paused \
-        businessValue category segment
+        version queue workbin status statusCategory priority assignee dueDate slaDeadline breachedAt escalations \
+        paused businessValue category segment
         """.split(separator: " ").map(String.init)
 
     let type: Trigger.Event

@@ -53,7 +53,7 @@ struct LaneJob: Sendable {
             "SELECT id FROM trigger_runs WHERE \(sql: isInLane) AND snapshot IS NULL"
         ).map { try $0.get("id") }
         guard !runs.isEmpty else { return }
-        let found = try await services.triggerClient.document("workitems/\(id)")
+        let found = try await services.triggerClient.documentIfPresent(.workItem(id))
         let item = FlowKind.workItem.context(from: .fields(["item": found]))["item"]
         try await services.database.query(
             """

@@ -5,6 +5,20 @@ import JSONDocuments
 
 /// A row of `trigger_runs` with the columns that an attempt needs.
 struct PendingRun {
+    private struct Stored: Decodable {
+        let id: Int
+        let key: String
+        let trigger: String
+        let item: String
+        let division: String
+        let event: JSONValue
+        let queuedAt: Date
+        let dueAt: Date
+        let attempts: Int
+        let redeliveries: Int
+        let snapshot: JSONValue?
+    }
+
     let id: Int
     /// The idempotency key. It derives from the event and the trigger.
     let key: String
@@ -18,15 +32,20 @@ struct PendingRun {
     let variables: JSONValue?
 
     init(_ row: Row) throws {
-        (id, key, trigger) = try (row.get("id"), row.get("key"), row.get("trigger"))
-        (queuedAt, dueAt) = try (row.get("queued_at"), row.get("due_at"))
-        (attempts, redeliveries) = try (row.get("attempts"), row.get("redeliveries"))
-        let data = try row.document("event")
-        event = ItemEvent(
-            type: Trigger.Event(rawValue: data["type"]?.text ?? "") ?? .changed, item: try row.get("item"),
-            division: try row.get("division"), data: data)
-        let isRead = try row.optional("snapshot", as: String.self) != nil
-        variables = isRead ? event.variables(snapshot: try row.document("snapshot"), key: key) : nil
+        let stored = try row.decode(Stored.self)
+        guard let type = stored.event["type"]?.text.flatMap(Trigger.Event.init) else {
+            throw UnreadableData(reason: "This release does not know the event type of trigger run \(stored.id).")
+        }
+        let event = ItemEvent(type: type, item: stored.item, division: stored.division, data: stored.event)
+        self.event = event
+        id = stored.id
+        key = stored.key
+        trigger = stored.trigger
+        queuedAt = stored.queuedAt
+        dueAt = stored.dueAt
+        attempts = stored.attempts
+        redeliveries = stored.redeliveries
+        variables = stored.snapshot.map { event.variables(snapshot: $0, key: stored.key) }
     }
 }
 

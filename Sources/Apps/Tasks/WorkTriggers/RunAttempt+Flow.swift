@@ -6,7 +6,8 @@ import Foundation
 import JSONDocuments
 import TandemSDK
 
-/// Runs a flow. Its state is stored before each request, and a request that a crash interrupted is repeated under its key.
+/// Runs a flow. Its state is stored before each request, and a request that a crash interrupted is repeated under its
+/// key.
 extension RunAttempt {
     private struct Progress {
         var state = FlowState(json: [:])
@@ -54,8 +55,9 @@ extension RunAttempt {
         guard let program = try await triggers.flows.program(id, of: .workItem, for: trigger.division) else {
             throw RunFailure("There is no published work item flow '\(id)' for the trigger's division.")
         }
-        let item = try await services.triggerClient.document("workitems/\(run.event.item)")
-        let (context, inputs) = (variables.setting("item", to: item), try trigger.inputValues(variables))
+        let item = try await services.triggerClient.documentIfPresent(.workItem(run.event.item))
+        let context = variables.setting("item", to: item)
+        let inputs = try trigger.inputValues(variables)
         var progress = Progress(time: Int64(services.now.timeIntervalSince1970))
         progress.adopt(program.start(context: context, inputs: inputs, now: progress.now), of: program)
         try await save(progress)
@@ -79,7 +81,8 @@ extension RunAttempt {
         let saved = try await services.database.query(
             """
             WITH shown AS (
-                UPDATE trigger_runs SET path = \(path.encodedText) WHERE id = \(run.id) AND state = 'pending' RETURNING id)
+                UPDATE trigger_runs SET path = \(path.encodedText) WHERE id = \(run.id) AND state = 'pending'
+                RETURNING id)
             UPDATE trigger_progress SET is_attempted = false, steps = \(progress.path.count),
                 sealed = \(services.secrets.seal(json.encodedText, for: owner))
             FROM shown WHERE run = id AND (steps < \(progress.path.count) OR \(progress.state.isFinished)) RETURNING id
@@ -106,13 +109,11 @@ extension RunAttempt {
             if result.exit == "failure" { try Task.checkCancellation() }
             return result
         case .updateItem(let changes):
-            let response = try await cluster.send(
-                "PATCH", "\(TandemClient.basePath)/workitems/\(run.event.item)", body: changes.encoded,
-                headers: [("Idempotency-Key", key)])
-            if response.status < 300 { return FlowResult(value: try JSONParser.parse(response.body)) }
-            let error = TandemError(response)
-            guard let status = error.status, status != 401, status != 429 else { throw error }
-            return .failure(error.description)
+            do {
+                return FlowResult(value: try await cluster.changeWorkItem(run.event.item, document: changes, key: key))
+            } catch let error as TandemError where ![nil, 401, 429].contains(error.status) {
+                return .failure(error.description)
+            }
         case .identify, .callback, .transfer, .call: return .failure("This step needs a conversation.")
         }
     }

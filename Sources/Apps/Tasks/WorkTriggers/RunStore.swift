@@ -4,16 +4,52 @@ import Database
 import Foundation
 import JSONDocuments
 
-/// Changes runs together with the jobs of their lanes and the alerts of their triggers.
+/// Reads runs, and changes them together with the jobs of their lanes and the alerts of their triggers.
 struct RunStore: Sendable {
+    private struct DeadLetter: Decodable {
+        let trigger: String
+        let triggerName: String
+        let division: String
+    }
+
+    private struct Lane: Decodable {
+        let item: String
+        let lane: String
+    }
+
     static let sweepName = "triggers.sweep"
     /// The most runs that one redelivery, early retry or pruning changes.
     private static let changeLimit = 5_000
-    private static let (retention, deadLetterRetention) = (7.0 * 86_400, 30.0 * 86_400)
+    private static let retention = 7.0 * 86_400
+    private static let deadLetterRetention = 30.0 * 86_400
     private static let sweepInterval: TimeInterval = 600
     private static let alertPrefix = "triggers/dead/"
 
     let services: Services
+
+    func page(_ filter: RunFilter, before cursor: Int, limit: Int) async throws -> ItemList<TriggerRun> {
+        let rows = try await services.database.query(
+            """
+            SELECT \(sql: TriggerRun.columns) FROM trigger_runs
+            WHERE \(sql: filter.condition) AND id < \(cursor) ORDER BY id DESC LIMIT \(limit + 1)
+            """)
+        return try ItemList(rows: rows, limit: limit, services) { try TriggerRun($0) }
+    }
+
+    func find(_ id: Int, for user: Principal) async throws -> TriggerRun? {
+        try await services.database.query(
+            "SELECT * FROM trigger_runs WHERE id = \(id) AND \(sql: RunFilter(user: user).condition)"
+        ).first.map { try TriggerRun($0) }
+    }
+
+    func backlogs(_ filter: RunFilter) async throws -> [TriggerBacklog] {
+        try await services.database.query(
+            """
+            SELECT trigger, count(*) - count(ended_at) AS pending, count(ended_at) AS dead FROM trigger_runs
+            WHERE state IN ('pending', 'dead') AND \(sql: filter.condition) GROUP BY trigger ORDER BY trigger
+            """
+        ).decode()
+    }
 
     func add(
         _ event: ItemEvent, trigger: String, named name: String, lane: String, in transaction: Transaction
@@ -33,7 +69,8 @@ struct RunStore: Sendable {
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """
-                UPDATE trigger_runs SET state = \(result.state.rawValue), attempts = attempts + 1, ended_at = \(endedAt),
+                UPDATE trigger_runs SET state = \(result.state.rawValue), attempts = attempts + 1,
+                    ended_at = \(endedAt),
                     due_at = coalesce(\(result.retryAt), due_at), result = \(result.detail.storable)
                 WHERE id = \(run.id) AND state = 'pending' AND attempts = \(run.attempts)
                 RETURNING trigger, trigger_name, division
@@ -47,20 +84,40 @@ struct RunStore: Sendable {
         }
     }
 
-    /// Queues dead letters again, oldest first, and returns their number.
-    func redeliver(where condition: SQL, in transaction: Transaction) async throws -> Int {
-        try await queue(
-            """
-            UPDATE trigger_runs SET state = 'pending', attempts = 0, redeliveries = redeliveries + 1, ended_at = NULL,
-                queued_at = \(services.now), due_at = \(services.now)
-            WHERE \(sql: oldest("state = 'dead' AND \(sql: condition)"))
-            """, in: transaction)
+    /// Retries pending runs at once, queues dead letters again, oldest first, and returns the number of both.
+    func redeliver(_ filter: RunFilter) async throws -> Int {
+        try await services.database.transaction { transaction in
+            let retried = try await retryNow(filter, in: transaction)
+            let queued = try await queue(
+                """
+                UPDATE trigger_runs SET state = 'pending', attempts = 0, redeliveries = redeliveries + 1,
+                    ended_at = NULL, queued_at = \(services.now), due_at = \(services.now)
+                WHERE \(sql: oldest("state = 'dead' AND \(sql: filter.condition)"))
+                """, in: transaction)
+            try await reconcileAlerts(in: transaction)
+            return retried + queued
+        }
+    }
+
+    /// Discards dead letters, and returns their number.
+    func discard(_ filter: RunFilter) async throws -> Int {
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                """
+                WITH changed AS (
+                    UPDATE trigger_runs SET state = 'discarded' WHERE state = 'dead' AND \(sql: filter.condition)
+                    RETURNING id)
+                SELECT count(*) FROM changed
+                """)
+            try await reconcileAlerts(in: transaction)
+            return try rows[0].get("count")
+        }
     }
 
     /// Ends the back-off of pending runs, and returns their number.
     @discardableResult
-    func retryNow(where condition: SQL, in transaction: Transaction) async throws -> Int {
-        let waiting = oldest("state = 'pending' AND due_at > \(services.now) AND \(sql: condition)")
+    func retryNow(_ filter: RunFilter, in transaction: Transaction) async throws -> Int {
+        let waiting = oldest("state = 'pending' AND due_at > \(services.now) AND \(sql: filter.condition)")
         return try await wake(
             "UPDATE trigger_runs SET due_at = \(services.now) WHERE \(sql: waiting) RETURNING item, lane",
             in: transaction
@@ -106,21 +163,20 @@ struct RunStore: Sendable {
 
     private func wake(_ lanes: SQL, in transaction: Transaction) async throws -> Int {
         let rows = try await transaction.query(lanes)
-        for row in rows {
-            let (item, lane): (String, String) = try (row.get("item"), row.get("lane"))
+        for run in try rows.decode(Lane.self) {
             try await services.jobs.schedule(
-                LaneJob.name(for: lane), key: "\(item) \(lane)", at: services.now, in: transaction)
+                LaneJob.name(for: run.lane), key: "\(run.item) \(run.lane)", at: services.now, in: transaction)
         }
         return rows.count
     }
 
     private func alert(_ row: Row) throws -> Alert {
-        let (trigger, division): (String, String) = try (row.get("trigger"), row.get("division"))
+        let run = try row.decode(DeadLetter.self)
         return Alert(
-            key: "\(Self.alertPrefix)\(trigger)/\(division)", severity: .critical,
-            title: "Trigger \(try row.get("trigger_name", as: String.self)) has dead letters",
+            key: "\(Self.alertPrefix)\(run.trigger)/\(run.division)", severity: .critical,
+            title: "Trigger \(run.triggerName) has dead letters",
             detail: "Runs have failed for good. Remove the cause, then redeliver or discard them.",
-            link: "/automation/triggers?tab=runs&state=dead&trigger=\(trigger)",
-            audience: .permission(.manageTriggers, division: division.isEmpty ? nil : division))
+            link: "/automation/triggers?tab=runs&state=dead&trigger=\(run.trigger)",
+            audience: .permission(.manageTriggers, division: run.division.isEmpty ? nil : run.division))
     }
 }

@@ -71,9 +71,10 @@ extension Trigger {
 
     private func worktypeProblems(_ services: Services) async throws -> [FieldProblem] {
         let cluster = services.triggerClient
-        var (problems, declared) = ([FieldProblem](), Set<String>())
+        var problems = [FieldProblem]()
+        var declared = Set<String>()
         for (index, id) in (worktypes ?? []).enumerated() {
-            var worktype = try await cluster.document("worktypes/\(id)")
+            var worktype = try await cluster.documentIfPresent(.configuration(.worktypes, id))
             if let planned = cluster.plannedChanges.first(where: { $0.name == "worktypes/\(id)" }) {
                 worktype = planned.outcome == .deleted ? nil : planned.document ?? .object([])
             }

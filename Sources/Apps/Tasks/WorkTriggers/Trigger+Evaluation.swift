@@ -25,7 +25,8 @@ extension Trigger {
 
     /// Returns the CloudEvent for the URL. An attribute that the item no longer has is null.
     func body(_ variables: JSONValue, _ services: Services) -> String {
-        let (item, event) = (variables["item"] ?? .null, variables["event"] ?? .null)
+        let item = variables["item"] ?? .null
+        let event = variables["event"] ?? .null
         var names = attributes ?? []
         if names.isEmpty { names = event["changedAttributes"]?.list?.compactMap(\.text) ?? [] }
         var data = item.setting("attributes", to: .object(names.map { .init($0, item["attributes"]?[$0] ?? .null) }))

@@ -62,7 +62,7 @@ struct Trigger: ConfigurationKind {
     ) async throws {
         let store = RunStore(services: services)
         // The change may have fixed the cause of a failure. After a deletion, other runs move up in their lanes.
-        try await store.retryNow(where: "trigger = \(id)", in: transaction)
+        try await store.retryNow(RunFilter(trigger: id), in: transaction)
         guard let new else {
             try await transaction.query("DELETE FROM trigger_runs WHERE trigger = \(id)")
             return try await store.reconcileAlerts(in: transaction)

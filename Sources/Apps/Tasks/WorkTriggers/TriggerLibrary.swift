@@ -33,7 +33,7 @@ struct TriggerLibrary: Sendable {
     func trigger(_ id: String) async throws -> Trigger? {
         guard id.hasPrefix(Self.completionPrefix) else { return try await stored.document(id, in: services.database) }
         let worktype = String(id.trimmingPrefix(Self.completionPrefix))
-        guard let document = try await services.triggerClient.document("worktypes/\(worktype)"),
+        guard let document = try await services.triggerClient.documentIfPresent(.configuration(.worktypes, worktype)),
             let url = document["completion"]?["webhook"]?.text
         else { return nil }
         return Trigger(
@@ -65,11 +65,4 @@ struct TriggerLibrary: Sendable {
 
 extension Services {
     var triggerClient: TandemClient { cluster.client(forChannel: "triggers") }
-}
-
-extension TandemClient {
-    /// Returns nil if there is nothing at the path.
-    func document(_ path: String) async throws -> JSONValue? {
-        do { return try await json(path) } catch let error as TandemError where error.status == 404 { return nil }
-    }
 }

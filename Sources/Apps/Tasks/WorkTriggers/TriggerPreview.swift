@@ -37,7 +37,8 @@ struct TriggerPreview: APIModel {
             inputs: input.inputs)
         let problems = trigger.expressionProblems
         guard problems.isEmpty else { throw Problem.invalid(problems) }
-        guard let item = try await call.services.cluster.client(for: user).document("workitems/\(input.item)") else {
+        guard let item = try await call.services.cluster.client(for: user).documentIfPresent(.workItem(input.item))
+        else {
             throw Problem.notFound("work item '\(input.item)'")
         }
         let names: [JSONValue] = (item["attributes"]?.members ?? []).map { .text($0.name) }

@@ -14,6 +14,17 @@ struct TriggerRun: APIModel {
         let detail: String?
     }
 
+    /// The columns that a `PendingRun` lacks.
+    private struct Details: Decodable {
+        let triggerName: String
+        let itemName: String?
+        let externalTag: String?
+        let state: State
+        let result: String?
+        let endedAt: Date?
+        let path: [Step]?
+    }
+
     static let rules = [
         "key": FieldRule(note: "The idempotency key, the same in every attempt and redelivery."),
         "trigger": FieldRule(note: "A trigger's id, or worktype:ID for a worktype's completion call."),
@@ -53,11 +64,15 @@ struct TriggerRun: APIModel {
         queuedAt = run.queuedAt
         attempts = run.attempts
         variables = run.variables?.encodedText
-        (triggerName, result, endedAt) = try (row.get("trigger_name"), row.optional("result"), row.optional("ended_at"))
-        (itemName, externalTag) = try (row.optional("item_name"), row.optional("external_tag"))
-        state = State(rawValue: try row.get("state")) ?? .pending
+        let details = try row.decode(Details.self)
+        triggerName = details.triggerName
+        itemName = details.itemName
+        externalTag = details.externalTag
+        state = details.state
+        result = details.result
+        endedAt = details.endedAt
+        path = details.path
         nextAttemptAt = state == .pending && run.attempts > 0 ? run.dueAt : nil
-        path = try row.optional("path", as: String.self).map { _ in try row.json("path") }
     }
 }
 
@@ -67,18 +82,9 @@ struct TriggerBacklog: APIModel {
     let pending: Int
     let dead: Int
 
-    static func read(where condition: SQL, in database: Database) async throws -> [TriggerBacklog] {
-        try await database.query(
-            """
-            SELECT trigger, count(*) - count(ended_at) AS pending, count(ended_at) AS dead FROM trigger_runs
-            WHERE state IN ('pending', 'dead') AND \(sql: condition) GROUP BY trigger ORDER BY trigger
-            """
-        ).map { try TriggerBacklog(trigger: $0.get("trigger"), pending: $0.get("pending"), dead: $0.get("dead")) }
-    }
-
-    static func metric(in database: Database) async throws -> MetricFamily {
+    static func metric(from store: RunStore) async throws -> MetricFamily {
         var family = MetricFamily("tandem_apps_trigger_runs", "Pending runs and dead letters, of all instances.")
-        for backlog in try await read(where: "true", in: database) {
+        for backlog in try await store.backlogs(RunFilter()) {
             family.add(backlog.pending, ["trigger": backlog.trigger, "state": "pending"])
             family.add(backlog.dead, ["trigger": backlog.trigger, "state": "dead"])
         }

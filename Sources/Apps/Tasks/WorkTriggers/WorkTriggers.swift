@@ -49,12 +49,13 @@ package enum WorkTriggers: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { RunData() }
 
     package static func install(in registry: inout Registry, _ services: Services) async throws {
-        let (triggers, store) = (TriggerLibrary(services), RunStore(services: services))
+        let triggers = TriggerLibrary(services)
+        let store = RunStore(services: services)
         registry.add(triggers.stored)
         registry.routes += RunRoutes(store: store).routes + [TriggerPreview.route]
         registry.feedConsumers.append(TriggerConsumer(triggers: triggers, store: store))
         registry.jobs += LaneJob(triggers: triggers, store: store).kinds + [store.sweep]
-        services.metrics.register { [try await TriggerBacklog.metric(in: services.database)] }
+        services.metrics.register { [try await TriggerBacklog.metric(from: store)] }
         try await services.jobs.schedule(RunStore.sweepName, key: "", at: services.now)
     }
 }
@@ -78,7 +79,8 @@ private struct RunData: PersonalData {
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "triggerRuns": """
-            SELECT json_build_object('trigger', trigger, 'state', state, 'time', queued_at, 'workItem', snapshot) AS item
+            SELECT json_build_object('trigger', trigger, 'state', state, 'time', queued_at,
+                'workItem', snapshot) AS item
             FROM trigger_runs WHERE item = ANY(\(conversations)) ORDER BY id LIMIT \(limit)
             """
         ]

@@ -51,7 +51,7 @@ struct Classifier: Sendable {
         self.point = point
         self.services = services
         cluster = services.captureClient(division: point.division)
-        guard let worktype = try await point.document("worktypes/\(point.worktype)", cluster) else { return nil }
+        guard let worktype = try await point.document(.worktypes, point.worktype, cluster) else { return nil }
         shape = TaskShape(worktype: worktype, columns: point.columns)
         defaults = ["priority": worktype["defaults"]?["priority"] ?? 0]
         for attribute in worktype["attributes"]?.list ?? [] {
@@ -63,14 +63,13 @@ struct Classifier: Sendable {
     func submit(_ fields: JSONValue, isDryRun: Bool) async throws -> Verdict {
         let body = settled(fields).nested.setting("worktype", to: .text(point.worktype)).setting(
             "source", to: .text(id))
-        let response = try await cluster.send(
-            "POST", TandemClient.basePath + (isDryRun ? "/workitems?dryRun=true" : "/workitems"), body: body.encoded)
-        if response.status < 300 {
-            let item = try JSONParser.parse(response.body)
-            return Verdict(item: item, isNew: isDryRun ? item["version"] == 0 : response.status == 201)
+        let error: TandemError
+        do {
+            let created = try await cluster.createWorkItem(document: body, dryRun: isDryRun)
+            return Verdict(item: created.item, isNew: created.isNew)
+        } catch let refusal as TandemError where refusal.isFinal {
+            error = refusal
         }
-        let error = TandemError(response)
-        guard error.isFinal else { throw error }
         if isDryRun, error.status == 409 {
             return Verdict(errors: [.init(field: TaskShape.tag, detail: "is taken by a work item of another division")])
         }
@@ -157,7 +156,8 @@ struct Classifier: Sendable {
     ) async throws {
         if values.isEmpty, step.outcome == .applied { step.outcome = .noMatch }
         guard !values.isEmpty else { return }
-        var (fields, changed) = (settled(progress.fields), Set<String>())
+        var fields = settled(progress.fields)
+        var changed = Set<String>()
         for cell in values {
             let targets = shape.fields(named: cell.name).filter { $0 != TaskShape.tag }
             guard !targets.isEmpty else { throw StepFailure(message: "The worktype has no attribute \(cell.name).") }
@@ -228,8 +228,8 @@ struct Classifier: Sendable {
             if name != field.name || inputs[name] == nil { inputs = inputs.setting(name, to: field.value) }
         }
         do {
-            let result = try await cluster.json(
-                "decision-tables/\(step.id)/evaluate", posting: ["inputs": inputs, "test": .flag(isTest)])
+            let result = try await cluster.evaluateTable(
+                step.id, document: ["inputs": inputs, "test": .flag(isTest)])
             step.version = result["version"]?.integer.map { Int($0) }
             step.rows = result["rows"]?.list?.compactMap { $0.integer.map { Int($0) } }
             return (result["results"]?.list ?? []).flatMap { $0.members ?? [] }

@@ -6,8 +6,6 @@ import TandemSDK
 extension JSONValue {
     var isBlank: Bool { self == .null || text?.allSatisfy(\.isWhitespace) == true }
 
-    var jsonText: String { String(decoding: encoded, as: UTF8.self) }
-
     /// Returns an object's values that are not blank. Those of nested objects get names with dots.
     func cells(prefix: String = "") -> [Member] {
         (members ?? []).flatMap { member -> [Member] in

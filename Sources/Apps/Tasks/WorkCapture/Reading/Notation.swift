@@ -38,7 +38,8 @@ struct Notation: Codable, Sendable {
                 guard let text = cell.value.text, text.utf8.contains(where: { (0x2C...0x2F).contains($0) }),
                     text.first?.isLetter == false
                 else { continue }
-                let (dates, numbers) = (Self.dates(text), Self.numbers(text))
+                let dates = Self.dates(text)
+                let numbers = Self.numbers(text)
                 if dates.count == 1 { orders[cell.name, default: []].formUnion(dates.keys) }
                 if numbers.count == 1 { marks[cell.name, default: []].formUnion(numbers.keys) }
             }

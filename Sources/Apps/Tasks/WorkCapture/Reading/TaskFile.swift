@@ -95,7 +95,8 @@ struct TaskFile: Sendable {
         } else if let single = try? JSONParser.parse(text) {
             try add(single, line: 1)
         } else {
-            var (rest, number) = (text[...], 0)
+            var rest = text[...]
+            var number = 0
             while !rest.isEmpty {
                 let line = rest.prefix { $0 != 0x0A && $0 != 0x0D }
                 rest = rest.dropFirst(line.count)

@@ -39,7 +39,8 @@ struct TaskShape: Sendable {
         for field in Self.standard.keys { byName[Self.key(field)] = [field] }
         for attribute in worktype["attributes"]?.list ?? [] {
             let name = attribute["name"]?.text ?? ""
-            let (field, key) = ("attributes.\(name)", Self.key(name))
+            let field = "attributes.\(name)"
+            let key = Self.key(name)
             types[field] = FieldType(rawValue: attribute["type"]?.text ?? "") ?? .text
             choices[field] = attribute["choices"]?.list?.compactMap(\.text)
             byName[Self.key(field)] = [field]

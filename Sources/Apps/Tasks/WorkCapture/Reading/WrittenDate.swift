@@ -10,7 +10,9 @@ struct WrittenDate: Equatable {
     private static let months =
         "january february march april may june july august september october november december".split(separator: " ")
 
-    private var (year, month, day) = (0, 0, 0)
+    private var year = 0
+    private var month = 0
+    private var day = 0
     /// Since midnight.
     private var seconds: Int?
     private var offset: Int?
@@ -63,7 +65,8 @@ struct WrittenDate: Equatable {
         let clock = text.prefix { $0.isWholeNumber || $0 == ":" }
         let parts: [Int] = clock.split(separator: ":", omittingEmptySubsequences: false).map { Int($0) ?? 99 }
         guard (2...3).contains(parts.count), parts[0] < 24, parts.allSatisfy({ $0 < 60 }) else { return false }
-        var (hour, rest) = (parts[0], text.dropFirst(clock.count))
+        var hour = parts[0]
+        var rest = text.dropFirst(clock.count)
         if parts.count == 3, rest.first == "." { rest = rest.dropFirst().drop(while: \.isWholeNumber) }
         rest = rest.drop(while: \.isWhitespace)
         if rest.hasPrefix("am") || rest.hasPrefix("pm") {

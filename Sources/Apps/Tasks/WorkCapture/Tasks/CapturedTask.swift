@@ -1,6 +1,7 @@
 import AppCore
 import Database
 import Foundation
+import JSONDocuments
 
 /// A row that a capture point has received, with its result.
 struct CapturedTask: APIModel {
@@ -22,6 +23,21 @@ struct CapturedTask: APIModel {
         var text: String { field.map { "\($0) \(detail)" } ?? detail }
     }
 
+    private struct Stored: Decodable {
+        let id: String
+        let point: String
+        let line: Int
+        let state: State
+        let name: String?
+        let tag: String
+        let conversation: String?
+        let receivedAt: Date
+        let steps: [CaptureStep]
+        let errors: [Mistake]
+        let ignored: [String]
+        let input: JSONValue?
+    }
+
     let id: String
     let capturePoint: String
     let line: Int
@@ -38,18 +54,19 @@ struct CapturedTask: APIModel {
     let input: [Value]
 
     init(_ row: Row) throws {
-        id = try row.get("id")
-        capturePoint = try row.get("point")
-        line = try row.get("line")
-        state = State(rawValue: try row.get("state")) ?? .pending
-        name = try row.optional("name")
-        externalTag = try row.get("tag")
-        item = try row.optional("conversation")
-        receivedAt = try row.get("received_at")
-        steps = try row.json("steps")
-        errors = try row.json("errors")
-        ignoredColumns = try row.json("ignored")
-        input = try row.optional("input", as: String.self) == nil ? [] : try row.document("input").shown
+        let stored = try row.decode(Stored.self)
+        id = stored.id
+        capturePoint = stored.point
+        line = stored.line
+        state = stored.state
+        name = stored.name
+        externalTag = stored.tag
+        item = stored.conversation
+        receivedAt = stored.receivedAt
+        steps = stored.steps
+        errors = stored.errors
+        ignoredColumns = stored.ignored
+        input = stored.input?.shown ?? []
     }
 }
 

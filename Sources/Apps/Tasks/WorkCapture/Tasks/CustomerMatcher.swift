@@ -19,7 +19,8 @@ struct CustomerMatcher: FeedConsumer {
     /// Most tasks have their item by then, and need no look-up.
     private static let delay: TimeInterval = 1
     private static let rowsPerRun = 100
-    private static let (identifierBytes, phoneDigits) = (320, 6)
+    private static let identifierBytes = 320
+    private static let phoneDigits = 6
     private static let unmatched: SQL = "contact IS NOT NULL AND customer IS NULL"
 
     let name = "workCapture"
@@ -50,7 +51,7 @@ struct CustomerMatcher: FeedConsumer {
         for identifier in contact?["identifiers"]?.members ?? [] {
             do {
                 let found = try await services.captureClient(division: division)
-                    .json("customers/resolve", posting: .object([identifier]))
+                    .resolveCustomer(document: .object([identifier]))
                 if let id = found["customer"]?["id"]?.text { return id }
             } catch let error as TandemError where error.isFinal {
                 continue
@@ -149,10 +150,12 @@ struct CustomerMatcher: FeedConsumer {
         let rows = try await services.database.query(
             """
             SELECT id, contact, division, match_requests FROM captured_tasks
-            WHERE batch = \(batch) AND \(sql: Self.unmatched) AND match_requests > 0 ORDER BY id DESC LIMIT \(Self.rowsPerRun)
+            WHERE batch = \(batch) AND \(sql: Self.unmatched) AND match_requests > 0
+            ORDER BY id DESC LIMIT \(Self.rowsPerRun)
             """)
         for row in rows {
-            let (id, requests): (Int, Int) = try (row.get("id"), row.get("match_requests"))
+            let id: Int = try row.get("id")
+            let requests: Int = try row.get("match_requests")
             let found = try await customer(of: row.document("contact"), division: row.optional("division"))
             try await services.database.query(
                 """

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import Hummingbird
 import JSONDocuments
@@ -7,26 +6,15 @@ import TextFiles
 
 /// Files whose tasks are captured in the background.
 struct ImportRoutes: Sendable {
-    struct CaptureImport: APIModel {
-        let id: String
-        let capturePoint: String
-        let name: String
-        let author: String
-        let receivedAt: Date
-        let total: Int
-        /// The number of rows in each state that occurs.
-        let counts: [String: Int]
-    }
-
-    private static let (rowLimit, byteLimit) = (100_000, 20 << 20)
+    private static let rowLimit = 100_000
+    private static let byteLimit = 20 << 20
     private static let errorColumn = "Import error"
-    private static let downloadPage = 500
     /// Parsed rows take about ten times the memory of their file.
     private static let budget = TransferBudget(total: 4 * byteLimit, perClient: 3 * byteLimit)
 
     let intake: TaskIntake
 
-    private var database: Database { intake.services.database }
+    private var imports: ImportStore { ImportStore(services: intake.services) }
 
     var routes: [Route] {
         let access = Access.permission(.captureTasks)
@@ -68,72 +56,28 @@ struct ImportRoutes: Sendable {
         let bytes = try await call.bytes(limit: Self.byteLimit)
         let file = try await TaskFile.parse(bytes, for: point, rowLimit: Self.rowLimit)
         let batch = intake.batch(call, user, content: bytes)
-        try await database.transaction { transaction in
-            try await intake.store(file, as: batch, at: call["id"], point, in: transaction)
-            try await transaction.query(
-                """
-                INSERT INTO capture_imports (batch, point, division, name, author, columns, delimiter, received_at)
-                VALUES (\(batch), \(call["id"]), \(point.division), \(call.query["name"] ?? "tasks"), \(user.name),
-                    \(file.columns.storedJSON()), \(file.delimiter), \(call.services.now))
-                ON CONFLICT DO NOTHING
-                """)
-        }
-        return try Self.view(await one(where: "batch = \(batch)"))
-    }
-
-    private func rows(where condition: SQL) async throws -> [Row] {
-        try await database.query(
-            """
-            SELECT *, (
-                SELECT coalesce(json_object_agg(state, count), '{}')
-                FROM (SELECT state, count(*) FROM captured_tasks WHERE batch = file.batch GROUP BY state) states
-            ) AS counts FROM capture_imports file WHERE \(sql: condition)
-            """)
-    }
-
-    private func one(where condition: SQL) async throws -> Row {
-        guard let row = try await rows(where: condition).first else { throw Problem.notFound("such import") }
-        return row
-    }
-
-    private func found(_ call: Call, _ user: Principal) async throws -> Row {
-        try await one(where: "id = \(Int(call["id"])) AND \(sql: user.visibleRows)")
-    }
-
-    private static func view(_ row: Row) throws -> CaptureImport {
-        let counts: [String: Int] = try row.json("counts")
-        return try CaptureImport(
-            id: row.get("id"), capturePoint: row.get("point"), name: row.get("name"), author: row.get("author"),
-            receivedAt: row.get("received_at"), total: counts.values.reduce(0, +), counts: counts)
+        return try await CaptureImport(
+            imports.add(file, named: call.query["name"] ?? "tasks", as: batch, at: call["id"], point, by: user))
     }
 
     private func list(_ call: Call, _ user: Principal) async throws -> ItemList<CaptureImport> {
-        let page = try await rows(
-            where:
-                "id < \(call.descendingCursor()) AND \(sql: user.visibleRows) ORDER BY id DESC LIMIT \(call.limit + 1)")
-        return ItemList(try page.map(Self.view), limit: call.limit, cursor: \.id)
+        try await imports.page(before: call.descendingCursor(), limit: call.limit, for: user)
     }
 
     private func read(_ call: Call, _ user: Principal) async throws -> CaptureImport {
-        try Self.view(await found(call, user))
+        try await CaptureImport(imports.file(call["id"], for: user))
     }
 
-    /// A row with stored fields may have its item already, so it continues.
     private func stop(_ call: Call, _ user: Principal) async throws -> CaptureImport {
-        let batch: String = try await found(call, user).get("batch")
-        let discard: SQL = """
-            UPDATE captured_tasks SET \(sql: TaskRetention.discarded)
-            WHERE batch = \(batch) AND state = 'pending' AND fields IS NULL
-            """
-        try await database.transaction { _ = try await $0.query(discard, timeout: .seconds(50)) }
+        try await imports.discardPendingRows(of: imports.file(call["id"], for: user))
         return try await read(call, user)
     }
 
     /// Streams the rows in the import's own format, so that they can be corrected and imported again.
     private func download(_ call: Call, _ user: Principal) async throws -> Response {
-        let file = try await found(call, user)
-        let (batch, delimiter): (String, String?) = (try file.get("batch"), try file.optional("delimiter"))
-        let columns = try file.json("columns", as: [String].self).filter { $0 != Self.errorColumn } + [Self.errorColumn]
+        let file = try await imports.file(call["id"], for: user)
+        let delimiter = file.delimiter
+        let columns = file.columns.filter { $0 != Self.errorColumn } + [Self.errorColumn]
         @Sendable func record(_ cells: [String]) -> String {
             cells.map(CSVCell.quoted).joined(separator: delimiter ?? "") + "\r\n"
         }
@@ -141,21 +85,15 @@ struct ImportRoutes: Sendable {
             if delimiter != nil { try await writer.write(ByteBuffer(string: "\u{FEFF}" + record(columns))) }
             var cursor: Int? = 0
             while let after = cursor {
-                let rows = try await database.query(
-                    """
-                    SELECT id, line, input, errors FROM captured_tasks
-                    WHERE batch = \(batch) AND state = 'failed' AND id > \(after) ORDER BY id LIMIT \(Self.downloadPage)
-                    """)
+                let rows = try await imports.failedRows(of: file, after: after)
                 for row in rows {
-                    let errors = try row.json("errors", as: [CapturedTask.Mistake].self).map(\.text)
-                    let note = "Line \(try row.get("line", as: Int.self)): \(errors.joined(separator: "; "))"
-                    let input = try row.document("input")
-                    let task = input.setting(Self.errorColumn, to: .text(note))
+                    let note = "Line \(row.line): \(row.errors.map(\.text).joined(separator: "; "))"
+                    let task = row.input.setting(Self.errorColumn, to: .text(note))
                     let cells: [String] = columns.map { task[$0]?.text ?? "" }
-                    let line = delimiter == nil ? "\(input.text ?? task.jsonText)\n" : record(cells)
+                    let line = delimiter == nil ? "\(row.input.text ?? task.encodedText)\n" : record(cells)
                     try await writer.write(ByteBuffer(string: line))
                 }
-                cursor = try rows.last?.get("id")
+                cursor = rows.last?.id
             }
             try await writer.finish(nil)
         }

@@ -1,7 +1,5 @@
 import AppCore
 import Cryptography
-import Database
-import Expressions
 import Foundation
 import JSONDocuments
 
@@ -13,11 +11,12 @@ struct TaskIntake: Sendable {
         .optional("timeZone", .text(1...64)),
     ]
     private static let batchLimits = (rows: 1_000, bytes: 1 << 20)
-    private static let rowsPerStatement = 1_000
     private static let usualWait = 10
 
     let points: ConfigurationStore<CapturePoint>
     let services: Services
+
+    var tasks: TaskStore { TaskStore(services: services) }
 
     var routes: [Route] {
         let wait = Schema.Field.optional(
@@ -53,52 +52,6 @@ struct TaskIntake: Sendable {
         return Secrets.hex(Array(Secrets.sha256(scope + content).prefix(16)))
     }
 
-    /// Stores the rows and schedules their job, unless the batch exists. A row without a tag gets one.
-    func store(
-        _ file: TaskFile, as batch: String, at id: String, _ point: CapturePoint, in transaction: Transaction
-    ) async throws {
-        try await transaction.lock("capture \(batch)")
-        guard try await transaction.query("SELECT FROM captured_tasks WHERE batch = \(batch) LIMIT 1").isEmpty else {
-            return
-        }
-        let targets = zip(file.columns, TaskShape(columns: point.columns).targets(of: file.columns))
-        func values(_ field: String, of rows: ArraySlice<JSONValue>) -> [String] {
-            let columns = targets.filter { $1.contains(field) }.map(\.0)
-            return rows.map { row in
-                TextTemplate.text(of: row.cells().first { columns.contains($0.name) }?.value ?? .null).trimmed
-            }
-        }
-        let customerFields = Set(targets.flatMap { $0.1 }).filter { $0.hasPrefix("customer.") }.sorted()
-        let (notation, now) = (try file.notation.storedJSON(), services.now)
-        for start in stride(from: 0, to: file.rows.count, by: Self.rowsPerStatement) {
-            let rows = file.rows[start...].prefix(Self.rowsPerStatement)
-            let lines: [String] = file.lines[rows.indices].map { String($0) }
-            let identifiers: [[String]] = customerFields.map { values($0, of: rows) }
-            let contacts = (0..<rows.count).map { index -> String in
-                let fields = zip(customerFields, identifiers).map { JSONValue.Member($0, .text($1[index])) }
-                return CustomerMatcher.contact(in: .object(fields))?.jsonText ?? ""
-            }
-            try await transaction.query(
-                """
-                INSERT INTO captured_tasks (batch, line, point, worktype, division, tag, name, input, notation,
-                    received_at, due_at, contact)
-                SELECT \(batch), line, \(id), \(point.worktype), \(point.division),
-                    coalesce(nullif(left(tag, \(TaskShape.tagLimit)), ''), \("task-\(batch.prefix(20))-")::text || line),
-                    nullif(left(name, 500), ''), input, \(notation), \(now), \(now), nullif(contact, '')::jsonb
-                FROM unnest(\(lines)::int[], \(values(TaskShape.tag, of: rows))::text[],
-                    \(values("name", of: rows))::text[], \(rows.map(\.jsonText))::json[], \(contacts)::text[])
-                    given(line, tag, name, input, contact)
-                """)
-        }
-        if file.rows.count > Self.rowsPerStatement {
-            // With old statistics the planner expects no pending rows, and can scan them all for each task.
-            try await transaction.query(
-                "ANALYZE (SKIP_LOCKED) captured_tasks (id, batch, state, tag, due_at)", timeout: .seconds(50))
-        }
-        if !customerFields.isEmpty { try await CustomerMatcher(services: services).wake(batch, in: transaction) }
-        try await TaskWorker.wake([batch], services, in: transaction)
-    }
-
     private func captureOne(_ call: Call, _ user: Principal) async throws -> CapturedTask {
         let point = try await point(call, user)
         let body = try await call.json(limit: TaskFile.rowBytesLimit)
@@ -124,20 +77,10 @@ struct TaskIntake: Sendable {
     private func capture(
         _ file: TaskFile, as batch: String, _ point: CapturePoint, _ call: Call
     ) async throws -> [CapturedTask] {
-        let database = services.database
-        try await database.transaction { try await store(file, as: batch, at: call["id"], point, in: $0) }
-        let deadline = ContinuousClock.now + .seconds(call.query["waitSeconds"].flatMap { Int($0) } ?? Self.usualWait)
-        let pending: SQL = "batch = \(batch) AND state = 'pending'"
-        var pause = Duration.milliseconds(10)
-        while .now < deadline,
-            try await !database.query("SELECT FROM captured_tasks WHERE \(sql: pending) LIMIT 1").isEmpty
-        {
-            try await Task.sleep(for: pause)
-            pause = min(pause * 3 / 2, .milliseconds(200))
+        try await services.database.transaction {
+            try await tasks.add(file, as: batch, at: call["id"], point, in: $0)
         }
-        // The sender will not learn of a later failure, so such a task is held instead.
-        try await database.query("UPDATE captured_tasks SET is_acknowledged = true WHERE \(sql: pending)")
-        return try await database.query("SELECT * FROM captured_tasks WHERE batch = \(batch) ORDER BY id")
-            .map(CapturedTask.init)
+        let wait = call.query["waitSeconds"].flatMap { Int($0) } ?? Self.usualWait
+        return try await tasks.results(of: batch, waitingUpTo: .seconds(wait))
     }
 }

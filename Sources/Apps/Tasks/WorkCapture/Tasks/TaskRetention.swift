@@ -52,7 +52,8 @@ struct TaskRetention: AddressKeyedData {
         "SELECT unnest(\(try await matcher.unmatchedIdentifiers(in: transaction))::text[]) AS identifier"
     }
 
-    /// Covers the tasks that ``CustomerMatcher`` has not linked yet, except those of a customer who shares the identifier.
+    /// Covers the tasks that ``CustomerMatcher`` has not linked yet, except those of a customer who shares the
+    /// identifier.
     func erase(identifiers: [String], in transaction: Transaction) async throws {
         for task in try await matcher.unmatchedTasks(naming: identifiers, in: transaction)
         where try await matcher.customer(of: task.contact, division: task.division) == nil {

@@ -7,16 +7,42 @@ import TandemSDK
 
 /// Turns pending tasks into items. A job takes one slice of its batch at a time, so a large file delays no other batch.
 struct TaskWorker: Sendable {
+    private struct PendingTask: Decodable {
+        let id: Int
+        let batch: String
+        let tag: String
+        let input: JSONValue
+        let notation: Notation
+        /// Stored before the item is submitted, so a task that has them is being resumed.
+        let fields: JSONValue?
+        let steps: [CaptureStep]
+        let isReleased: Bool
+    }
+
+    private struct EarlierTask: Decodable {
+        let state: CapturedTask.State
+        let conversation: String?
+    }
+
+    private struct FinishedTask: Decodable {
+        let state: CapturedTask.State
+        let point: String
+        let division: String?
+        let isResent: Bool
+    }
+
     private static let kind = "capture.run"
     /// Together they stay within the concurrent calls that an integration allows.
-    private static let (slots, lanes) = (8, 4)
+    private static let slots = 8
+    private static let lanes = 4
     private static let slice = (rows: 64, time: Duration.seconds(5))
     /// Covers the most look-ups with all their attempts.
     private static let timeLimit: TimeInterval = 900
     static let outagePause: TimeInterval = 2
     /// The condition that the row `task` repeats the row `held`.
     private static let isResent: SQL = """
-        (held.tag, held.worktype, held.point) = (task.tag, task.worktype, task.point) AND held.state = 'held' AND held.id < task.id
+        held.tag = task.tag AND held.worktype = task.worktype AND held.point = task.point AND held.state = 'held'
+            AND held.id < task.id
         """
 
     let points: ConfigurationStore<CapturePoint>
@@ -94,18 +120,22 @@ struct TaskWorker: Sendable {
     }
 
     private func process(_ row: Row, _ classifier: Classifier?) async throws {
-        let (id, tag): (Int, String) = (try row.get("id"), try row.get("tag"))
+        let id: Int = try row.get("id")
         guard let classifier else {
             let verdict = Classifier.Verdict(errors: [.init(detail: CapturePoint.missingWorktype)])
             return try await finish(id, .init(fields: [:], verdict: verdict, ending: .held))
         }
-        let reading = classifier.shape.read(try row.document("input"), try row.json("notation"))
-        var progress = Classifier.Progress(fields: reading.fields.setting(TaskShape.tag, to: .text(tag)))
-        let isResumed = try row.optional("fields", as: String.self) != nil
-        if isResumed { (progress.fields, progress.steps) = (try row.document("fields"), try row.json("steps")) }
-        if reading.errors.isEmpty, let other = try await earlierTask(than: row, classifier.point) {
-            guard try other.get("state") != "pending" else { return try await postpone(id, by: 0.2) }
-            progress.verdict.item = try other.optional("conversation").map { ["id": .text($0)] }
+        let task = try row.decode(PendingTask.self)
+        let reading = classifier.shape.read(task.input, task.notation)
+        var progress = Classifier.Progress(fields: reading.fields.setting(TaskShape.tag, to: .text(task.tag)))
+        let isResumed = task.fields != nil
+        if let fields = task.fields {
+            progress.fields = fields
+            progress.steps = task.steps
+        }
+        if reading.errors.isEmpty, let other = try await earlierTask(than: task, classifier.point) {
+            guard other.state != .pending else { return try await postpone(id, by: 0.2) }
+            progress.verdict.item = other.conversation.map { ["id": .text($0)] }
             progress.ending = .duplicate
         } else {
             try await classifier.admit(&progress, errors: reading.errors)
@@ -115,10 +145,11 @@ struct TaskWorker: Sendable {
             }
         }
         if progress.ending == nil {
-            try await classifier.classify(&progress, with: actions, mayHold: !row.get("is_released", as: Bool.self))
+            try await classifier.classify(&progress, with: actions, mayHold: !task.isReleased)
             let saved = try await services.database.query(
                 """
-                UPDATE captured_tasks SET fields = \(progress.fields.jsonText), steps = \(progress.steps.storedJSON())
+                UPDATE captured_tasks SET fields = \(progress.fields.encodedText),
+                    steps = \(progress.steps.storedJSON())
                 WHERE id = \(id) AND state = 'pending' RETURNING id
                 """)
             guard !saved.isEmpty else { return }
@@ -131,19 +162,20 @@ struct TaskWorker: Sendable {
     }
 
     /// Returns a task of the division with this tag that has an item, is held from the same batch, or comes first.
-    private func earlierTask(than row: Row, _ point: CapturePoint) async throws -> Row? {
-        let (id, tag, batch): (Int, String, String) = try (row.get("id"), row.get("tag"), row.get("batch"))
+    private func earlierTask(than task: PendingTask, _ point: CapturePoint) async throws -> EarlierTask? {
         let same: SQL = """
             SELECT state, conversation FROM captured_tasks
-            WHERE tag = \(tag) AND worktype = \(point.worktype) AND division IS NOT DISTINCT FROM \(point.division)
+            WHERE tag = \(task.tag) AND worktype = \(point.worktype) AND division IS NOT DISTINCT FROM \(point.division)
             """
         return try await services.database.query(
             """
-            (\(sql: same) AND state = 'created' AND id <> \(id) LIMIT 1)
-            UNION ALL (\(sql: same) AND state = 'held' AND batch = \(batch) AND fields IS NOT NULL AND id < \(id) LIMIT 1)
-            UNION ALL (\(sql: same) AND state = 'pending' AND id < \(id) LIMIT 1) ORDER BY state
+            (\(sql: same) AND state = 'created' AND id <> \(task.id) LIMIT 1)
+            UNION ALL (
+                \(sql: same) AND state = 'held' AND batch = \(task.batch) AND fields IS NOT NULL AND id < \(task.id)
+                LIMIT 1)
+            UNION ALL (\(sql: same) AND state = 'pending' AND id < \(task.id) LIMIT 1) ORDER BY state
             """
-        ).first
+        ).first?.decode(EarlierTask.self)
     }
 
     private func finish(
@@ -156,30 +188,32 @@ struct TaskWorker: Sendable {
         let contact = isOver ? nil : CustomerMatcher.contact(in: progress.fields)
         let customer = try await CustomerMatcher(services: services).customer(of: contact, division: division)
         let linked: SQL =
-            "customer = coalesce(\(customer), customer), contact = coalesce(\(contact?.jsonText), contact)"
+            "customer = coalesce(\(customer), customer), contact = coalesce(\(contact?.encodedText), contact)"
         let cleared: SQL = !isOver ? linked : item == nil ? TaskRetention.allData : TaskRetention.input
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """
-                UPDATE captured_tasks task SET \(sql: cleared), conversation = \(item), is_degraded = \(progress.isDegraded),
+                UPDATE captured_tasks task SET \(sql: cleared), conversation = \(item),
+                    is_degraded = \(progress.isDegraded),
                     state = CASE WHEN is_acknowledged AND \(state == .failed) THEN 'held' ELSE \(state.rawValue) END,
                     errors = \(progress.verdict.errors.storedJSON()), ignored = \(ignored.storedJSON())
                 WHERE id = \(id) AND (state = 'pending' OR \(state == .created))
-                RETURNING state, point, division, EXISTS (SELECT FROM captured_tasks held WHERE \(sql: Self.isResent)) AS is_resent
+                RETURNING state, point, division, EXISTS (SELECT FROM captured_tasks held
+                    WHERE \(sql: Self.isResent)) AS is_resent
                 """)
-            guard let row = rows.first else { return }
+            guard let task = try rows.first?.decode(FinishedTask.self) else { return }
             var isErased = false
             if let item {
                 do { try await ErasedConversations.refuse(item, in: transaction) } catch is Problem { isErased = true }
             }
-            let alert = HeldTaskAlert(point: try row.get("point"), services: services)
+            let alert = HeldTaskAlert(point: task.point, services: services)
             let isAdmitted = item != nil || (state == .held && progress.isDegraded)
-            if isAdmitted, try row.get("is_resent", as: Bool.self) {
+            if isAdmitted, task.isResent {
                 try await discardHeld(replacedBy: id, alert, in: transaction)
             }
             if isErased { try await transaction.query("DELETE FROM captured_tasks WHERE id = \(id)") }
-            if try row.get("state") == "held" {
-                try await alert.raise(division: row.optional("division"), in: transaction)
+            if task.state == .held {
+                try await alert.raise(division: task.division, in: transaction)
             }
         }
     }
